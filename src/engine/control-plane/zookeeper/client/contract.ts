@@ -1,6 +1,9 @@
 import type { WireStat } from '../../../protocol/zookeeper-types.ts';
 
-/** Operations a client may ask of ZooKeeper. Data is UTF-8 text (Kafka's znodes are JSON or numbers). `version` -1 matches any. */
+/**
+ * A ZooKeeper client operation. Data is UTF-8 text (Kafka's znodes hold JSON or numbers). A `version` of -1 matches any
+ * version.
+ */
 export type ZkOperation =
   | {
       readonly op: 'create';
@@ -15,7 +18,7 @@ export type ZkOperation =
   | { readonly op: 'exists'; readonly path: string; readonly watch: boolean }
   | { readonly op: 'getChildren'; readonly path: string; readonly watch: boolean }
   | { readonly op: 'sync'; readonly path: string }
-  /** All or nothing. `check` only here. */
+  /** Applied atomically. `check` is valid only inside a multi. */
   | { readonly op: 'multi'; readonly operations: readonly ZkMultiOperation[] };
 export type ZkMultiOperation =
   | Extract<ZkOperation, { op: 'create' | 'delete' | 'setData' }>
@@ -33,7 +36,7 @@ export type ZkErrorName =
   | 'INVALIDACL'
   | 'BADARGUMENTS';
 
-/** One answer per operation, in order. `path` of a create is the real one (with its sequence). */
+/** The result of one operation. For a create, `path` is the actual path, including any sequence number. */
 export type ZkResult =
   | { readonly ok: true; readonly op: 'create'; readonly path: string; readonly stat: WireStat }
   | { readonly ok: true; readonly op: 'delete' | 'sync' | 'check' }
@@ -43,8 +46,9 @@ export type ZkResult =
   | { readonly ok: true; readonly op: 'getChildren'; readonly children: readonly string[]; readonly stat: WireStat }
   | { readonly ok: true; readonly op: 'multi'; readonly results: readonly ZkResult[] }
   /**
-   * In a failed multi the error is that of the operation that was refused, `failedIndex` its place. `errors` says it of each operation: null
-   * for those before, which were taken back, RUNTIMEINCONSISTENCY for those behind, which nobody looked at.
+   * In a failed multi, `error` and `failedIndex` identify the operation that failed. `errors` has one entry per
+   * operation: null for earlier ones, which were rolled back, and RUNTIMEINCONSISTENCY for later ones, which were not
+   * attempted.
    */
   | {
       readonly ok: false;
@@ -55,10 +59,9 @@ export type ZkResult =
     };
 
 /**
- * What users of the process's one ZooKeeper session (broker part, controller part) ask and are told. The session lives in the process.
- * `tag` is the asker's own and comes back; operations of one call are pipelined in order.
- * On connection loss the process keeps unsent and unanswered calls and asks again once reconnected
- * (KafkaZkClient.retryRequestsUntilConnected), so a part only ever sees final results or SESSIONEXPIRED.
+ * A call on the ZooKeeper session that a process's broker and controller share. The operations are pipelined in order,
+ * and the response echoes `tag`. Pending calls are retried after a reconnect
+ * (KafkaZkClient.retryRequestsUntilConnected), so the caller sees only final results or SESSIONEXPIRED.
  */
 export interface ZkCall {
   readonly type: 'zk';
@@ -76,7 +79,10 @@ export interface ZkWatchFired {
   readonly kind: ZkWatchKind;
   readonly path: string;
 }
-/** `connected` also after a reconnect within the session; `established` with a new session. Expiry is learned on reconnect only. */
+/**
+ * `established` means a new session, and `connected` a reconnect within the same session. Expiry is only detected on a
+ * reconnect.
+ */
 export interface ZkSessionChanged {
   readonly type: 'zkSession';
   readonly state: 'established' | 'connected' | 'disconnected' | 'expired';

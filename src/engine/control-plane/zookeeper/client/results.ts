@@ -4,7 +4,7 @@ import type { ZkErrorName, ZkOperation, ZkResult } from './contract.ts';
 
 type Asked = ZkOperation | { readonly op: 'check' };
 
-/** What a server answered to an operation, as its user is told. */
+/** Converts a server's wire result to the result that the caller receives. */
 export function resultOf(operation: Asked, wire: WireResult): ZkResult {
   if (wire.error !== null) return refused(operation, errorNameOf(wire.error), wire);
   switch (operation.op) {
@@ -41,7 +41,10 @@ function refused(operation: Asked, error: ZkErrorName, { failedIndex, results }:
   };
 }
 
-/** A session that moved is told so by the server it left, over a connection that nobody listens to any more. */
+/**
+ * Maps SESSIONMOVED to CONNECTIONLOSS, because that error only arrives on a connection that the client has already
+ * abandoned.
+ */
 function errorNameOf(error: WireErrorName): ZkErrorName {
   return error === 'SESSIONMOVED' ? 'CONNECTIONLOSS' : error;
 }

@@ -18,7 +18,7 @@ import {
 
 type Effect = SystemEffect<WireMessage, never>;
 
-/** A session whose servers are the test. */
+/** A session in isolation. The test plays the servers. */
 interface Lone {
   session: ZooKeeperSession;
   nowMs: number;
@@ -74,7 +74,7 @@ function feed(lone: Lone, input: SystemInput<WireMessage, never>): void {
   Object.assign(lone, { session, told });
 }
 
-/** Lets the timer ring at its time. */
+/** Advances the clock to the session timer and fires it. */
 function ring(lone: Lone): void {
   lone.nowMs = Math.ceil((lone.session.alarmUs ?? 0) / 1000);
   feed(lone, { type: 'timer', owner: 'zookeeper', name: 'session' });
@@ -113,7 +113,7 @@ function hosts(lone: Lone): string[] {
   return lone.effects.flatMap((effect) => (effect.type === 'connect' ? [effect.host] : []));
 }
 
-/** What was said to the server: xid and operation, or the kind. */
+/** Returns the sent messages as xid and operation, or as the message kind. */
 function said(lone: Lone): string[] {
   return lone.effects.flatMap((effect) => {
     if (effect.type !== 'send') return [];
@@ -128,7 +128,7 @@ const reply = (lone: Lone, xid: number, result: WireResult, zxid = Math.max(5, l
 const read = (path: string): ZkOperation => ({ op: 'getData', path, watch: true });
 
 describe('connecting', () => {
-  test('each server is tried once, with a pause before each but the first and a longer one after the round', () => {
+  test('tries each server in turn, with a backoff between attempts and a longer one after a full round', () => {
     const lone = start();
     const tried = hosts(lone);
     const pauses: number[] = [];
@@ -146,7 +146,7 @@ describe('connecting', () => {
     expect(pauses).toEqual([250, 250, 1250, 250]);
   });
 
-  test('the order is drawn: every server comes first for somebody', () => {
+  test('shuffles the servers so that any of them can come first', () => {
     const first = [0, 1, 2, 3, 4, 5].map((draws) => {
       const lone = start();
       lone.draws = draws;
@@ -157,7 +157,7 @@ describe('connecting', () => {
     expect(new Set(first)).toEqual(new Set(['zk1', 'zk2', 'zk3']));
   });
 
-  test('a server that does not answer is given up after its share of the time-out', () => {
+  test('abandons an unresponsive server after its share of the session timeout', () => {
     const lone = start();
     ring(lone);
     expect(lone.nowMs).toBe(TIMEOUT_MS / 3);
@@ -165,7 +165,7 @@ describe('connecting', () => {
     expect(lone.session.status).toBe('waiting');
   });
 
-  test('what comes over a connection that was given up is ignored', () => {
+  test('ignores input from an abandoned connection', () => {
     const lone = established();
     const before = lone.session;
     feed(lone, { type: 'closed', owner: 'zookeeper', connection: 99, reason: 'reset' });
@@ -182,7 +182,7 @@ describe('connecting', () => {
 });
 
 describe('an open session', () => {
-  test('is pinged when quiet for a third of the negotiated time-out, and its connection given up after two thirds of silence', () => {
+  test('pings after a third of the negotiated timeout and disconnects after two thirds without a response', () => {
     const lone = established(3, 12_000);
     ring(lone);
     expect([lone.nowMs, said(lone)]).toEqual([4000, ['zkPing']]);
@@ -198,7 +198,7 @@ describe('an open session', () => {
     expect(lone.told).toEqual([{ type: 'zkSession', state: 'disconnected', sessionId: SESSION }]);
   });
 
-  test('something said puts the ping off; the timer is set no more often than it rings', () => {
+  test('postpones the ping after a request without resetting the timer', () => {
     const lone = established();
     lone.nowMs = 5000;
     call(lone, 'a', [{ op: 'sync', path: '/' }]);
@@ -211,7 +211,7 @@ describe('an open session', () => {
     expect([lone.nowMs, said(lone)]).toEqual([11_000, ['zkPing']]);
   });
 
-  test('sends operations in order and answers a call as a whole', () => {
+  test('sends operations in order and completes a call once all have results', () => {
     const lone = established();
     call(lone, 'first', [
       { op: 'create', path: '/a', data: '', ephemeral: false, sequential: false },
@@ -237,7 +237,7 @@ describe('an open session', () => {
     expect(lone.told).toEqual([{ type: 'zkAnswer', tag: 'second', results: [{ ok: true, op: 'sync' }] }]);
   });
 
-  test('never has more than ten requests in flight; what waits goes out in order, one for each answer', () => {
+  test('limits requests in flight to ten and sends one queued request per response', () => {
     const lone = established();
     const many = Array.from({ length: 12 }, (): ZkOperation => ({ op: 'sync', path: '/' }));
     call(lone, 'many', many);
@@ -257,7 +257,7 @@ describe('an open session', () => {
     expect(said(lone).length).toBe(9);
   });
 
-  test('asks again what was not answered, in the same order, on the next connection', () => {
+  test('resends unacknowledged operations in order after a reconnect', () => {
     const lone = established();
     call(lone, 'first', [
       { op: 'sync', path: '/' },
@@ -277,7 +277,7 @@ describe('an open session', () => {
     expect(lone.told).toMatchObject([{ tag: 'first', results: [{ ok: true }, { ok: false, error: 'NONODE' }] }]);
   });
 
-  test('learns of its end on reconnecting: calls fail, watches are void, a new session opens at once', () => {
+  test('fails calls, drops watches and opens a new session when a reconnect reveals expiry', () => {
     const lone = established();
     call(lone, 'watch', [read('/a')]);
     reply(lone, 1, { error: null, data: 'x', stat: STAT });
@@ -316,7 +316,7 @@ describe('an open session', () => {
 });
 
 describe('watches', () => {
-  test('what a read left is set again after a reconnect, what fired is not', () => {
+  test('restores only the watches that have not fired after a reconnect', () => {
     const lone = established();
     call(lone, 'r', [
       read('/data'),
@@ -363,7 +363,7 @@ describe('watches', () => {
 });
 
 describe('closing', () => {
-  test('tells the server, and is over when it answers', () => {
+  test('sends closeSession and closes when the server responds', () => {
     const lone = established();
     call(lone, 'late', [{ op: 'sync', path: '/' }]);
     lone.effects = [];
@@ -375,7 +375,7 @@ describe('closing', () => {
     expect(lone.session.status).toBe('closed');
   });
 
-  test.each(['hangs up', 'is silent'])('is over when the server %s', (how) => {
+  test.each(['hangs up', 'is silent'])('closes when the server %s', (how) => {
     const lone = established();
     lone.session = closeSession(lone.session, lone.scope);
     if (how === 'hangs up') lose(lone);
@@ -384,7 +384,7 @@ describe('closing', () => {
     expect(lone.nowMs).toBe(how === 'hangs up' ? 0 : 12_000);
   });
 
-  test('is over at once when nobody can be told', () => {
+  test('closes immediately when there is no connection', () => {
     const lone = established();
     lose(lone);
     lone.session = closeSession(lone.session, lone.scope);

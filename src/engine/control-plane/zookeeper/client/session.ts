@@ -10,8 +10,8 @@ import type { ZkCall, ZkOperation, ZkResult, ZkTold } from './contract.ts';
 import { resultOf } from './results.ts';
 
 /**
- * A ZooKeeper client session as Kafka holds one: ClientCnxn with KafkaZkClient's endless retries on top. A session outlives its
- * connections; that it expired is learned only on reconnecting, and then a new one is opened at once.
+ * A ZooKeeper client session: ClientCnxn plus KafkaZkClient's unlimited retries. A session outlives its connections.
+ * The client detects expiry only when it reconnects, and then opens a new session immediately.
  */
 export interface ZooKeeperSession {
   readonly config: ZooKeeperSessionConfig;
@@ -23,34 +23,34 @@ export interface ZooKeeperSession {
   readonly timeoutMs: number;
   readonly lastZxid: Zxid;
   readonly nextXid: number;
-  /** Servers in the order in which they are tried, and where in it we are. */
+  /** The shuffled server indexes, and the current position among them. */
   readonly order: readonly number[];
   readonly serverIndex: number;
-  /** Servers tried in vain since the last session was confirmed. */
+  /** Failed connection attempts since the last successful handshake. */
   readonly failedTries: number;
   readonly calls: readonly PendingCall[];
-  /** Watches left on the server, by kind and path. */
+  /** Watches registered on the server, by kind and path. */
   readonly watches: PersistentMap<Watch>;
   readonly lastHeardUs: InstantUs;
   readonly lastSentUs: InstantUs;
-  /** When the timer is set to ring; it is only set again for something earlier, and set anew when it rings. */
+  /** When the timer is due. A pending timer is only ever moved earlier, and it is set again when it fires. */
   readonly alarmUs: InstantUs | null;
 }
 
 export interface ZooKeeperSessionConfig {
-  /** Owner of the connection and timers in the process. */
+  /** The owner id of the session's connection and timers. */
   readonly owner: string;
   readonly servers: readonly { readonly host: HostName; readonly port: number }[];
   readonly sessionTimeoutMs: number;
-  /** `zookeeper.max.in.flight.requests`, 10 where it is not said: what is asked beyond waits its turn. */
+  /** `zookeeper.max.in.flight.requests`, 10 by default. Further operations are queued. */
   readonly maxInFlightRequests?: number;
 }
 
-/** A call of the user: its operations, those answered so far, and the xids of those on the wire. */
+/** An unfinished call, with its results so far and the xids of its operations in flight. */
 export interface PendingCall {
   readonly call: ZkCall;
   readonly results: readonly ZkResult[];
-  /** xid of operation `results.length + i` while it is on the wire. */
+  /** `sent[i]` is the xid of operation `results.length + i`. */
   readonly sent: readonly number[];
 }
 
@@ -64,7 +64,7 @@ export interface SessionResult {
   readonly told: readonly ZkTold[];
 }
 
-/** Any scope whose effects include the system's will do. */
+/** Any scope that accepts system effects. */
 export interface SessionScope {
   readonly context: StepContext;
   readonly effects: { push(...effects: SystemEffect<WireMessage, never>[]): unknown };
@@ -74,7 +74,10 @@ const NO_SESSION = '0000000000000000';
 const TIMER = 'session';
 /** Longest pause between pings (ClientCnxn.MAX_SEND_PING_INTERVAL). */
 const GREATEST_PING_MS = 10_000;
-/** ClientCnxn pauses for up to a second before it connects again, StaticHostProvider for a whole one after each round of all servers. */
+/**
+ * ClientCnxn waits up to a second before it reconnects. StaticHostProvider adds a full second after each round of all
+ * servers.
+ */
 const GREATEST_PAUSE_MS = 1000;
 const ROUND_PAUSE_MS = 1000;
 const SET_WATCHES_XID = -8;
@@ -100,7 +103,7 @@ export function newZooKeeperSession(config: ZooKeeperSessionConfig): ZooKeeperSe
   };
 }
 
-/** Connects for the first time; servers are tried in an order drawn once for each session. */
+/** Shuffles the server list, once per session, and connects to the first server. */
 export function startSession(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {
   const order = session.config.servers.map((_, i) => i);
   for (let i = order.length - 1; i > 0; i--) {
@@ -121,7 +124,7 @@ function connect(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSessi
   return setAlarm({ ...session, status: 'connecting', connection, lastHeardUs: scope.context.nowUs }, scope);
 }
 
-/** One timer: the next ping, or the moment when the silence has lasted too long. */
+/** Sets the session's single timer to the next ping or the read timeout, whichever is earlier. */
 function setAlarm(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {
   return ringAt(session, nextAlarmUs(session), scope);
 }
@@ -140,7 +143,10 @@ function nextAlarmUs(session: ZooKeeperSession): InstantUs {
     : silenceEndsUs;
 }
 
-/** How long a server may say nothing (ClientCnxn): two thirds of the session time-out, while connecting its share of all servers. */
+/**
+ * Returns how long a server may be silent (ClientCnxn): two thirds of the session timeout, or the timeout divided by
+ * the server count while connecting.
+ */
 function silenceMs(session: ZooKeeperSession): number {
   const hasSession = session.status === 'connected' || session.status === 'closing';
   return hasSession ? readTimeoutMs(session) : connectTimeoutMs(session);
@@ -172,14 +178,17 @@ function request(session: ZooKeeperSession, scope: SessionScope, operation: Wire
   });
 }
 
-/** Asks; the answer comes as `zkAnswer` with the call's tag, after any number of reconnects. A call asks for something. */
+/**
+ * Queues a call with at least one operation. Its result arrives as a `zkAnswer` with the same tag, after any number of
+ * reconnects.
+ */
 export function callZooKeeper(session: ZooKeeperSession, call: ZkCall, scope: SessionScope): ZooKeeperSession {
   assert(call.operations.length > 0, 'a call with an operation');
   const asked: ZooKeeperSession = { ...session, calls: [...session.calls, { call, results: [], sent: [] }] };
   return session.status === 'connected' ? sendWaiting(asked, scope) : asked;
 }
 
-/** Puts on the wire what is its turn: operations in order, never more than may be in flight (ZooKeeperClient.handleRequests). */
+/** Sends queued operations in order, up to the in-flight limit (ZooKeeperClient.handleRequests). */
 function sendWaiting(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {
   let room = session.config.maxInFlightRequests ?? MAX_IN_FLIGHT;
   let current = session;
@@ -209,7 +218,10 @@ function withCall(calls: readonly PendingCall[], index: number, pending: Pending
   return copy;
 }
 
-/** Ends the session in order: its ephemerals go with it, calls are forgotten. The status is `closed` once a server knows, or cannot be told. */
+/**
+ * Closes the session, which deletes its ephemeral znodes, and drops pending calls. The status becomes `closed` once the
+ * server confirms or is unreachable.
+ */
 export function closeSession(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {
   if (session.status !== 'connected') return abandon(session, scope);
   const asked = request(session, scope, { op: 'closeSession' });
@@ -257,7 +269,7 @@ function onConnected(session: ZooKeeperSession, scope: SessionScope): SessionRes
   return untold(setAlarm(greeted, scope));
 }
 
-/** A pause before the next try ends; silence for too long ends the connection; a quiet one is pinged. */
+/** Handles the session timer: reconnects after a backoff, drops a timed-out connection, or pings an idle one. */
 function onAlarm(session: ZooKeeperSession, scope: SessionScope): SessionResult {
   const { nowUs } = scope.context;
   if (session.status === 'closed') return untold(session);
@@ -270,7 +282,7 @@ function onAlarm(session: ZooKeeperSession, scope: SessionScope): SessionResult 
   return untold(setAlarm(isQuiet ? say(session, scope, { kind: 'zkPing' }) : session, scope));
 }
 
-/** The connection is gone, the session not: try the next server after a pause, a longer one once all were tried. */
+/** Handles a lost connection by scheduling an attempt on the next server. The backoff is longer after a full round. */
 function onLost(session: ZooKeeperSession, scope: SessionScope): SessionResult {
   if (session.status === 'closing' || session.status === 'closed') return untold({ ...session, status: 'closed' });
   const told: ZkTold[] =
@@ -285,7 +297,7 @@ function onLost(session: ZooKeeperSession, scope: SessionScope): SessionResult {
     calls: session.calls.map((pending) => ({ ...pending, sent: [] })),
     alarmUs: null,
   };
-  // A pause is never longer than trying a server, so that a profile with short time-outs has short pauses too.
+  // The backoff is capped at the connect timeout, so that profiles with short timeouts also get short backoffs.
   const limitMs = Math.max(1, Math.min(GREATEST_PAUSE_MS, connectTimeoutMs(session)));
   const roundMs = failedTries % servers.length === 0 ? Math.min(ROUND_PAUSE_MS, limitMs) : 0;
   const pauseMs = roundMs + (scope.context.draw('zookeeper-reconnect') % limitMs);
@@ -304,19 +316,21 @@ function onMessage(session: ZooKeeperSession, message: WireMessage, scope: Sessi
     case 'zkReply':
       return onReply(seen(heard, message.zxid), message, scope);
     default:
-      // Whoever says anything else is no ZooKeeper server.
+      // Any other message means that the peer is not a ZooKeeper server.
       if (heard.connection !== null) scope.effects.push({ type: 'close', connection: heard.connection });
       return onLost({ ...heard, connection: null }, scope);
   }
 }
 
-/** One client never sees an older state after a newer one, whichever server it asks. */
+/** Records the latest zxid, and asserts that it never decreases, whichever server sent it. */
 function seen(session: ZooKeeperSession, zxid: Zxid): ZooKeeperSession {
   assert(zxid >= session.lastZxid, `a server that knows of zxid ${session.lastZxid}, got ${zxid}`);
   return { ...session, lastZxid: zxid };
 }
 
-/** Watches go first, so that the server knows them before anything asked now is answered. */
+/**
+ * Completes the handshake. Watches are restored first, so that they are registered before any queued operation runs.
+ */
 function onEstablished(
   session: ZooKeeperSession,
   message: Extract<ZkServerMessage, { kind: 'zkConnected' }>,
@@ -351,7 +365,7 @@ function setWatches(session: ZooKeeperSession): WireOperation {
   };
 }
 
-/** The session is gone: its calls fail, its watches are void, and a new session is opened (KafkaZkClient reinitialises). */
+/** Handles session expiry: fails pending calls, drops all watches and opens a new session, as KafkaZkClient does. */
 function onExpired(session: ZooKeeperSession, scope: SessionScope): SessionResult {
   const told: ZkTold[] = [{ type: 'zkSession', state: 'expired', sessionId: null }];
   for (const { call, results } of session.calls)
@@ -374,7 +388,7 @@ function expiredResult(operation: ZkOperation): ZkResult {
   return { ok: false, op: operation.op, error: 'SESSIONEXPIRED' };
 }
 
-/** One-shot: the watch that fired is gone. */
+/** Emits a watch event and removes the one-shot watch that fired. */
 function onWatchEvent(
   session: ZooKeeperSession,
   message: Extract<ZkServerMessage, { kind: 'zkWatchEvent' }>,
@@ -414,7 +428,7 @@ function onReply(
   };
 }
 
-/** Which watch a read has left on the server. */
+/** Adds the watch that a read registered on the server, if any. */
 function withWatch(watches: PersistentMap<Watch>, operation: ZkOperation, result: ZkResult): PersistentMap<Watch> {
   if (!('watch' in operation) || !operation.watch || (!result.ok && operation.op !== 'exists')) return watches;
   const kind: Watch['kind'] = operation.op === 'getChildren' ? 'child' : result.ok ? 'data' : 'exists';

@@ -18,7 +18,7 @@ import {
 
 const EPOCH = 5;
 
-/** Broker 2 leads orders-0 in epoch 5 with 3 in the ISR; 1, the controller's own broker, is not in it. */
+/** Creates a controller on broker 1. Broker 2 leads orders-0 in epoch 5 with ISR [2, 3]. */
 function newController(state: object = {}): TestController {
   return newTestController(
     [1, 2, 3],
@@ -35,10 +35,10 @@ interface Wish extends Partial<AlterPartitionRequestPartitionData> {
 
 let requestId = 100;
 
-/** Of all topics of a test controller. */
+/** The id that every topic of a test controller has. */
 const ORDERS_ID = '000102030405060708090a0b0c0d0e0f';
 
-/** A leader asks for an ISR; the error of the whole request, or of the partition, or NONE. */
+/** Sends AlterPartition and returns the top-level error, the partition's error, or NONE. */
 function alter(
   controller: TestController,
   isr: readonly number[],
@@ -57,15 +57,15 @@ function alter(
   const topics = [alterPartitionRequestTopicData({ topicId, partitions: [partition] })];
   ask(controller, requestId, 'AlterPartition', alterPartitionRequest({ brokerId: by, brokerEpoch: epoch, topics }));
   const answer = answerOf(controller, requestId, 'AlterPartition');
-  // The leader finds the answer by the id that it named.
+  // The response must echo the requested topic id.
   if (answer?.errorCode === 0) expect(answer.topics.map((topic) => topic.topicId)).toEqual([topicId]);
   return errorName(
     answer?.errorCode === 0 ? (answer.topics[0]?.partitions[0]?.errorCode ?? -99) : (answer?.errorCode ?? -99),
   );
 }
 
-describe('an ISR that a leader asks for', () => {
-  test('is written over the version it names: the leader epoch stays, the partition epoch rises, and all brokers hear of it', () => {
+describe('AlterPartition', () => {
+  test('writes the ISR, bumps only the partition epoch and notifies all brokers', () => {
     const controller = newController();
     expect(alter(controller, [2, 3, 1])).toBe('NONE');
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 2, leader_epoch: EPOCH, isr: [2, 3, 1] });
@@ -79,7 +79,7 @@ describe('an ISR that a leader asks for', () => {
     );
   });
 
-  test('a broker that the controller does not know, or knows with another epoch, is stale', () => {
+  test('returns STALE_BROKER_EPOCH for an unknown broker or a different broker epoch', () => {
     const controller = newController();
     expect(alter(controller, [2], { by: 9 })).toBe('STALE_BROKER_EPOCH');
     expect(alter(controller, [2], { brokerEpoch: 1 })).toBe('STALE_BROKER_EPOCH');
@@ -96,13 +96,13 @@ describe('an ISR that a leader asks for', () => {
       { leaderRecoveryState: 1, newIsrWithEpochs: [{ brokerId: 2, brokerEpoch: -1 }] },
       'INVALID_REQUEST',
     ],
-  ])('with %s it is refused and nothing is written', (_, wish, error) => {
+  ])('rejects a request with %s and writes nothing', (_, wish, error) => {
     const controller = newController();
     expect(alter(controller, [2], wish)).toBe(error);
     expect(controller.written).toEqual([]);
   });
 
-  test('with an older partition epoch it is refused, unless all is so already', () => {
+  test('rejects an older partition epoch unless the ISR already matches', () => {
     const controller = newController();
     alter(controller, [2]);
     expect(alter(controller, [2, 3])).toBe('INVALID_UPDATE_VERSION');
@@ -111,7 +111,7 @@ describe('an ISR that a leader asks for', () => {
     expect(answerOf(controller, requestId, 'AlterPartition')?.topics[0]?.partitions[0]?.partitionEpoch).toBe(1);
   });
 
-  test('a member that is not alive, or on its way down, is not eligible', () => {
+  test('rejects an ISR member that is dead or shutting down', () => {
     const controller = newController();
     killBrokers(controller, [1]);
     expect(alter(controller, [2, 3, 1])).toBe('INELIGIBLE_REPLICA');
@@ -120,7 +120,7 @@ describe('an ISR that a leader asks for', () => {
     expect(alter(controller, [2, 3], { leaderEpoch, partitionEpoch: 1 })).toBe('INELIGIBLE_REPLICA');
   });
 
-  test('the first one after an unclean election says that the leader has recovered', () => {
+  test('clears the recovery state on the first request after an unclean election', () => {
     const controller = newController({ isr: [2], leader_recovery_state: 1 });
     expect(alter(controller, [2, 3], { leaderRecoveryState: 1 })).toBe('INVALID_REQUEST');
     expect(alter(controller, [2, 3])).toBe('NONE');

@@ -30,9 +30,10 @@ import type { Outcome, PlannedWrite, ReadStep } from './steps.ts';
 import { found, read } from './zookeeper-calls.ts';
 
 /**
- * KafkaController.processAlterPartition: an ISR change that a leader asks for. The leader epoch stays, the partition epoch rises; what the
- * controller knows is compared with what the leader believes, and the version it names is the one that is written over. Topics are known by their ids, so a leader
- * of one that was deleted meanwhile is told so, also when there is another of that name.
+ * Handles a leader's ISR change (KafkaController.processAlterPartition). The request is validated against the
+ * controller's cached state and written conditionally on its partition epoch, which the write bumps. The leader epoch
+ * does not change. Topics are matched by id, so the leader of a deleted topic gets UNKNOWN_TOPIC_ID even if the name
+ * has been reused.
  */
 export function startAlterPartition(work: Work, requestId: number, frame: RequestFrameOf<'AlterPartition'>): void {
   const { active } = work.state;
@@ -73,7 +74,7 @@ function newIsrOf(data: AlterPartitionRequestPartitionData): readonly BrokerId[]
   return data.newIsrWithEpochs.map((one) => one.brokerId);
 }
 
-/** The checks of tryProcessAlterPartition, in order. */
+/** Runs the checks of tryProcessAlterPartition, in the same order. */
 function judge(
   active: ActiveController,
   part: ControlledPartition,
@@ -84,7 +85,7 @@ function judge(
   if (current === null) return 'UNKNOWN_TOPIC_OR_PARTITION';
   const isr = newIsrOf(data);
   const recovering = data.leaderRecoveryState === 1;
-  // A leader that knows more than this controller: it is likely that another one leads.
+  // The leader has newer state than this controller, so another broker has probably become the controller.
   if (data.leaderEpoch > current.leaderEpoch || data.partitionEpoch > part.version) return 'NOT_CONTROLLER';
   if (data.leaderEpoch < current.leaderEpoch) return 'FENCED_LEADER_EPOCH';
   if (current.leader === sender && isr.join() === current.isr.join() && recovering === current.recovering)
@@ -132,7 +133,10 @@ export function onIsrAltered(
   awaitZooKeeper(work, operations, { type: 'isrReread', writes: doubtful, requestId: step.requestId, outcomes });
 }
 
-/** A write that was repeated after a lost connection may have succeeded the first time: then the znode says just what was wanted. */
+/**
+ * Resolves BADVERSION results. A write retried after a connection loss may have succeeded the first time, in which case
+ * the znode already holds the requested state.
+ */
 export function onIsrReread(
   work: Work,
   step: Extract<ReadStep, { type: 'isrReread' }>,
@@ -163,7 +167,10 @@ function altered(work: Work, write: PlannedWrite, version: number): void {
   traceIsr(work, { part, previousIsr: before.leaderAndIsr?.isr ?? [], by: 'leader' });
 }
 
-/** All brokers hear of the partitions as they are now, the leader is answered, and reassignments that waited for this ISR are done. */
+/**
+ * Sends the new state to all brokers, responds to the leader, and completes reassignments that were waiting for this
+ * ISR.
+ */
 function finish(work: Work, requestId: number, outcomes: readonly Outcome[]): void {
   const { active } = work.state;
   if (active === null) return answerTopLevel(work, requestId, 'NOT_CONTROLLER');
@@ -185,7 +192,7 @@ function answerTopLevel(work: Work, requestId: number, error: ErrorName): void {
   });
 }
 
-/** What each partition's state is now, or why it was not changed. */
+/** Responds with each partition's current state or error. */
 function answer(work: Work, active: ActiveController, requestId: number, outcomes: readonly Outcome[]): void {
   const topics = new Map<string, ReturnType<typeof alterPartitionResponsePartitionData>[]>();
   for (const { key, error } of outcomes) {
@@ -210,7 +217,7 @@ function answer(work: Work, active: ActiveController, requestId: number, outcome
   }
   const answers = [...topics].map(([topicName, partitions]) => {
     const topicId = uuidFromBase64(mapGet(active.topics, topicName) ?? '');
-    // One that is not there stands under its id.
+    // For an unknown topic, `topicName` holds the requested id.
     return alterPartitionResponseTopicData({ topicId: topicId ?? topicName, partitions });
   });
   work.scope.effects.push({

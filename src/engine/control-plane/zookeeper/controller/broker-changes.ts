@@ -17,7 +17,7 @@ import {
 import type { Task } from './steps.ts';
 import { childrenOf, found, listen, read } from './zookeeper-calls.ts';
 
-/** Brokers that come and go (processBrokerChange). */
+/** Reads and watches the list of registered brokers (processBrokerChange). */
 export function readBrokerList(work: Work): void {
   awaitZooKeeper(work, [listen(BROKER_IDS_PATH)], { type: 'brokerList' });
 }
@@ -32,7 +32,10 @@ export function onBrokerList(work: Work, results: readonly ZkResult[]): void {
   );
 }
 
-/** The registrations that could be read, `results` in the order of `ids`. Before KIP-380 one of a broker is like any other of it. */
+/**
+ * Decodes the broker registrations in `results`, which is ordered like `ids`. Before KIP-380, registrations have no
+ * broker epoch.
+ */
 export function decodedBrokers(work: Work, ids: readonly BrokerId[], results: readonly ZkResult[]): LiveBroker[] {
   const { fencesBrokerEpochs } = work.state.config.features;
   return ids.flatMap((id, i) => {
@@ -43,7 +46,10 @@ export function decodedBrokers(work: Work, ids: readonly BrokerId[], results: re
   });
 }
 
-/** New, restarted in between (same id, higher epoch: gone and then new), and gone, in this order. */
+/**
+ * Handles new, bounced and dead brokers, in that order. A bounced broker (same id, higher epoch) is treated as a
+ * failure followed by a startup.
+ */
 export function onBrokerData(work: Work, ids: readonly BrokerId[], results: readonly ZkResult[]): void {
   const { active } = work.state;
   if (active === null) return;
@@ -58,7 +64,10 @@ export function onBrokerData(work: Work, ids: readonly BrokerId[], results: read
   runFirst(work, [...startup(fresh), ...failure(bounced.map((one) => one.id)), ...startup(bounced), ...failure(gone)]);
 }
 
-/** onBrokerStartup: the others hear of the brokers, they hear of everything, their replicas come online, and what waited for them goes on. */
+/**
+ * Returns the tasks of onBrokerStartup: update all brokers' metadata, bring the replicas online, and resume
+ * reassignments and deletions.
+ */
 function startup(brokers: readonly LiveBroker[]): Task[] {
   if (brokers.length === 0) return [];
   const ids = brokers.map((one) => one.id);
@@ -73,7 +82,10 @@ function startup(brokers: readonly LiveBroker[]): Task[] {
   ];
 }
 
-/** onBrokerFailure: leaders first, then the replicas go offline, and deletions that need them halt. */
+/**
+ * Returns the tasks of onBrokerFailure: elect new leaders, take the replicas offline, and halt the deletions that need
+ * them.
+ */
 function failure(brokers: readonly BrokerId[]): Task[] {
   if (brokers.length === 0) return [];
   return [
@@ -86,7 +98,7 @@ function failure(brokers: readonly BrokerId[]): Task[] {
   ];
 }
 
-/** Dead brokers leave the live set: in memory, before anything is written or said. */
+/** Removes dead brokers from the in-memory live set, before any write or request. */
 export function brokersGone(work: Work, brokers: readonly BrokerId[]): void {
   const { active } = work.state;
   if (active === null) return;
@@ -136,7 +148,10 @@ export function sendMetadata(work: Work, task: Extract<Task, { type: 'sendMetada
   sendBatch(work);
 }
 
-/** Where the brokers that are gone hosted nothing and nobody was elected, an UpdateMetadata of its own says who is alive. */
+/**
+ * Sends UpdateMetadata with the live brokers if the failure caused no other request, because the dead brokers hosted
+ * nothing and no leader was elected.
+ */
 export function metadataUnlessTold(work: Work, brokers: readonly BrokerId[]): void {
   const { active, current } = work.state;
   if (active === null || (current?.elected ?? 0) > 0) return;

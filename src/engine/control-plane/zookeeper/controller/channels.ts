@@ -40,7 +40,10 @@ import {
   type Work,
 } from './state.ts';
 
-/** ControllerChannelManager: one queue and one request under way per broker, repeated every 100 ms until it gets through. */
+/**
+ * ControllerChannelManager keeps one queue and one request in flight per broker, and retries a failed request at this
+ * interval.
+ */
 const RETRY_MS = 100;
 
 export function openChannel(work: Work, brokerId: BrokerId): void {
@@ -50,7 +53,7 @@ export function openChannel(work: Work, brokerId: BrokerId): void {
   updateActive(work, { channels: mapSet(active.channels, String(brokerId), channel) });
 }
 
-/** What was queued for a broker that is gone is dropped with its channel. */
+/** Closes a broker's channel and drops its queued requests. */
 export function closeChannel(work: Work, brokerId: BrokerId): void {
   const { active } = work.state;
   if (active === null) return;
@@ -63,7 +66,7 @@ export function closeAllChannels(work: Work): void {
     closeChannel(work, channel.brokerId);
 }
 
-/** Sends the head of every queue that has nothing under way. Returns network events that came at once. */
+/** Sends the first queued request on every idle channel. */
 export function pumpChannels(work: Work): void {
   const { active } = work.state;
   if (active === null) return;
@@ -104,7 +107,7 @@ function onChannelEvent(work: Work, event: NetworkEvent): void {
     return;
   }
   if (event.type !== 'failed') return;
-  // The same request goes out again after a pause; the order of the queue never changes.
+  // Retry the same request after a backoff, which preserves the queue order.
   work.scope.effects.push({
     type: 'setTimer',
     owner: CONTROLLER_OWNER,
@@ -113,7 +116,7 @@ function onChannelEvent(work: Work, event: NetworkEvent): void {
   });
 }
 
-/** What a broker says of the replicas it was told of is an event, unless it is no news: no replica of its is offline, now or before. */
+/** Queues an event for a LeaderAndIsr response, unless none of the broker's replicas is or was offline. */
 function noteReplicas(work: Work, brokerId: BrokerId, body: LeaderAndIsrResponse): void {
   const { active } = work.state;
   if (active === null || body.errorCode !== 0) return;
@@ -129,7 +132,9 @@ function noteReplicas(work: Work, brokerId: BrokerId, body: LeaderAndIsrResponse
   enqueue(work, { type: 'LeaderAndIsrResponseReceived', brokerId, offline, online: withError(0) });
 }
 
-/** What became of replicas of topics that are being deleted is an event. An error of the whole request is one of each replica. */
+/**
+ * Queues an event for the StopReplica results of topics that are being deleted. A top-level error fails every replica.
+ */
 function noteDeletions(
   work: Work,
   brokerId: BrokerId,

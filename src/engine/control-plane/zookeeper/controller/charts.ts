@@ -10,7 +10,7 @@ export type ReplicaState =
   | 'ReplicaDeletionSuccessful'
   | 'ReplicaDeletionIneligible';
 
-/** PartitionStateMachine's valid previous states, the other way round. */
+/** The transitions of Kafka's PartitionStateMachine, listed by source state. */
 export const PARTITION_CHART: Chart<PartitionState> = {
   initial: 'NonExistentPartition',
   states: {
@@ -23,7 +23,7 @@ export const PARTITION_CHART: Chart<PartitionState> = {
   },
 };
 
-/** ReplicaStateMachine's valid previous states, the other way round. */
+/** The transitions of Kafka's ReplicaStateMachine, listed by source state. */
 export const REPLICA_CHART: Chart<ReplicaState> = {
   initial: 'NonExistentReplica',
   states: {

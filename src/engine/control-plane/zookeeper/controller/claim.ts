@@ -1,4 +1,9 @@
-import { CONTROLLER_EPOCH_PATH, CONTROLLER_PATH, decodeController, encodeController } from '../../../protocol/znodes.ts';
+import {
+  CONTROLLER_EPOCH_PATH,
+  CONTROLLER_PATH,
+  decodeController,
+  encodeController,
+} from '../../../protocol/znodes.ts';
 import type { ZkResult } from '../client/contract.ts';
 import { startFailover } from './failover.ts';
 import { resign } from './resignation.ts';
@@ -6,9 +11,9 @@ import { awaitZooKeeper, beginEvent, type Work } from './state.ts';
 import type { ReadStep } from './steps.ts';
 import { read } from './zookeeper-calls.ts';
 
-/** Who is the controller, and the try to become it (KafkaController.elect, KafkaZkClient.registerControllerAndIncrementControllerEpoch). */
+/** Controller election (KafkaController.elect, KafkaZkClient.registerControllerAndIncrementControllerEpoch). */
 
-/** The watch is set on the znode whether it is there or not. */
+/** Reads `/controller` and watches it, whether or not it exists. */
 export function readController(work: Work): void {
   awaitZooKeeper(work, [{ op: 'exists', path: CONTROLLER_PATH, watch: true }, read(CONTROLLER_PATH)], {
     type: 'readController',
@@ -22,7 +27,7 @@ export function onController(work: Work, results: readonly ZkResult[]): void {
     const mine = id === work.state.config.brokerId && result.stat.ephemeralOwner === work.state.sessionId;
     work.state = { ...work.state, activeControllerId: id };
     if (work.state.active !== null && !mine) resign(work);
-    // A claim that was answered only by a lost connection: the znode says that it was ours.
+    // This session owns the znode, so an earlier attempt succeeded but its response was lost.
     if (work.state.active === null && mine) readEpochAsOwner(work);
     return;
   }
@@ -31,7 +36,7 @@ export function onController(work: Work, results: readonly ZkResult[]): void {
   awaitZooKeeper(work, [read(CONTROLLER_EPOCH_PATH)], { type: 'readEpoch' });
 }
 
-/** The epoch that our own claim has written. */
+/** Reads the controller epoch that this broker's successful attempt wrote. */
 function readEpochAsOwner(work: Work): void {
   awaitZooKeeper(work, [read(CONTROLLER_EPOCH_PATH)], { type: 'claim', epoch: -1, version: -1 });
 }
@@ -45,12 +50,12 @@ export function onEpoch(work: Work, result: ZkResult | undefined): void {
   );
 }
 
-/** It is there now, whoever made it. */
+/** Reads the epoch znode, which now exists whether this broker or another created it. */
 export function onEpochCreated(work: Work): void {
   awaitZooKeeper(work, [read(CONTROLLER_EPOCH_PATH)], { type: 'readEpoch' });
 }
 
-/** Both or neither: the znode, and an epoch that is higher by one. */
+/** Creates `/controller` and increments the controller epoch in one atomic multi. */
 function claim(work: Work, epoch: number, version: number): void {
   const data = encodeController(work.state.config.brokerId, work.scope.context.nowMs);
   awaitZooKeeper(
@@ -72,6 +77,6 @@ export function onClaim(work: Work, step: Extract<ReadStep, { type: 'claim' }>, 
   if (result?.ok === true && result.op === 'getData')
     return startFailover(work, { epoch: Number(result.data), epochVersion: result.stat.version });
   if (result?.ok === true) return startFailover(work, { epoch: step.epoch, epochVersion: step.version });
-  // Somebody was faster, or the same claim succeeded before: the znode tells.
+  // Either another broker won or a retry of this attempt had already succeeded. The znode shows which.
   readController(work);
 }

@@ -6,8 +6,9 @@ import type { ApiName, ResponseBodies } from '../../../protocol/generated/apis.t
 import type { ZkCall, ZkTold } from '../client/contract.ts';
 
 /**
- * The controller is code inside a broker's process and shares its ZooKeeper session. Zk tags, timers and connections of
- * this part have owner/prefix `controller`. The process forwards to it what is addressed to that owner, every zk watch and session change.
+ * The controller runs inside a broker's process and shares its ZooKeeper session. Its ZooKeeper tags, timers and
+ * connections have the owner or prefix `controller`. The process forwards it those inputs, and all watch events and
+ * session changes.
  */
 export interface ControllerConfig {
   readonly brokerId: BrokerId;
@@ -17,17 +18,17 @@ export interface ControllerConfig {
 }
 
 export type ControllerInput =
-  /** The broker has registered (again): its epoch. The first one starts the controller (watch `/controller`, elect). */
+  /** The broker has registered or re-registered. The controller then watches `/controller` and runs an election. */
   | { readonly type: 'registered'; readonly brokerEpoch: BrokerEpoch }
-  /** A request that only a controller serves; answer by `respond` with the same id. */
+  /** A controller request. The `respond` effect must carry the same id. */
   | { readonly type: 'request'; readonly requestId: number; readonly frame: RequestFrame }
-  /** The broker's configs are others from now on. */
+  /** The broker's configs have changed. */
   | { readonly type: 'configured'; readonly configs: Readonly<Record<string, string>> }
-  /** A topic's configs are others from now on. */
+  /** A topic's configs have changed. */
   | { readonly type: 'topicConfigured'; readonly topic: string; readonly uncleanElection: boolean }
-  /** The process is going down in order; resign without writing. */
+  /** The process is shutting down gracefully. The controller resigns without writing to ZooKeeper. */
   | { readonly type: 'shutdown' }
-  /** This broker's metadata cache has changed; told only while there are `delayedElections`. */
+  /** This broker's metadata cache has changed. Sent only while there are `delayedElections`. */
   | { readonly type: 'metadataUpdated'; readonly leaderOf: (topic: string, partition: PartitionId) => BrokerId }
   | ZkTold
   | SystemInput<WireMessage, never>;
@@ -44,7 +45,10 @@ export type ControllerEffect =
       };
     }[ApiName];
 
-/** APIs that the process hands to this part. CreateTopics, CreatePartitions and DeleteTopics are served by the broker part on the active controller's process (ZkAdminManager). */
+/**
+ * The APIs that the process routes to the controller. CreateTopics, CreatePartitions and DeleteTopics are served by the
+ * broker in the active controller's process (ZkAdminManager).
+ */
 export const CONTROLLER_APIS = [
   'AlterPartition',
   'ControlledShutdown',
@@ -56,7 +60,7 @@ export const CONTROLLER_APIS = [
 
 export type ElectionStrategy = 'offline' | 'reassign' | 'preferred' | 'controlledShutdown' | 'unclean' | 'newPartition';
 
-/** Domain events of the controller, in Kafka's words. */
+/** The controller's trace events. */
 export type ControllerTrace =
   | { readonly type: 'ControllerElected'; readonly brokerId: BrokerId; readonly controllerEpoch: ControllerEpoch }
   | { readonly type: 'ControllerResigned'; readonly brokerId: BrokerId; readonly controllerEpoch: ControllerEpoch }
@@ -70,7 +74,7 @@ export type ControllerTrace =
       readonly brokerIds: readonly BrokerId[];
       readonly controllerEpoch: ControllerEpoch;
     }
-  /** A broker said that a log dir of its failed; it is asked which replicas went with it. */
+  /** A broker reported a failed log dir. The controller sends it LeaderAndIsr to find the affected replicas. */
   | {
       readonly type: 'LogDirFailureHandled';
       readonly brokerIds: readonly BrokerId[];
@@ -79,10 +83,10 @@ export type ControllerTrace =
   | {
       readonly type: 'LeaderElected';
       readonly topic: string;
-      /** Base64, as it stands in the topic's znode. */
+      /** Base64, as in the topic's znode. */
       readonly topicId: string;
       readonly partition: PartitionId;
-      /** -1: nobody could be elected, the partition is offline. */
+      /** -1 if no replica could be elected and the partition is offline. */
       readonly leader: BrokerId;
       readonly leaderEpoch: LeaderEpoch;
       readonly isr: readonly BrokerId[];
@@ -90,11 +94,14 @@ export type ControllerTrace =
       readonly controllerEpoch: ControllerEpoch;
       readonly strategy: ElectionStrategy;
     }
-  /** The ISR in ZooKeeper changed without an election: by AlterPartition of the leader or by the controller taking a replica out. */
+  /**
+   * The ISR in ZooKeeper changed without an election, through AlterPartition or because the controller removed a
+   * replica.
+   */
   | {
       readonly type: 'IsrChanged';
       readonly topic: string;
-      /** Base64, as it stands in the topic's znode. */
+      /** Base64, as in the topic's znode. */
       readonly topicId: string;
       readonly partition: PartitionId;
       readonly leader: BrokerId;
@@ -105,11 +112,11 @@ export type ControllerTrace =
       readonly controllerEpoch: ControllerEpoch;
       readonly by: 'leader' | 'controller';
     }
-  /** A new epoch of the same leader, so that all hear of another assignment. */
+  /** The leader epoch was bumped without a leader change, to propagate a new assignment. */
   | {
       readonly type: 'LeaderEpochRaised';
       readonly topic: string;
-      /** Base64, as it stands in the topic's znode. */
+      /** Base64, as in the topic's znode. */
       readonly topicId: string;
       readonly partition: PartitionId;
       readonly leader: BrokerId;
@@ -133,7 +140,7 @@ export type ControllerTrace =
       readonly controllerEpoch: ControllerEpoch;
     }
   | { readonly type: 'TopicDeletionQueued'; readonly topic: string; readonly controllerEpoch: ControllerEpoch }
-  /** The deletion waits: for these brokers, or, where there is none, for a reassignment. */
+  /** The deletion is blocked by the brokers in `waitsFor`, or by a reassignment if that list is empty. */
   | {
       readonly type: 'TopicDeletionHalted';
       readonly topic: string;
@@ -145,7 +152,7 @@ export type ControllerTrace =
       readonly type: 'ReassignmentStarted';
       readonly topic: string;
       readonly partition: PartitionId;
-      /** All that are assigned while it lasts. */
+      /** The full replica set during the reassignment. */
       readonly replicas: readonly BrokerId[];
       readonly adding: readonly BrokerId[];
       readonly removing: readonly BrokerId[];

@@ -13,26 +13,29 @@ import type { ZkMultiOperation, ZkOperation, ZkResult } from '../client/contract
 import type { ControllerEffect, ControllerInput, ControllerTrace } from './contract.ts';
 import { newController, stepController, type ControllerState } from './controller.ts';
 
-/** A controller on broker 1 with a scripted ZooKeeper that answers at once, and brokers that take every request. For tests only. */
+/**
+ * A test controller on broker 1, with a fake ZooKeeper that responds immediately and fake brokers that accept every
+ * request.
+ */
 export interface TestController {
   state: ControllerState;
   nowUs: number;
   readonly znodes: Record<string, { data: string; version: number; czxid: number }>;
-  /** What went out to brokers, in order. */
+  /** The requests sent to brokers, in order. */
   readonly sent: { readonly to: number; readonly frame: RequestFrame }[];
   readonly responses: { readonly requestId: number; readonly api: ApiName; readonly body: ResponseBodies[ApiName] }[];
   readonly traces: ControllerTrace[];
-  /** Writes of state znodes, in order: `orders-0 {...}`. */
+  /** The data written to state znodes, in order. */
   readonly written: string[];
   readonly hosts: Record<number, number>;
   zxid: number;
   connections: number;
-  /** When each timer that is set goes off, in microseconds. */
+  /** The due time of each pending timer, in microseconds. */
   readonly timers: Record<string, number>;
-  /** Brokers that refuse connections, and those that cannot delete. */
+  /** Brokers that refuse connections, and brokers that fail to delete replicas. */
   readonly unreachable: Set<number>;
   readonly cannotDelete: Set<number>;
-  /** Answers of ZooKeeper that are held back; null: it answers at once. */
+  /** Delayed ZooKeeper responses, or null if ZooKeeper responds immediately. */
   held: ControllerInput[] | null;
 }
 
@@ -43,7 +46,10 @@ export interface TestOptions {
 
 const SESSION = '0100000000000001';
 
-/** Brokers with their epochs, and topics by assignment; `states` of partitions that exist already. */
+/**
+ * Creates an active controller with the given brokers and topic assignments. `states` holds the partition states that
+ * already exist.
+ */
 export function newTestController(
   brokerIds: readonly number[],
   topics: Readonly<Record<string, readonly (readonly number[])[]>>,
@@ -107,7 +113,7 @@ export function putBroker(test: TestController, id: number): void {
   put(test, `/brokers/ids/${id}`, JSON.stringify({ version: 5, host: `b${id}`, port: 9092 }));
 }
 
-/** Somebody else writes a znode, and the controller is told if it watches. */
+/** Writes a znode as another client would, and delivers the watch event to the controller. */
 export function writeZnode(
   test: TestController,
   path: string,
@@ -122,7 +128,7 @@ export function stateOf(test: TestController, key: string): unknown {
   return JSON.parse(test.znodes[statePath(key)]?.data ?? 'null');
 }
 
-/** The registrations of these brokers are gone, and the controller is told; what went out before is forgotten. */
+/** Clears the recorded output, deletes the brokers' registrations and delivers the watch event. */
 export function killBrokers(test: TestController, brokerIds: readonly number[]): void {
   forget(test);
   for (const id of brokerIds) delete test.znodes[`/brokers/ids/${id}`];
@@ -134,7 +140,7 @@ export function forget(test: TestController): void {
   test.written.length = 0;
 }
 
-/** Asks the controller; the answer stands in `responses`. */
+/** Sends a request to the controller. The response is recorded in `responses`. */
 export function ask<
   Api extends
     | 'ControlledShutdown'
@@ -169,7 +175,7 @@ export function answerOf<Api extends ApiName>(
   return found === undefined ? null : (found.body as ResponseBodies[Api]);
 }
 
-/** `LeaderAndIsr orders-0`, `UpdateMetadata (brokers 1,2)` and so on: what one broker was sent. */
+/** Returns the requests sent to one broker as text, such as `LeaderAndIsr orders-0 epoch 1`. */
 export function toldTo(test: TestController, brokerId: number): string[] {
   return test.sent.filter((one) => one.to === brokerId).map(({ frame }) => textOf(frame));
 }
@@ -188,7 +194,7 @@ function textOf(frame: RequestFrame): string {
   return `UpdateMetadata brokers ${frame.body.liveBrokers.map((one) => one.id).join()}${partitions.join(',')}`;
 }
 
-/** One input and everything that follows from it. */
+/** Processes one input and all the inputs that result from it. */
 export function step(test: TestController, input: ControllerInput): void {
   const inputs: ControllerInput[] = [input];
   for (let next = inputs.shift(); next !== undefined; next = inputs.shift()) {
@@ -207,14 +213,14 @@ export function step(test: TestController, input: ControllerInput): void {
   }
 }
 
-/** ZooKeeper answers what it was asked meanwhile, and at once from now on. */
+/** Delivers the delayed ZooKeeper responses and stops delaying. */
 export function release(test: TestController): void {
   const answers = test.held ?? [];
   test.held = null;
   for (const answer of answers) step(test, answer);
 }
 
-/** Time goes on until this timer. */
+/** Advances the clock to the named timer and fires it. */
 export function fire(test: TestController, name: string): void {
   const atUs = test.timers[name];
   if (atUs === undefined) throw new Error(`no timer ${name}`);
@@ -275,7 +281,7 @@ function deliver(test: TestController, connection: number, message: WireMessage)
   return [{ type: 'received', owner: 'controller', connection, message: response }];
 }
 
-/** Every replica has stopped, or deleted, as it was told; or its log dir has failed. */
+/** Builds a StopReplica response. Deletions fail with KAFKA_STORAGE_ERROR if `cannotDelete` is set. */
 function stopped(body: RequestBodies['StopReplica'], cannotDelete: boolean): ResponseBodies['StopReplica'] {
   return stopReplicaResponse({
     partitionErrors: body.topicStates.flatMap(({ topicName, partitionStates }) =>

@@ -16,8 +16,8 @@ import {
 
 const ELECT = { electionType: 0, timeoutMs: 5000 };
 
-describe('a broker is gone', () => {
-  test('leaders are elected before anybody hears who is alive: no broker sees a leader that is dead and has no successor', () => {
+describe('broker failure', () => {
+  test('elects new leaders before it sends the new list of live brokers', () => {
     const controller = newTestController([1, 2, 3], { orders: [[2, 3, 1]] });
     killBrokers(controller, [2]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 3, leader_epoch: 1, isr: [3, 1] });
@@ -27,14 +27,14 @@ describe('a broker is gone', () => {
     ]);
   });
 
-  test('where it hosted nothing, an UpdateMetadata tells that it is gone', () => {
+  test('sends only UpdateMetadata if the broker hosted no replicas', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2]] });
     killBrokers(controller, [3]);
     expect(controller.written).toEqual([]);
     expect(toldTo(controller, 2)).toEqual(['UpdateMetadata brokers 1,2']);
   });
 
-  test('partitions whose ISR it had left already are told too, and nothing is written: clients hear that the replica is offline', () => {
+  test('reports the replica offline without a write if it had already left the ISR', () => {
     const controller = newTestController(
       [1, 2, 3],
       { orders: [[1, 2, 3]] },
@@ -48,7 +48,7 @@ describe('a broker is gone', () => {
     ]);
   });
 
-  test('two that go at once leave the ISR one after the other, each with an epoch of its own', () => {
+  test('removes two failed brokers from the ISR one at a time, bumping the epoch for each', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2, 3]] });
     killBrokers(controller, [2, 3]);
     expect(controller.written.map((data) => JSON.parse(data) as object)).toMatchObject([
@@ -57,13 +57,13 @@ describe('a broker is gone', () => {
     ]);
   });
 
-  test('the last member stays in the ISR, and the partition has no leader', () => {
+  test('keeps the last ISR member and leaves the partition without a leader', () => {
     const controller = newTestController([1, 2], { orders: [[2]] });
     killBrokers(controller, [2]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: -1, leader_epoch: 1, isr: [2] });
   });
 
-  test('what recovers from an unclean election goes on recovering through elections, until its leader says otherwise', () => {
+  test('keeps the recovering flag of an unclean election across later elections', () => {
     const controller = newTestController(
       [1, 2, 3],
       { orders: [[3, 2, 1]] },
@@ -78,7 +78,7 @@ describe('a broker is gone', () => {
     });
   });
 
-  test('one that is back with a new epoch counts as new, restarted, gone: in this order', () => {
+  test('handles new, bounced and dead brokers in that order', () => {
     const controller = newTestController([1, 2, 3], {});
     putBroker(controller, 2);
     putBroker(controller, 4);
@@ -98,7 +98,7 @@ describe('a broker is gone', () => {
 });
 
 describe('before KIP-380', () => {
-  test('a broker that is back before the controller looks was never away: it is told nothing, and nobody else leads', () => {
+  test('misses a broker restart that completes before the controller reads the broker list', () => {
     const controller = newTestController(
       [1, 2, 3],
       { orders: [[2, 3, 1]] },
@@ -111,7 +111,7 @@ describe('before KIP-380', () => {
     expect([...toldTo(controller, 2), ...toldTo(controller, 3), ...controller.written]).toEqual([]);
   });
 
-  test('since then it is gone, another leads, and it is told all that it hosts', () => {
+  test("detects the same restart with broker epochs, elects a new leader and resends the broker's partitions", () => {
     const controller = newTestController([1, 2, 3], { orders: [[2, 3, 1]] });
     putBroker(controller, 2);
     killBrokers(controller, []);
@@ -120,8 +120,8 @@ describe('before KIP-380', () => {
   });
 });
 
-describe('taking over', () => {
-  test('brokers hear who is alive, then what they host; nobody is told everything a second time', () => {
+describe('controller failover', () => {
+  test('sends the live brokers first, then each partition state once', () => {
     const controller = newTestController(
       [1, 2],
       { orders: [[1, 2]] },
@@ -136,7 +136,7 @@ describe('taking over', () => {
 });
 
 describe('controlled shutdown', () => {
-  test('a follower is told to stop before and after it has left the ISR', () => {
+  test('sends StopReplica to a follower before and after it leaves the ISR', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     ask(controller, 7, 'ControlledShutdown', {
       brokerId: 2,
@@ -152,7 +152,7 @@ describe('controlled shutdown', () => {
   });
 });
 
-describe('elections that are asked for', () => {
+describe('ElectLeaders', () => {
   const elected = (): ReturnType<typeof newTestController> => {
     const controller = newTestController(
       [1, 2],
@@ -163,7 +163,7 @@ describe('elections that are asked for', () => {
     return controller;
   };
 
-  test("are answered when this broker's metadata cache shows the leader", () => {
+  test('responds once the local metadata cache shows the new leader', () => {
     const controller = elected();
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 2, leader_epoch: 4 });
     expect(answerOf(controller, 7, 'ElectLeaders')).toBeNull();
@@ -175,7 +175,7 @@ describe('elections that are asked for', () => {
     ]);
   });
 
-  test('or time out, though the leader was elected', () => {
+  test('times out if the metadata cache does not show the elected leader in time', () => {
     const controller = elected();
     step(controller, { type: 'timer', owner: 'controller', name: 'election-7' });
     expect(answerOf(controller, 7, 'ElectLeaders')?.replicaElectionResults[0]?.partitionResult[0]).toMatchObject({
@@ -184,7 +184,7 @@ describe('elections that are asked for', () => {
     expect(controller.state.delayedElections).toEqual([]);
   });
 
-  test('say why nobody could be elected, and which needed no election', () => {
+  test('returns per-partition errors for failed and unnecessary elections', () => {
     const controller = newTestController(
       [1],
       {
@@ -212,7 +212,7 @@ describe('producer ids', () => {
   const epochOf = (controller: ReturnType<typeof newTestController>, id: number): number =>
     controller.znodes[`/brokers/ids/${id}`]?.czxid ?? 0;
 
-  test('come in blocks of a thousand, each written before it is given', () => {
+  test('allocates blocks of 1000 and writes each to ZooKeeper before responding', () => {
     const controller = newTestController([1, 2], {});
     ask(controller, 7, 'AllocateProducerIds', { brokerId: 2, brokerEpoch: epochOf(controller, 2) });
     ask(controller, 8, 'AllocateProducerIds', { brokerId: 1, brokerEpoch: epochOf(controller, 1) });
@@ -231,7 +231,7 @@ describe('producer ids', () => {
     );
   });
 
-  test('are for brokers of the present registration only', () => {
+  test('rejects a stale broker epoch or an unregistered broker', () => {
     const controller = newTestController([1, 2], {});
     ask(controller, 7, 'AllocateProducerIds', { brokerId: 2, brokerEpoch: 1 });
     ask(controller, 8, 'AllocateProducerIds', { brokerId: 9, brokerEpoch: 1 });
@@ -279,7 +279,7 @@ describe('reassignment', () => {
   const topicOf = (controller: ReturnType<typeof newTestController>): object =>
     JSON.parse(controller.znodes['/brokers/topics/orders']?.data ?? 'null') as object;
 
-  test('the znode names all replicas, a new epoch tells them, and the new one begins to copy', () => {
+  test('writes the combined replica set, bumps the epoch and starts the new replica', () => {
     const controller = started([2, 3]);
     expect(topicOf(controller)).toMatchObject({
       partitions: { 0: [2, 3, 1] },
@@ -299,7 +299,7 @@ describe('reassignment', () => {
     });
   });
 
-  test('with all in sync: a leader among them, then the old one leaves and deletes, and the znode comes last', () => {
+  test('moves the leader, deletes the old replica and then writes the assignment once the target is in sync', () => {
     const controller = started([2, 3]);
     inSync(controller, [1, 2, 3]);
     expect(controller.written.map((data) => JSON.parse(data) as object)).toMatchObject([
@@ -318,7 +318,7 @@ describe('reassignment', () => {
     ]);
   });
 
-  test('what is in sync already needs two epochs only', () => {
+  test('takes only two leader epochs if the target is already in sync', () => {
     const controller = newTestController(
       [1, 2, 3],
       { orders: [[1, 2, 3]] },
@@ -331,7 +331,7 @@ describe('reassignment', () => {
     ]);
   });
 
-  test('taken back: the one that came goes again, and the assignment is what it was', () => {
+  test('deletes the added replica and restores the assignment when cancelled', () => {
     const controller = started([1, 2, 3]);
     ask(controller, 8, 'AlterPartitionReassignments', wish(null) as never);
     expect(topicOf(controller)).toMatchObject({
@@ -347,7 +347,7 @@ describe('reassignment', () => {
     });
   });
 
-  test('another target replaces the first', () => {
+  test('replaces a reassignment in progress with a new target', () => {
     const controller = started([1, 3]);
     ask(controller, 8, 'AlterPartitionReassignments', wish([1, 4]) as never);
     expect(topicOf(controller)).toMatchObject({
@@ -366,7 +366,7 @@ describe('reassignment', () => {
       [1, 9],
       'Replica assignment has brokers that are not alive. Replica list: ArrayBuffer(9), live broker list: Set(1, 2, 3, 4)',
     ],
-  ])('a wish for %j is refused and changes nothing', (replicas, message) => {
+  ])('rejects the target %j and changes nothing', (replicas, message) => {
     const controller = started(replicas);
     expect(answerOf(controller, 7, 'AlterPartitionReassignments')?.responses[0]?.partitions[0]).toMatchObject({
       errorCode: errorCode('INVALID_REPLICA_ASSIGNMENT'),
@@ -376,7 +376,7 @@ describe('reassignment', () => {
     expect(topicOf(controller)).toMatchObject({ partitions: { 0: [1, 2] } });
   });
 
-  test('one that is under way goes on when its new broker comes back, and with the next controller', () => {
+  test('resumes when the target broker restarts', () => {
     const controller = started([2, 3]);
     killBrokers(controller, [3]);
     putBroker(controller, 3);
@@ -386,7 +386,7 @@ describe('reassignment', () => {
     expect(toldTo(controller, 3)).toContain('LeaderAndIsr orders-0 epoch 2');
   });
 
-  test('/admin/reassign_partitions is obeyed as well, and emptied', () => {
+  test('executes and then deletes /admin/reassign_partitions', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2]] }, STATE);
     const path = '/admin/reassign_partitions';
     writeZnode(
@@ -400,7 +400,7 @@ describe('reassignment', () => {
   });
 });
 
-describe('deletion of a topic', () => {
+describe('topic deletion', () => {
   const path = '/admin/delete_topics';
   const deleted = (controller: ReturnType<typeof newTestController>): ReturnType<typeof newTestController> => {
     forget(controller);
@@ -410,7 +410,7 @@ describe('deletion of a topic', () => {
   const left = (controller: ReturnType<typeof newTestController>): string[] =>
     Object.keys(controller.znodes).filter((name) => name.includes('orders'));
 
-  test('brokers hear of it, replicas leave one by one, stop, delete; then every znode is gone', () => {
+  test("stops and deletes every replica, then removes the topic's znodes", () => {
     const controller = deleted(newTestController([1, 2, 3], { orders: [[1, 2, 3]] }));
     expect(controller.written.map((data) => JSON.parse(data) as object)).toMatchObject([
       { leader: -1, leader_epoch: 1, isr: [2, 3] },
@@ -425,7 +425,7 @@ describe('deletion of a topic', () => {
     expect(controller.traces.at(-1)).toMatchObject({ type: 'TopicDeleted', topic: 'orders' });
   });
 
-  test('with a dead broker it waits for its return, and the others have deleted meanwhile', () => {
+  test('deletes the live replicas and waits for a dead broker to return', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2, 3]] });
     killBrokers(controller, [3]);
     deleted(controller);
@@ -440,7 +440,7 @@ describe('deletion of a topic', () => {
     expect(left(controller)).toEqual([]);
   });
 
-  test('a wish for a topic that is not there is taken back', () => {
+  test('removes the deletion znode of an unknown topic', () => {
     const controller = newTestController([1, 2], {});
     deleted(controller);
     expect(left(controller)).toEqual([]);
@@ -448,7 +448,7 @@ describe('deletion of a topic', () => {
 });
 
 describe('state machines', () => {
-  test('a replica of a new topic is new, then online; one whose broker goes is offline', () => {
+  test("marks a new topic's replicas online, and a replica offline when its broker fails", () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     expect(Object.entries(mapObject(controller.state.active?.replicas))).toEqual([
       ['1/orders-0', 'OnlineReplica'],

@@ -64,7 +64,10 @@ import { isFenced } from './zookeeper-calls.ts';
 export { newController };
 export type { ControllerState };
 
-/** kafka.controller.KafkaController: one event at a time; an event that waits for ZooKeeper keeps all others waiting. */
+/**
+ * Steps the controller (kafka.controller.KafkaController). Events are processed one at a time, so an event that waits
+ * for ZooKeeper blocks the queue.
+ */
 export function stepController(
   state: ControllerState,
   input: ControllerInput,
@@ -121,7 +124,7 @@ function enqueueIfActive(work: Work, event: ControllerEvent): void {
   if (work.state.active !== null) enqueue(work, event);
 }
 
-/** Unclean elections that are allowed from now on are held at once. */
+/** Applies new configs, and triggers unclean elections if they have just been enabled. */
 function onConfigured(work: Work, input: Extract<ControllerInput, { type: 'configured' }>): void {
   const before = work.state.settings;
   work.state = { ...work.state, settings: controllerSettings(input.configs) };
@@ -174,7 +177,7 @@ function onTimer(work: Work, input: Extract<ControllerInput, { type: 'timer' }>)
   takeNetwork(work, onNetworkInput(work.state.net, input, work.scope));
 }
 
-/** Goes on with the event under way until it waits, and begins the next when it is done. */
+/** Runs the current event's tasks and then the queued events, until one waits for ZooKeeper or the queue is empty. */
 function runEvents(work: Work): void {
   for (;;) {
     const { current, queue } = work.state;
@@ -255,7 +258,10 @@ function beginRequest(work: Work, event: Extract<ControllerEvent, { type: 'Reque
   }
 }
 
-/** ZooKeeper answered what the event under way asked. A write that was refused because another is the controller ends it all. */
+/**
+ * Passes a ZooKeeper response to the current event. The controller resigns if a write was fenced by a newer controller
+ * epoch.
+ */
 function onAnswer(work: Work, tag: string, results: readonly ZkResult[]): void {
   const { current } = work.state;
   if (current === null || current.awaiting?.tag !== tag) return;
@@ -332,7 +338,7 @@ type PartitionStep = Extract<
   }
 >;
 
-/** Of topics and their partitions. */
+/** Dispatches the ZooKeeper results that concern topics and partitions. */
 function onPartitionStep(work: Work, step: PartitionStep, results: readonly ZkResult[]): void {
   switch (step.type) {
     case 'topicList':

@@ -30,8 +30,9 @@ import type { ReplicaOf, Task } from './steps.ts';
 import { childrenOf, guarded, listen } from './zookeeper-calls.ts';
 
 /**
- * TopicDeletionManager. A topic under `/admin/delete_topics` is deleted when all its replicas are there and none is being moved: brokers are told
- * that it goes, its replicas stop, then delete their logs, and when the last has answered its znodes go.
+ * Reads and watches `/admin/delete_topics` (TopicDeletionManager). A topic is deleted once all its replicas are online
+ * and none is being reassigned. The brokers are notified, the replicas stop and delete their logs, and the topic's
+ * znodes are removed last.
  */
 export function readDeletions(work: Work): void {
   awaitZooKeeper(work, [listen(DELETIONS_PATH)], { type: 'topicDeletions' });
@@ -62,7 +63,10 @@ function isTopicReassigned(active: ActiveController, topic: string): boolean {
   return partitionsOfTopic(active, topic).some(isBeingReassigned);
 }
 
-/** What a new controller finds under way: topics with replicas that are not there, or on the move, have to wait. */
+/**
+ * Queues the deletions that a new controller finds. Topics with offline replicas or a reassignment in progress are
+ * marked ineligible.
+ */
 export function initDeletions(work: Work, asked: readonly string[]): void {
   const { active } = work.state;
   if (active === null) return;
@@ -95,7 +99,7 @@ function union(a: readonly string[], b: readonly string[]): readonly string[] {
   return [...a, ...b.filter((one) => !a.includes(one))];
 }
 
-/** Only for topics that are to be deleted. */
+/** Marks topics as ineligible for deletion. Topics that are not queued for deletion are ignored. */
 export function markIneligible(work: Work, topics: readonly string[]): void {
   const { active } = work.state;
   if (active === null) return;
@@ -138,7 +142,7 @@ export function resumeDeletionOn(work: Work, brokers: readonly BrokerId[]): void
   ]);
 }
 
-/** What was to be deleted on brokers that are gone cannot be deleted now. */
+/** Fails the pending replica deletions on dead brokers. */
 export function failDeletionOn(work: Work, brokers: readonly BrokerId[]): void {
   const { active } = work.state;
   if (active !== null) failDeletion(work, replicasOn(active, brokers));
@@ -156,7 +160,7 @@ export function failDeletion(work: Work, replicas: readonly ReplicaOf[]): void {
   ]);
 }
 
-/** A broker has answered StopReplica: some of its replicas are deleted, some could not be. */
+/** Records which replicas a StopReplica request deleted and which it failed to delete. */
 export function onStopReplicaResponse(
   work: Work,
   {
@@ -190,7 +194,7 @@ function replicasOfTopic(active: ActiveController, topic: string): readonly Repl
   );
 }
 
-/** Whatever can go on: topics whose replicas are all deleted are done with, others begin, or begin again. */
+/** Completes the deletions whose replicas are all deleted, and starts or retries the eligible ones. */
 export function resumeDeletions(work: Work): void {
   const { active } = work.state;
   if (active === null || !work.state.settings.deletesTopics) return;
@@ -213,7 +217,7 @@ export function resumeDeletions(work: Work): void {
   ]);
 }
 
-/** onTopicDeletion: brokers hear that the topics go, and their replicas go offline and are deleted. */
+/** Returns the tasks of onTopicDeletion: notify the brokers, then take the replicas offline and delete them. */
 function beginDeletion(active: ActiveController, topics: readonly string[]): Task[] {
   const keysOf = (names: readonly string[]): readonly string[] =>
     names.flatMap((topic) => partitionsOfTopic(active, topic).map(keyOf));
@@ -232,7 +236,7 @@ export function deletionBegun(work: Work, topics: readonly string[]): void {
   if (active !== null) updateActive(work, { deletionStarted: union(active.deletionStarted, topics) });
 }
 
-/** onPartitionDeletion: replicas that are not there have failed already; the others stop, and then delete. */
+/** Stops and then deletes the online replicas, and marks the others ineligible (onPartitionDeletion). */
 export function deleteReplicas(work: Work, topics: readonly string[]): void {
   const { active } = work.state;
   if (active === null) return;
@@ -249,7 +253,7 @@ export function deleteReplicas(work: Work, topics: readonly string[]): void {
   ]);
 }
 
-/** The last replica is gone: so are the topic's znodes, its configuration, and the wish that it be deleted, in this order. */
+/** Deletes the topic's znodes, its config and its deletion marker, in that order. */
 export function completeDeletion(work: Work, topic: string): void {
   const { active } = work.state;
   if (active === null) return;
@@ -275,7 +279,7 @@ export function onDeletionCompleted(work: Work, topic: string): void {
   work.scope.effects.push({ type: 'trace', event: { type: 'TopicDeleted', topic, controllerEpoch: active.epoch } });
 }
 
-/** ControllerContext.removeTopic. */
+/** Removes a topic from the controller's state (ControllerContext.removeTopic). */
 export function forgetTopic(work: Work, topic: string): void {
   const { active } = work.state;
   if (active === null) return;

@@ -32,11 +32,11 @@ import { found, read } from './zookeeper-calls.ts';
 const PREFERRED = 0;
 const TIMER = 'election-';
 const NO_LEADER = -1;
-/** What an ApiError says beside its error. */
+/** Kafka's ApiError messages. */
 const NOT_NEEDED = 'Leader election not needed for topic partition.';
 const UNKNOWN_PARTITION = 'The partition does not exist.';
 
-/** Partitions that need no election are answered without one. */
+/** Starts the elections of an ElectLeaders request, skipping partitions that need none. */
 export function beginElection(work: Work, requestId: number, frame: RequestFrameOf<'ElectLeaders'>): void {
   const { active } = work.state;
   if (active === null) return;
@@ -54,7 +54,7 @@ export function beginElection(work: Work, requestId: number, frame: RequestFrame
     else if (isBeingDeleted(active, part.topic))
       preset.push({ key, error: 'INVALID_TOPIC_EXCEPTION', message: 'The topic is being deleted' });
     else if (needsElection(active, part, preferred)) keys.push(key);
-    // Whoever asks for all partitions does not hear of those that were right already.
+    // A request for all partitions omits those that need no election from the response.
     else if (topicPartitions !== null) preset.push({ key, error: 'ELECTION_NOT_NEEDED', message: NOT_NEEDED });
   }
   const deadlineUs = work.scope.context.nowUs + msToUs(Math.max(0, timeoutMs));
@@ -65,13 +65,19 @@ export function beginElection(work: Work, requestId: number, frame: RequestFrame
   ]);
 }
 
-/** An unclean election is for partitions whose leader is none or dead. */
+/**
+ * A preferred election is needed if the first replica is not the leader, and an unclean one if the leader is missing or
+ * dead.
+ */
 function needsElection(active: ActiveController, part: ControlledPartition, preferred: boolean): boolean {
   const leader = part.leaderAndIsr?.leader ?? NO_LEADER;
   return preferred ? leader !== part.replicas[0] : leader === NO_LEADER || !isLive(active, leader);
 }
 
-/** `/admin/preferred_replica_election`, the way of tools before KIP-460: held, and deleted whatever came of it. */
+/**
+ * Reads `/admin/preferred_replica_election`, which tools used before KIP-460. The znode is deleted after the elections,
+ * whatever their outcome.
+ */
 export function readZkElection(work: Work): void {
   awaitZooKeeper(work, [{ op: 'exists', path: PREFERRED_ELECTION_PATH, watch: true }, read(PREFERRED_ELECTION_PATH)], {
     type: 'zkElection',
@@ -94,11 +100,14 @@ export function onZkElection(work: Work, results: readonly ZkResult[]): void {
       : []),
     { type: 'deleteZnodes', paths: [PREFERRED_ELECTION_PATH] },
   ]);
-  // The watch is set anew, so that the next one is seen.
+  // Read the path again to restore the watch.
   enqueue(work, { type: 'ZkPreferredReplicaElection' });
 }
 
-/** The elections are over: refusals are known, and a leader that was elected is waited for in this broker's metadata cache (DelayedElectLeader). */
+/**
+ * Responds to ElectLeaders, or delays the response until the local metadata cache shows the elected leaders
+ * (DelayedElectLeader).
+ */
 export function answerElection(work: Work, task: Extract<Task, { type: 'answerElection' }>): void {
   const { active } = work.state;
   if (active === null) return;
@@ -118,7 +127,7 @@ export function answerElection(work: Work, task: Extract<Task, { type: 'answerEl
   });
 }
 
-/** The metadata cache may have changed: elections whose leaders it shows are answered. */
+/** Completes the delayed elections whose leaders now appear in the metadata cache. */
 export function onMetadataUpdated(work: Work, leaderOf: (topic: string, partition: number) => BrokerId): void {
   for (const election of work.state.delayedElections) {
     const waiting = election.expected.filter(({ key, leader }) => {
@@ -143,7 +152,10 @@ export function onMetadataUpdated(work: Work, leaderOf: (topic: string, partitio
   }
 }
 
-/** False for another timer. What the cache does not show in time is answered as timed out, though it was elected. */
+/**
+ * Times out a delayed election, even though its leaders were elected. Returns false if the timer is not an election
+ * timer.
+ */
 export function onElectionTimer(work: Work, name: string): boolean {
   if (!name.startsWith(TIMER)) return false;
   const election = work.state.delayedElections.find((one) => one.requestId === Number(name.slice(TIMER.length)));

@@ -9,7 +9,7 @@ import {
   type TestController,
 } from './controller.test-support.ts';
 
-/** Three replicas, preferred 1; 3 is not in sync. */
+/** Creates a controller with one partition on brokers 1, 2 and 3. */
 function newController(
   leader: number,
   isr: readonly number[],
@@ -27,15 +27,15 @@ function lastElection(controller: TestController): object | undefined {
   return controller.traces.findLast((event) => event.type === 'LeaderElected');
 }
 
-describe('the five strategies', () => {
-  test('offline: the first live member of the ISR in assignment order, and the ISR is what lives of it', () => {
+describe('leader election strategies', () => {
+  test('offline: elects the first live ISR member in assignment order and drops dead members', () => {
     const controller = newController(3, [3, 2, 1]);
     killBrokers(controller, [3]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, leader_epoch: 6, isr: [2, 1] });
     expect(lastElection(controller)).toMatchObject({ strategy: 'offline' });
   });
 
-  test('unclean: with nobody of the ISR there, any live replica when it is asked for, alone, and recovering', () => {
+  test('unclean: elects a live non-ISR replica on request, as the only ISR member, and marks it recovering', () => {
     const controller = newController(2, [2]);
     killBrokers(controller, [2]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: -1, isr: [2] });
@@ -56,7 +56,7 @@ describe('the five strategies', () => {
   test.each([
     ['of the broker', { 'unclean.leader.election.enable': 'true' }, null],
     ['of the topic', {}, '{"version":1,"config":{"unclean.leader.election.enable":"true"}}'],
-  ])('unclean: at once where the configuration %s allows it', (_, configs, topicConfig) => {
+  ])('unclean: runs automatically when the config %s enables it', (_, configs, topicConfig) => {
     const controller = newController(2, [2], configs);
     if (topicConfig !== null) controller.znodes['/config/topics/orders'] = { data: topicConfig, version: 0, czxid: 1 };
     killBrokers(controller, [2]);
@@ -68,7 +68,7 @@ describe('the five strategies', () => {
     });
   });
 
-  test('unclean: what a topic forbids, its brokers do not allow', () => {
+  test('unclean: the topic config overrides a broker config that enables it', () => {
     const controller = newController(2, [2], { 'unclean.leader.election.enable': 'true' });
     controller.znodes['/config/topics/orders'] = {
       data: '{"version":1,"config":{"unclean.leader.election.enable":"false"}}',
@@ -79,7 +79,7 @@ describe('the five strategies', () => {
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: -1, isr: [2] });
   });
 
-  test('preferred: the first replica if it is in sync, and the ISR stays as it is', () => {
+  test('preferred: elects the first replica if it is in sync and keeps the ISR', () => {
     const controller = newController(2, [2, 1]);
     ask(controller, 7, 'ElectLeaders', {
       electionType: 0,
@@ -90,7 +90,7 @@ describe('the five strategies', () => {
     expect(lastElection(controller)).toMatchObject({ strategy: 'preferred' });
   });
 
-  test('controlled shutdown: another in-sync replica, without the broker that goes', () => {
+  test('controlled shutdown: elects another ISR member and removes the stopping broker', () => {
     const controller = newController(1, [1, 2]);
     ask(controller, 7, 'ControlledShutdown', { brokerId: 1, brokerEpoch: -1 });
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 2, leader_epoch: 6, isr: [2] });
@@ -99,7 +99,7 @@ describe('the five strategies', () => {
     expect(toldTo(controller, 1)[0]).toBe('LeaderAndIsr orders-0 epoch 6');
   });
 
-  test('controlled shutdown: with nobody else in sync it goes on leading, and is told so', () => {
+  test('controlled shutdown: reports the partition as remaining if no other replica is in sync', () => {
     const controller = newController(1, [1]);
     ask(controller, 7, 'ControlledShutdown', { brokerId: 1, brokerEpoch: -1 });
     expect(controller.written).toEqual([]);
@@ -108,7 +108,7 @@ describe('the five strategies', () => {
     ]);
   });
 
-  test('reassignment: the first in-sync replica of those that are wanted, and the ISR stays until the others leave', () => {
+  test('reassignment: elects the first in-sync target replica and keeps the ISR', () => {
     const controller = newController(1, [1, 2, 3]);
     const partitions = [{ partitionIndex: 0, replicas: [3, 2] }];
     ask(controller, 7, 'AlterPartitionReassignments', { timeoutMs: 60_000, topics: [{ name: 'orders', partitions }] });

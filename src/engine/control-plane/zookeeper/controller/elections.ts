@@ -12,16 +12,21 @@ import {
 } from './state.ts';
 import type { Outcome } from './steps.ts';
 
-/** Election and PartitionLeaderElectionAlgorithms: pure choices. Null: nobody can be elected. */
+/**
+ * The outcome of a leader election (Election, PartitionLeaderElectionAlgorithms). The pure functions below return null
+ * if no replica is eligible.
+ */
 export interface Elected {
   readonly leader: BrokerId;
   readonly isr: readonly BrokerId[];
   readonly unclean: boolean;
-  /** Brokers that hear LeaderAndIsr. */
+  /** The brokers that receive LeaderAndIsr. */
   readonly recipients: readonly BrokerId[];
 }
 
-/** How an election is held: what the state znode says now, and whether a replica outside the ISR may lead. */
+/**
+ * The inputs of an election: the stored state, the strategy, and whether a replica outside the ISR may become leader.
+ */
 export interface Ballot {
   readonly current: LeaderAndIsr;
   readonly strategy: ElectionStrategy;
@@ -41,7 +46,10 @@ export function elect(active: ActiveController, part: ControlledPartition, ballo
   }
 }
 
-/** The first online member of the ISR in assignment order; if there is none and it is allowed, the first online replica. */
+/**
+ * Elects the first online ISR member in assignment order, or else the first online replica if unclean election is
+ * allowed.
+ */
 function electOffline(
   active: ActiveController,
   part: ControlledPartition,
@@ -60,7 +68,7 @@ function electOffline(
   return any === undefined ? null : { leader: any, isr: [any], unclean: true, recipients };
 }
 
-/** The preferred replica, if it is online and in the ISR; the ISR stays. */
+/** Elects the preferred replica if it is online and in the ISR. The ISR does not change. */
 function electPreferred(active: ActiveController, part: ControlledPartition, current: LeaderAndIsr): Elected | null {
   const preferred = part.replicas[0];
   if (
@@ -72,7 +80,7 @@ function electPreferred(active: ActiveController, part: ControlledPartition, cur
   return { leader: preferred, isr: current.isr, unclean: false, recipients: part.replicas };
 }
 
-/** The first of the target replicas that is online and in the ISR; the ISR stays. */
+/** Elects the first target replica that is online and in the ISR. The ISR does not change. */
 function electForReassignment(
   active: ActiveController,
   part: ControlledPartition,
@@ -85,7 +93,7 @@ function electForReassignment(
   return leader === undefined ? null : { leader, isr: current.isr, unclean: false, recipients };
 }
 
-/** The first live ISR member that is not going down; those that are leave the ISR. */
+/** Elects the first live ISR member and removes brokers that are shutting down from the ISR. */
 function electForShutdown(active: ActiveController, part: ControlledPartition, current: LeaderAndIsr): Elected | null {
   const recipients = onlineReplicas(active, part, true);
   const leader = recipients.find((id) => current.isr.includes(id) && isLive(active, id));
@@ -102,7 +110,7 @@ const STRATEGY_NAMES: Readonly<Record<ElectionStrategy, string>> = {
   newPartition: 'OfflinePartitionLeaderElectionStrategy(false)',
 };
 
-/** Why nobody could be elected (StateChangeFailedException). */
+/** Returns the error for a failed election (StateChangeFailedException). */
 export function electionFailure(key: string, strategy: ElectionStrategy): Outcome {
   const error = strategy === 'preferred' ? 'PREFERRED_LEADER_NOT_AVAILABLE' : 'ELIGIBLE_LEADERS_NOT_AVAILABLE';
   return {

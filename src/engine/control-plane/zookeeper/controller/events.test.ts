@@ -18,8 +18,8 @@ import {
 
 const SECOND_US = 1_000_000;
 
-describe('the queue of events', () => {
-  test('while one waits for ZooKeeper the others wait for it, in order; the same news does not wait twice', () => {
+describe('event queue', () => {
+  test('queues events in order and drops duplicates while one waits for ZooKeeper', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     controller.held = [];
     killBrokers(controller, [2]);
@@ -37,10 +37,10 @@ describe('the queue of events', () => {
   });
 });
 
-describe('giving up', () => {
+describe('resignation', () => {
   const ANOTHER = '{"version":2,"brokerid":2,"timestamp":"1","kraftControllerEpoch":-1}';
 
-  test('who reads that another is the controller resigns, and refuses what was asked of it', () => {
+  test('resigns and rejects requests when /controller names another broker', () => {
     const controller = newTestController([1, 2], {});
     writeZnode(controller, '/controller', ANOTHER, { path: '/controller', kind: 'dataChanged' });
     expect(controller.state).toMatchObject({ active: null, activeControllerId: 2 });
@@ -49,7 +49,7 @@ describe('giving up', () => {
     expect(answerOf(controller, 7, 'ListPartitionReassignments')?.errorCode).toBe(errorCode('NOT_CONTROLLER'));
   });
 
-  test('who has not heard of it yet finds another epoch at its next write, which changes nothing', () => {
+  test('resigns without changing state when a write finds a newer controller epoch', () => {
     const controller = newTestController([1, 2, 3], { orders: [[2, 3, 1]] });
     const { version } = controller.znodes['/controller_epoch'] ?? { version: 0 };
     controller.znodes['/controller_epoch'] = { data: '2', version: version + 1, czxid: 0 };
@@ -61,8 +61,8 @@ describe('giving up', () => {
   });
 });
 
-describe('the balance of leaders', () => {
-  /** Broker 1 is preferred for ten partitions and does not lead the first `others` of them. */
+describe('automatic leader rebalancing', () => {
+  /** Broker 1 is the preferred leader of ten partitions, but broker 2 leads the first `others`. */
   const unbalanced = (others: number, configs: Readonly<Record<string, string>> = {}): TestController => {
     const partitions = Array.from({ length: 10 }, (_, i) => i);
     const states = partitions.map((i) => [
@@ -81,7 +81,7 @@ describe('the balance of leaders', () => {
       event.type === 'LeaderElected' && event.strategy === 'preferred' ? [event.partition] : [],
     );
 
-  test('is looked at five seconds after taking over and then every leader.imbalance.check.interval.seconds', () => {
+  test('runs five seconds after failover and then every leader.imbalance.check.interval.seconds', () => {
     const controller = unbalanced(0);
     expect(controller.timers['rebalance']).toBe(controller.nowUs + 5 * SECOND_US);
     fire(controller, 'rebalance');
@@ -89,7 +89,7 @@ describe('the balance of leaders', () => {
     expect(unbalanced(0, { 'auto.leader.rebalance.enable': 'false' }).timers['rebalance']).toBeUndefined();
   });
 
-  test('is restored where a broker lacks more than leader.imbalance.per.broker.percentage, and where it is in sync', () => {
+  test('elects in-sync preferred replicas when the imbalance exceeds leader.imbalance.per.broker.percentage', () => {
     const even = unbalanced(1);
     fire(even, 'rebalance');
     expect(moved(even)).toEqual([]);
@@ -102,8 +102,8 @@ describe('the balance of leaders', () => {
   });
 });
 
-describe('the way to a broker', () => {
-  test('what cannot be said is said again every 100 ms, first things first; other brokers do not wait', () => {
+describe('broker channels', () => {
+  test('retries a failed request every 100 ms, in order, without blocking other brokers', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     forget(controller);
     controller.unreachable.add(3);
@@ -121,7 +121,7 @@ describe('the way to a broker', () => {
     ]);
   });
 
-  test('every request names the epochs of the controller and of the broker it is for', () => {
+  test("includes the controller epoch and the recipient's broker epoch in every request", () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     const epochs = controller.sent.flatMap(({ to, frame }) =>
       'controllerEpoch' in frame.body && 'brokerEpoch' in frame.body
@@ -134,14 +134,14 @@ describe('the way to a broker', () => {
   });
 });
 
-describe('brokers that come and go', () => {
+describe('broker failures and restarts', () => {
   const comeBack = (controller: TestController, id: number): void => {
     forget(controller);
     putBroker(controller, id);
     step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/ids' });
   };
 
-  test('each loss is an epoch: the last in sync keeps its place, and leads again when it returns', () => {
+  test('bumps the epoch on each failure and re-elects the last ISR member when it returns', () => {
     const controller = newTestController(
       [1, 2, 3, 4],
       { orders: [[1, 2, 3]] },
@@ -160,7 +160,7 @@ describe('brokers that come and go', () => {
     ]);
   });
 
-  test('one that comes hears of all partitions, then what it hosts; the ISR is for it to win back', () => {
+  test('sends a restarted broker all metadata and then its partitions, without adding it to the ISR', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2]], payments: [[3, 1]] });
     killBrokers(controller, [2]);
     comeBack(controller, 2);
@@ -172,7 +172,7 @@ describe('brokers that come and go', () => {
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, isr: [1] });
   });
 
-  test('a partition with a single replica is not moved by a controlled shutdown, and is offline when its broker goes', () => {
+  test('skips a single-replica partition in a controlled shutdown and marks it offline when the broker stops', () => {
     const controller = newTestController([1, 2], { orders: [[2]] });
     ask(controller, 7, 'ControlledShutdown', { brokerId: 2, brokerEpoch: -1 });
     expect(answerOf(controller, 7, 'ControlledShutdown')).toMatchObject({ errorCode: 0, remainingPartitions: [] });
@@ -183,7 +183,7 @@ describe('brokers that come and go', () => {
 });
 
 describe('topics', () => {
-  test('a new partition without any live replica stays new until one comes', () => {
+  test('keeps a partition in the New state until one of its replicas is live', () => {
     const controller = newTestController([1], { orders: [[2, 3]] });
     expect(stateOf(controller, 'orders-0')).toBeNull();
     putBroker(controller, 3);
@@ -194,7 +194,7 @@ describe('topics', () => {
   const grown =
     '{"version":3,"topic_id":"AAECAwQFBgcICQoLDA0ODw","partitions":{"0":[1,2],"1":[2,1]},"adding_replicas":{},"removing_replicas":{}}';
 
-  test('one that grows gets its new partitions, and the old ones hear nothing', () => {
+  test('creates added partitions without notifying the existing ones', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     forget(controller);
     writeZnode(controller, '/brokers/topics/orders', grown, { path: '/brokers/topics/orders', kind: 'dataChanged' });
@@ -203,7 +203,7 @@ describe('topics', () => {
     expect(toldTo(controller, 1)[0]).toBe('LeaderAndIsr orders-1 epoch 0');
   });
 
-  test('one that is being deleted does not grow', () => {
+  test('reverts partitions added to a topic that is being deleted', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2]] });
     killBrokers(controller, [2]);
     writeZnode(controller, '/admin/delete_topics/orders', '', {
@@ -217,7 +217,7 @@ describe('topics', () => {
     expect(stateOf(controller, 'orders-1')).toBeNull();
   });
 
-  test('a broker that cannot delete its replica halts the deletion; it is tried again when that broker comes back', () => {
+  test('halts a deletion when a broker fails to delete its replica, and retries when it restarts', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
     controller.cannotDelete.add(2);
     writeZnode(controller, '/admin/delete_topics/orders', '', {
@@ -231,7 +231,7 @@ describe('topics', () => {
     killBrokers(controller, []);
     expect(controller.traces.at(-1)).toMatchObject({ type: 'TopicDeleted', topic: 'orders' });
     expect(controller.znodes['/brokers/topics/orders']).toBeUndefined();
-    // What was deleted once is not asked for again.
+    // A replica that was already deleted gets no second delete request.
     expect(toldTo(controller, 1).filter((text) => text.endsWith('delete'))).toEqual([]);
   });
 });

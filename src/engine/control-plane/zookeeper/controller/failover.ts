@@ -36,7 +36,7 @@ import type { FailoverLists, ReadStep, ReplicaOf, Task } from './steps.ts';
 import { takeTopic } from './topic-changes.ts';
 import { childrenOf, found, guarded, listen, read } from './zookeeper-calls.ts';
 
-/** onControllerFailover: watches first, then everything is read, and then all brokers hear of it. */
+/** Starts onControllerFailover, which sets watches, reads the cluster state and then sends it to all brokers. */
 export function startFailover(work: Work, claim: { readonly epoch: number; readonly epochVersion: number }): void {
   const { brokerId } = work.state.config;
   work.state = { ...work.state, active: newActive(claim.epoch, claim.epochVersion), activeControllerId: brokerId };
@@ -44,7 +44,7 @@ export function startFailover(work: Work, claim: { readonly epoch: number; reado
     type: 'trace',
     event: { type: 'ControllerElected', brokerId, controllerEpoch: claim.epoch },
   });
-  // The first controller of all says that features are on (maybeSetupFeatureVersioning).
+  // The cluster's first controller enables feature versioning (maybeSetupFeatureVersioning).
   awaitZooKeeper(
     work,
     [{ op: 'create', path: FEATURE_PATH, data: FEATURE_DATA, ephemeral: false, sequential: false }],
@@ -65,7 +65,7 @@ export function onFailoverLists(work: Work, results: readonly ZkResult[]): void 
   };
   const below = (path: string, result: ZkResult | undefined): readonly string[] =>
     childrenOf(result).map((name) => `${path}/${name}`);
-  // Whatever they tell, reading it all will find out.
+  // Pending notifications can be deleted, because failover reads the full state anyway.
   const stale = [...below(LOG_DIR_EVENTS_PATH, results[3]), ...below(ISR_CHANGES_PATH, results[4])];
   if (stale.length === 0) return readCluster(work, lists);
   awaitZooKeeper(
@@ -124,7 +124,10 @@ export function onFailoverStates(
   finishFailover(work, step.deletions);
 }
 
-/** Channels open, brokers are told of each other, replicas come on- and offline, partitions without a leader get one; then what was under way goes on. */
+/**
+ * Opens the channels, sends metadata, starts the state machines, and resumes pending reassignments, deletions and
+ * elections.
+ */
 function finishFailover(work: Work, deletions: readonly string[]): void {
   const { active } = work.state;
   if (active === null) return;
@@ -146,7 +149,10 @@ const GO_ON: readonly Task[] = [
   { type: 'readZkElection' },
 ];
 
-/** ReplicaStateMachine.startup: replicas of dead brokers begin where a deletion that failed would leave them. */
+/**
+ * Initializes the replica states (ReplicaStateMachine.startup). Replicas on dead brokers start as
+ * ReplicaDeletionIneligible.
+ */
 function startReplicas(work: Work): readonly Task[] {
   const { active } = work.state;
   if (active === null) return [];

@@ -26,9 +26,11 @@ import {
 import type { ReadStep } from './steps.ts';
 import { childrenOf, found, listen, read } from './zookeeper-calls.ts';
 
-/** What brokers tell the controller by sequential znodes: log dirs that failed, and (before KIP-497) ISRs that they changed themselves. */
+/**
+ * Handles the notifications that brokers write as sequential znodes: log dir failures and, before KIP-497, ISR changes.
+ */
 
-/** processLogDirEventNotification: which brokers lost a log dir is in the data of the events. */
+/** Reads the log dir failure notifications, each of which names a broker (processLogDirEventNotification). */
 export function readLogDirEvents(work: Work): void {
   awaitZooKeeper(work, [listen(LOG_DIR_EVENTS_PATH)], { type: 'logDirEvents' });
 }
@@ -43,7 +45,10 @@ export function onLogDirEvents(work: Work, results: readonly ZkResult[]): void {
   );
 }
 
-/** onBrokerLogDirFailure: LeaderAndIsr for all that the brokers host; what they refuse with KAFKA_STORAGE_ERROR is offline. */
+/**
+ * Sends the brokers LeaderAndIsr for all their replicas (onBrokerLogDirFailure). A KAFKA_STORAGE_ERROR in the response
+ * identifies an offline replica.
+ */
 export function onLogDirEventData(work: Work, paths: readonly string[], results: readonly ZkResult[]): void {
   const { active } = work.state;
   if (active === null) return;
@@ -60,8 +65,8 @@ export function onLogDirEventData(work: Work, paths: readonly string[], results:
 }
 
 /**
- * processLeaderAndIsrResponseReceived: replicas whose log dir has failed are offline from now on. Those that were not known to be go through
- * onReplicasBecomeOffline: what they led is offline in memory, gets new leaders, and then they leave their ISRs.
+ * Records the replicas on failed log dirs (processLeaderAndIsrResponseReceived). Partitions led by newly offline
+ * replicas get new leaders, and then those replicas leave their ISRs (onReplicasBecomeOffline).
  */
 export function onLeaderAndIsrResponse(
   work: Work,
@@ -92,7 +97,10 @@ export function onLeaderAndIsrResponse(
   ]);
 }
 
-/** processIsrChangeNotification: the states of the partitions that are named are read anew, and all brokers hear of them. */
+/**
+ * Rereads the partition states named in ISR change notifications and sends them to all brokers
+ * (processIsrChangeNotification).
+ */
 export function readIsrChanges(work: Work): void {
   awaitZooKeeper(work, [listen(ISR_CHANGES_PATH)], { type: 'isrChanges' });
 }
@@ -122,7 +130,9 @@ export function onIsrChangeData(work: Work, paths: readonly string[], results: r
   );
 }
 
-/** The state of a partition that is being reassigned has changed under a watch: its ISR may be complete now. */
+/**
+ * Rereads the watched state of a partition that is being reassigned, because the target replicas may now be in sync.
+ */
 export function readWatchedState(work: Work, key: string): void {
   const part = work.state.active === null ? undefined : partitionOf(work.state.active, key);
   if (part === undefined || !isBeingReassigned(part)) return;

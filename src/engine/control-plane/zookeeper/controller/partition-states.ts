@@ -18,7 +18,10 @@ import {
 import type { PlannedWrite, Task } from './steps.ts';
 import { guarded } from './zookeeper-calls.ts';
 
-/** PartitionStateMachine. A transition that its chart does not have is left out, as in Kafka, which logs it. */
+/**
+ * Moves partitions to a state (PartitionStateMachine). Invalid transitions are skipped, as in Kafka, which only logs
+ * them.
+ */
 export function partitionsTo(work: Work, { keys, state }: Extract<Task, { type: 'partitionsTo' }>): void {
   const event = { NewPartition: 'NEW', OfflinePartition: 'OFFLINE', NonExistentPartition: 'NON_EXISTENT' }[state];
   for (const key of keys) {
@@ -29,7 +32,7 @@ export function partitionsTo(work: Work, { keys, state }: Extract<Task, { type: 
   }
 }
 
-/** partitionsWithOfflineLeader → OfflinePartition: in memory, before anything is written or said. */
+/** Moves partitionsWithOfflineLeader to OfflinePartition in memory, before any write or request. */
 export function offlineLeaders(work: Work): void {
   const { active } = work.state;
   if (active === null) return;
@@ -42,7 +45,7 @@ export function offlineLeaders(work: Work): void {
   partitionsTo(work, { type: 'partitionsTo', keys: parts.map(keyOf), state: 'OfflinePartition' });
 }
 
-/** triggerOnlinePartitionStateChange: whatever is new or offline gets a leader if it can. */
+/** Tries to elect leaders for all new and offline partitions (triggerOnlinePartitionStateChange). */
 export function triggerOnline(work: Work, topic: string | null): void {
   const { active } = work.state;
   if (active === null) return;
@@ -61,7 +64,10 @@ export function triggerOnline(work: Work, topic: string | null): void {
     });
 }
 
-/** To OnlinePartition: a first state for what is new, an election for the rest; then the brokers hear of both. */
+/**
+ * Moves partitions to OnlinePartition by initializing the new ones and electing leaders for the rest, then notifies the
+ * brokers.
+ */
 export function partitionsOnline(
   work: Work,
   { keys, strategy, allowUnclean }: Extract<Task, { type: 'partitionsOnline' }>,
@@ -84,7 +90,10 @@ export function partitionsOnline(
   if (fresh.length > 0) initialize(work, fresh);
 }
 
-/** initializeLeaderAndIsrForPartitions: the first online replica leads, all online ones are in sync; without one the partition stays new. */
+/**
+ * Writes the initial state, with the online replicas as the ISR and the first as leader
+ * (initializeLeaderAndIsrForPartitions). A partition with no online replica stays new.
+ */
 function initialize(work: Work, parts: readonly ControlledPartition[]): void {
   const { active } = work.state;
   if (active === null) return;

@@ -10,7 +10,7 @@ import { awaitZooKeeper, type ReadStep, type Work } from './state.ts';
 /** ProducerIdsBlock.PRODUCER_ID_BLOCK_SIZE. */
 const BLOCK_SIZE = 1000;
 
-/** AllocateProducerIds (KafkaController.processAllocateProducerIds): the next block of ids for a broker that is registered. */
+/** Allocates the next block of producer ids to a registered broker (KafkaController.processAllocateProducerIds). */
 export function allocateProducerIds(
   work: Work,
   requestId: number,
@@ -35,7 +35,7 @@ function refuse(work: Work, requestId: number, error: ErrorName): void {
 interface Allocation {
   readonly requestId: number;
   readonly brokerId: BrokerId;
-  /** First id of a block that was written without our knowing whether it came through. */
+  /** The first id of a block whose write may or may not have succeeded. */
   readonly written: number | null;
 }
 
@@ -46,7 +46,10 @@ function readBlock(work: Work, allocation: Allocation): void {
   });
 }
 
-/** The block after the last one is written over it; a write that was repeated after a lost connection is known by its content. */
+/**
+ * Writes the block that follows the stored one. A write that succeeded before a connection loss is recognized by its
+ * content.
+ */
 export function onProducerIdsRead(
   work: Work,
   step: Extract<ReadStep, { type: 'readProducerIds' }>,

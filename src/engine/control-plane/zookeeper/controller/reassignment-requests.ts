@@ -28,7 +28,10 @@ import {
 } from './state.ts';
 import type { Outcome } from './steps.ts';
 
-/** AlterPartitionReassignments (processApiPartitionReassignment): answered when all that can be done is under way, not when it is complete. */
+/**
+ * Handles AlterPartitionReassignments (processApiPartitionReassignment). It responds once the reassignments have
+ * started, not when they complete.
+ */
 export function beginReassignments(
   work: Work,
   requestId: number,
@@ -55,14 +58,14 @@ export function beginReassignments(
   );
   const granted = tasks.flatMap((task) => (task.type === 'reassign' ? [task.key] : []));
   runFirst(work, [
-    // The latest word counts: what stands in ZooKeeper for the same partitions goes.
+    // The request supersedes entries for the same partitions in `/admin/reassign_partitions`.
     ...(granted.length > 0 ? [{ type: 'trimZkReassignment', keys: granted } as const] : []),
     ...tasks,
     { type: 'answerReassignments', requestId, outcomes },
   ]);
 }
 
-/** validateReplicas, in Kafka's words and as Scala prints its lists. */
+/** Validates a target replica list (validateReplicas). The messages match Kafka's, including Scala's list format. */
 function problemOf(active: ActiveController, key: string, replicas: readonly BrokerId[]): Outcome | null {
   const refuse = (message: string): Outcome => ({ key, error: 'INVALID_REPLICA_ASSIGNMENT', message });
   if (replicas.length === 0) return refuse('Empty replica list specified in partition reassignment.');
@@ -106,7 +109,9 @@ export function answerReassignments(work: Work, requestId: number, outcomes: rea
   });
 }
 
-/** ListPartitionReassignments: of the partitions that are asked about, or of all, those under way. */
+/**
+ * Responds to ListPartitionReassignments with the reassignments in progress, for the requested partitions or for all.
+ */
 export function listReassignments(
   work: Work,
   requestId: number,

@@ -40,9 +40,14 @@ import type { Outcome, ReadStep, Task } from './steps.ts';
 import { found, guarded, read } from './zookeeper-calls.ts';
 
 /**
- * Reassignment of replicas (KIP-455, KafkaController.onPartitionReassignment). U: the topic's znode names all replicas, with those that come and
- * those that go. A, until all that are wanted are in sync: a new epoch, and the new ones start to copy. B: a leader among the wanted ones and a
- * new epoch, the others leave the ISR with one more and are deleted, and the znode says what is left, last.
+ * Starts or continues a reassignment (KIP-455, KafkaController.onPartitionReassignment), in Kafka's three phases.
+ *
+ * U: write the full replica set, with the adding and removing replicas, to the topic's znode.
+ *
+ * A: bump the leader epoch and start the new replicas.
+ *
+ * B, once the target replicas are in sync: make one of them leader in a new epoch, remove the others from the ISR in
+ * another, delete them, and write the final assignment.
  */
 export function reassign(work: Work, { key, assignment }: Extract<Task, { type: 'reassign' }>): void {
   const { active } = work.state;
@@ -59,13 +64,16 @@ export function reassign(work: Work, { key, assignment }: Extract<Task, { type: 
   });
   runFirst(work, [
     { type: 'writeAssignment', key, assignment },
-    // Of an earlier reassignment that this one replaces.
+    // These replicas belong only to the reassignment that this one replaces.
     ...stopRemoved(key, unneeded),
     { type: 'proceedReassignment', key },
   ]);
 }
 
-/** The whole topic's assignment is in one znode; in memory it is only when it is written. */
+/**
+ * Rewrites the topic's znode, which holds all its partitions. The in-memory assignment changes only after the write
+ * succeeds.
+ */
 export function writeAssignment(work: Work, { key, assignment }: Extract<Task, { type: 'writeAssignment' }>): void {
   const { active } = work.state;
   const part = active === null ? undefined : partitionOf(active, key);
@@ -96,7 +104,7 @@ export function assignInMemory(work: Work, key: string, assignment: Assignment):
   if (part !== undefined) putPartition(work, { ...part, replicas, adding, removing });
 }
 
-/** Out of the ISR, told to stop, then to delete; nobody waits for the answer. */
+/** Returns the tasks that remove replicas from the ISR, stop them and delete them, without waiting for responses. */
 function stopRemoved(key: string, brokers: readonly BrokerId[]): Task[] {
   if (brokers.length === 0) return [];
   const replicas = brokers.map((brokerId) => ({ key, brokerId }));
@@ -109,13 +117,13 @@ function stopRemoved(key: string, brokers: readonly BrokerId[]): Task[] {
   return states.map((state) => ({ type: 'replicasTo', replicas, state }));
 }
 
-/** Whether all that are wanted are in sync is what the state znode says. */
+/** Reads the state znode to check whether all target replicas are in sync. */
 export function proceedReassignment(work: Work, key: string): void {
   const { active } = work.state;
   const part = active === null ? undefined : partitionOf(active, key);
   if (part === undefined) return;
   if (!isBeingReassigned(part)) return complete(work, part);
-  // A leader that writes its ISR itself tells nobody; the change is seen by a watch.
+  // A leader that writes its own ISR does not contact the controller, so the znode needs a watch.
   const watches = work.state.config.features.isrWriter === 'leader';
   awaitZooKeeper(work, [read(statePath(part.topic, part.partition), watches)], { type: 'reassignmentState', key });
 }
@@ -153,7 +161,7 @@ function complete(work: Work, part: ControlledPartition): void {
   ]);
 }
 
-/** A leader that stays is told in a new epoch what the replicas are now; one that goes, or is dead, is replaced. */
+/** Bumps the leader epoch if the leader is online and stays in the replica set. Otherwise elects a new leader. */
 export function moveLeader(work: Work, key: string): void {
   const { active } = work.state;
   const part = active === null ? undefined : partitionOf(active, key);
@@ -179,7 +187,7 @@ export function finishReassignment(work: Work, key: string): void {
   });
 }
 
-/** maybeResumeReassignments. */
+/** Resumes the reassignments in progress (maybeResumeReassignments). */
 export function resumeReassignments(
   work: Work,
   { except, brokers }: Extract<Task, { type: 'resumeReassignments' }>,
@@ -195,7 +203,9 @@ export function resumeReassignments(
   );
 }
 
-/** The ISR of these has grown: those that are being reassigned may be done (maybeCompleteReassignment). */
+/**
+ * Completes the reassignments of these partitions whose target replicas are now in sync (maybeCompleteReassignment).
+ */
 export function completeReassignments(work: Work, keys: readonly string[]): void {
   const { active } = work.state;
   if (active === null) return;
@@ -212,13 +222,16 @@ export function completeReassignments(work: Work, keys: readonly string[]): void
   );
 }
 
-/** What is asked for one partition: a target, or null to take back the reassignment under way. */
+/** A reassignment request for one partition. A null target cancels the reassignment in progress. */
 export interface Wish {
   readonly key: string;
   readonly target: readonly BrokerId[] | null;
 }
 
-/** Tasks for the wishes that can be granted, and what is said of the others (maybeBuildReassignment, maybeTriggerPartitionReassignment). */
+/**
+ * Returns tasks for the valid requests and errors for the others (maybeBuildReassignment,
+ * maybeTriggerPartitionReassignment).
+ */
 export function planReassignments(
   active: ActiveController,
   wishes: readonly Wish[],
@@ -240,7 +253,10 @@ export function planReassignments(
   return { tasks, refusals };
 }
 
-/** `/admin/reassign_partitions`, the way of tools before KIP-455: what stands in it is done, and taken out of it when it is done or cannot be. */
+/**
+ * Reads `/admin/reassign_partitions`, which tools used before KIP-455. Each entry is removed once it completes or is
+ * rejected.
+ */
 export function readZkReassignment(work: Work): void {
   awaitZooKeeper(work, [{ op: 'exists', path: REASSIGNMENT_PATH, watch: true }, read(REASSIGNMENT_PATH)], {
     type: 'zkReassignment',
@@ -280,6 +296,6 @@ export function onZkReassignmentToTrim(work: Work, keys: readonly string[], resu
       ? guarded(work, { op: 'delete', path: REASSIGNMENT_PATH, version: -1 })
       : guarded(work, { op: 'setData', path: REASSIGNMENT_PATH, data: encodeReassignment(left), version: -1 });
   awaitZooKeeper(work, [write], { type: 'ignored' });
-  // The watch is set anew, so that the next one is seen.
+  // Read the path again to restore the watch.
   if (left.length === 0) enqueue(work, { type: 'ZkPartitionReassignment' });
 }

@@ -11,7 +11,10 @@ import {
 } from './state.ts';
 import type { Task } from './steps.ts';
 
-/** checkAndTriggerAutoLeaderRebalance: brokers that lead too few of the partitions they are preferred for. */
+/**
+ * Runs preferred elections for brokers that lead too few of their preferred partitions
+ * (checkAndTriggerAutoLeaderRebalance).
+ */
 export function rebalance(work: Work): void {
   const { active, settings } = work.state;
   if (active === null) return;
@@ -38,7 +41,7 @@ export function rebalance(work: Work): void {
   runFirst(work, tasks);
 }
 
-/** `auto.leader.rebalance.enable`: the next look at it. */
+/** Schedules the next imbalance check if `auto.leader.rebalance.enable` is set. */
 export function scheduleRebalance(work: Work, afterMs: number): void {
   if (!work.state.settings.autoRebalance) return;
   work.scope.effects.push({

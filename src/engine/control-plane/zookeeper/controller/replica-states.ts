@@ -19,8 +19,8 @@ import {
 import type { ReplicaOf, Task } from './steps.ts';
 
 /**
- * ReplicaStateMachine. All replicas of one change share a batch of requests, which is sent when the last of them is done. A transition that the
- * chart does not have is left out, as in Kafka, which logs it.
+ * Moves replicas to a state (ReplicaStateMachine) and sends the resulting requests as one batch. Invalid transitions
+ * are skipped, as in Kafka, which only logs them.
  */
 export function replicasTo(work: Work, { replicas, state }: Extract<Task, { type: 'replicasTo' }>): void {
   const { active } = work.state;
@@ -33,7 +33,10 @@ export function replicasTo(work: Work, { replicas, state }: Extract<Task, { type
   sendBatch(work);
 }
 
-/** What these brokers host, to OnlineReplica or OfflineReplica; a topic that is being deleted keeps its replicas from going offline this way. */
+/**
+ * Moves all replicas on these brokers online or offline. Replicas of topics that are being deleted are not taken
+ * offline here.
+ */
 export function hostedTo(work: Work, { brokers, state }: Extract<Task, { type: 'hostedTo' }>): void {
   const { active } = work.state;
   if (active === null) return;
@@ -66,7 +69,7 @@ function replicaTo(work: Work, active: ActiveController, replica: ReplicaOf, sta
   const { brokerId } = replica;
   switch (state) {
     case 'NewReplica':
-      // A replica that is to lead cannot be new.
+      // The current leader cannot move to NewReplica.
       if (part.leaderAndIsr?.leader === brokerId) return;
       if (part.leaderAndIsr !== null) addLeaderAndIsr(work, part, { brokers: [brokerId], isNew: true });
       return put(work, replica, state);
@@ -84,7 +87,7 @@ function replicaTo(work: Work, active: ActiveController, replica: ReplicaOf, sta
   }
 }
 
-/** The controller knows nothing of the replica any more. */
+/** Removes a replica from the controller's state. */
 function forget(work: Work, active: ActiveController, part: ControlledPartition, replica: ReplicaOf): void {
   updateActive(work, { replicas: mapDelete(active.replicas, replicaKey(replica)) });
   putPartition(work, { ...part, ...withoutReplica(part, replica.brokerId) });
@@ -99,7 +102,10 @@ function brokerByBroker(replicas: readonly ReplicaOf[]): Task[] {
   }));
 }
 
-/** To OfflineReplica: it is told to stop, and leaves the ISR; where there is no state yet, everybody hears of the partition all the same. */
+/**
+ * Stops one broker's replicas and removes them from their ISRs. Partitions that have no state yet only get an
+ * UpdateMetadata.
+ */
 export function takeOffline(work: Work, brokerId: BrokerId, keys: readonly string[]): void {
   const { active } = work.state;
   if (active === null) return;

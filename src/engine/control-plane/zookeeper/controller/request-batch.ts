@@ -26,11 +26,11 @@ export const LEADER_DURING_DELETE = -2;
 const EPOCH_DURING_DELETE = -2;
 
 /**
- * ControllerBrokerRequestBatch: a state change adds to the batch of the event under way, and sends it when it is complete. In Kafka's order to
- * each broker: LeaderAndIsr, then UpdateMetadata, then StopReplica.
+ * ControllerBrokerRequestBatch. A state change adds requests to the current event's batch and sends them when it
+ * completes. Each broker receives LeaderAndIsr, then UpdateMetadata, then StopReplica.
  */
 
-/** The partition as a request carries it; null before it has a leader. */
+/** Returns the partition's state for a request, or null if it has no state yet. */
 function forBroker(active: ActiveController, part: ControlledPartition, isNew: boolean): PartitionForBroker | null {
   if (part.leaderAndIsr === null) return null;
   const { topic, partition, leaderAndIsr, version, replicas, adding, removing } = part;
@@ -45,7 +45,7 @@ function forBroker(active: ActiveController, part: ControlledPartition, isNew: b
     adding,
     removing,
     isNew,
-    // A broker on its way down serves on, and counts as offline here.
+    // A broker that is shutting down still serves requests but counts as offline here.
     offlineReplicas: replicas.filter((brokerId) => !isReplicaOnline(active, { key, brokerId })),
   };
 }
@@ -54,7 +54,7 @@ function batchOf(work: Work): RequestBatch {
   return work.state.current?.batch ?? EMPTY_BATCH;
 }
 
-/** LeaderAndIsr for one partition to some brokers; it also goes to everybody as UpdateMetadata. */
+/** Adds a partition to LeaderAndIsr for the given brokers and to UpdateMetadata for all brokers. */
 export function addLeaderAndIsr(
   work: Work,
   part: ControlledPartition,
@@ -78,13 +78,15 @@ export function addLeaderAndIsr(
   addMetadata(work, registeredIds(active), [part]);
 }
 
-/** During a reassignment: the origin as it is, those that are being added as new, so that they may choose a log dir. */
+/** Adds LeaderAndIsr for a reassignment. The added replicas are flagged as new, so that they can choose a log dir. */
 export function addLeaderAndIsrForReassignment(work: Work, part: ControlledPartition): void {
   addLeaderAndIsr(work, part, { brokers: originReplicas(part), isNew: false });
   addLeaderAndIsr(work, part, { brokers: part.adding, isNew: true });
 }
 
-/** UpdateMetadata for some partitions to some brokers. Partitions of a topic that is being deleted are said to have leader -2. */
+/**
+ * Adds partitions to UpdateMetadata for the given brokers. Partitions of a topic that is being deleted get leader -2.
+ */
 export function addMetadata(work: Work, brokers: readonly BrokerId[], parts: readonly ControlledPartition[]): void {
   const { active } = work.state;
   if (active === null) return;
@@ -126,7 +128,7 @@ export function addStop(work: Work, brokerId: BrokerId, part: ControlledPartitio
   });
 }
 
-/** Puts the batch into the channels' queues (sendRequestsToBrokers); what is for a broker that is gone is dropped. */
+/** Queues the batch on the broker channels (sendRequestsToBrokers). Requests for dead brokers are dropped. */
 export function sendBatch(work: Work): void {
   const batch = batchOf(work);
   updateCurrent(work, { batch: EMPTY_BATCH });
@@ -153,7 +155,7 @@ function queueFor(work: Work, id: BrokerId, request: ChannelRequest): void {
   updateActive(work, { channels: mapSet(active.channels, String(id), queued) });
 }
 
-/** Partitions that have a leader, of topics that stay (partitionsWithLeaders). */
+/** Returns the partitions that have a stored state and are not being deleted (partitionsWithLeaders). */
 export function partitionsWithLeaders(active: ActiveController): readonly ControlledPartition[] {
   return allPartitions(active).filter((part) => part.leaderAndIsr !== null && !isBeingDeleted(active, part.topic));
 }

@@ -9,7 +9,7 @@ import type { RequestFrame } from '../../../protocol/wire.ts';
 import { closeAllChannels } from './channels.ts';
 import { CONTROLLER_OWNER, enqueue, type Work } from './state.ts';
 
-/** Not the controller any more: nothing is written, everything that waits is refused (onControllerResignation). */
+/** Resigns without writing to ZooKeeper and rejects all pending requests (onControllerResignation). */
 export function resign(work: Work): void {
   const { active, queue, current } = work.state;
   if (active !== null) {
@@ -30,13 +30,13 @@ export function resign(work: Work): void {
   };
 }
 
-/** A write was refused, as another has become the controller: what we know is stale, and who it is has to be found out (ControllerMovedException). */
+/** Resigns after a fenced write and looks up the new controller (ControllerMovedException). */
 export function deposed(work: Work): void {
   resign(work);
   enqueue(work, { type: 'ControllerChange' });
 }
 
-/** The answer of a broker that is not the controller. */
+/** Responds with NOT_CONTROLLER. */
 export function refuseAll(work: Work, requestId: number, frame: RequestFrame): void {
   const code = errorCode('NOT_CONTROLLER');
   const { effects } = work.scope;

@@ -9,13 +9,15 @@ import { addStop, sendBatch } from './request-batch.ts';
 import { allPartitions, isBeingDeleted, keyOf, partitionOf, runFirst, updateActive, type Work } from './state.ts';
 import type { Task } from './steps.ts';
 
-/** ControlledShutdown (doControlledShutdown): a broker that leaves in order hands its leaderships over and leaves the ISRs first. */
+/**
+ * Handles ControlledShutdown by moving leadership off the broker and removing it from its ISRs (doControlledShutdown).
+ */
 export function beginShutdown(work: Work, requestId: number, frame: RequestFrameOf<'ControlledShutdown'>): void {
   const { active } = work.state;
   if (active === null) return;
   const { brokerId, brokerEpoch } = frame.body;
   const broker = mapGet(active.brokers, String(brokerId));
-  // For a broker that it does not know, the controller falls over its own table.
+  // Kafka's controller fails its epoch lookup for an unknown broker, which surfaces as this error.
   if (broker === undefined) return refuse(work, requestId, 'UNKNOWN_SERVER_ERROR');
   if (brokerEpoch !== -1 && brokerEpoch < broker.epoch) return refuse(work, requestId, 'STALE_BROKER_EPOCH');
   if (!active.shuttingDown.includes(brokerId)) updateActive(work, { shuttingDown: [...active.shuttingDown, brokerId] });
@@ -55,7 +57,7 @@ function refuse(work: Work, requestId: number, error: ErrorName): void {
   });
 }
 
-/** What it follows it is told to stop, before it leaves the ISRs and is told once more. */
+/** Sends StopReplica for the broker's follower replicas. A second one follows when they leave their ISRs. */
 export function stopFollowers(work: Work, { brokerId, keys }: Extract<Task, { type: 'stopFollowers' }>): void {
   const { active } = work.state;
   if (active === null) return;
@@ -63,7 +65,7 @@ export function stopFollowers(work: Work, { brokerId, keys }: Extract<Task, { ty
   sendBatch(work);
 }
 
-/** What it still leads, as nobody else could be elected. */
+/** Responds with the partitions that the broker still leads because no other replica was eligible. */
 export function answerShutdown(work: Work, { requestId, brokerId }: Extract<Task, { type: 'answerShutdown' }>): void {
   const { active } = work.state;
   if (active === null) return;

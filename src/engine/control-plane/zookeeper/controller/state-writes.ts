@@ -32,8 +32,9 @@ import type { Outcome, PlannedWrite, ReadStep, StateChange } from './steps.ts';
 import { found, guarded, read, statOfWrite } from './zookeeper-calls.ts';
 
 /**
- * How partitions get new states. The state znodes are read anew, what is to become of each is decided by what they say, and it is written over
- * that version; where somebody was faster, all of it is done again (doElectLeaderForPartitions, doRemoveReplicasFromIsr, updateLeaderEpoch).
+ * Changes partition states by rereading their znodes, computing the new states and writing them conditionally on the
+ * versions read. A version conflict restarts the process (doElectLeaderForPartitions, doRemoveReplicasFromIsr,
+ * updateLeaderEpoch).
  */
 export function changeStates(work: Work, keys: readonly string[], change: StateChange): void {
   const { active } = work.state;
@@ -50,7 +51,10 @@ export function changeStates(work: Work, keys: readonly string[], change: StateC
   awaitZooKeeper(work, operations, { type: 'statesRead', keys, topics, change });
 }
 
-/** Whether a replica outside the ISR may lead is asked only where no member is there to be elected (collectUncleanLeaderElectionState). */
+/**
+ * Returns the topics that have a partition with no online ISR member. Only their unclean election config is read
+ * (collectUncleanLeaderElectionState).
+ */
 function topicsWithoutInSync(active: ActiveController, parts: readonly ControlledPartition[]): readonly string[] {
   const without = parts.filter(
     (part) =>
@@ -123,7 +127,7 @@ export function overwrite(work: Work, { key, next, version }: PlannedWrite): ZkO
   return guarded(work, { op: 'setData', path: statePath(topic, partition), data: encodeLeaderAndIsr(next), version });
 }
 
-/** What is to be written, or null where nothing is: then whatever follows is done here. */
+/** Returns the write for a state change. If none is needed or possible, it records the outcome and returns null. */
 function plan(
   work: Work,
   part: ControlledPartition,
@@ -185,7 +189,7 @@ function plan(
   }
 }
 
-/** Written, or not: a version that was no longer the newest means that all of it is done again for that partition. */
+/** Applies the successful writes and retries the state change for partitions with a version conflict. */
 export function onStatesWritten(
   work: Work,
   step: Extract<ReadStep, { type: 'statesWritten' }>,
@@ -240,7 +244,7 @@ function written(
   }
 }
 
-/** The replica is offline; the others hear of it, unless their topic goes anyway. */
+/** Marks a replica offline and notifies the other replicas, unless the topic is being deleted. */
 function replicaRemoved(work: Work, part: ControlledPartition, brokerId: BrokerId): void {
   const { active } = work.state;
   if (active === null) return;
@@ -250,12 +254,12 @@ function replicaRemoved(work: Work, part: ControlledPartition, brokerId: BrokerI
   updateActive(work, { replicas: mapSet(active.replicas, replicaKey(replica), 'OfflineReplica') });
 }
 
-/** The first state of a partition, of which there is none yet: created, not written over. */
+/** Creates the state znodes of new partitions. */
 export function createStates(work: Work, writes: readonly PlannedWrite[], operations: readonly ZkOperation[]): void {
   awaitZooKeeper(work, operations, { type: 'statesCreated', writes });
 }
 
-/** `results` end with one for each state. */
+/** Handles the creation results. The last entries of `results` correspond to `writes`. */
 export function onStatesCreated(work: Work, writes: readonly PlannedWrite[], results: readonly ZkResult[]): void {
   const own = results.slice(results.length - writes.length);
   const there: PlannedWrite[] = [];
@@ -276,7 +280,7 @@ export function onStatesCreated(work: Work, writes: readonly PlannedWrite[], res
   awaitZooKeeper(work, operations, { type: 'createdBefore', writes: there });
 }
 
-/** A create that was repeated after a lost connection counts as done when the znode says just what was wanted. */
+/** Treats a create retried after a connection loss as successful if the znode holds the intended state. */
 export function onCreatedBefore(work: Work, writes: readonly PlannedWrite[], results: readonly ZkResult[]): void {
   for (const [i, write] of writes.entries()) {
     const stored = found(results[i]);
@@ -308,7 +312,7 @@ interface StateFacts {
   readonly leader: BrokerId;
   readonly leaderEpoch: number;
   readonly isr: readonly BrokerId[];
-  /** Assigned replicas, and those on their way out that are still there. */
+  /** The assigned replicas, plus removed replicas that are still in the ISR. */
   readonly replicas: readonly BrokerId[];
   readonly controllerEpoch: number;
 }

@@ -17,17 +17,17 @@ export interface ControllerState {
   /** Null before the broker is registered. */
   readonly brokerEpoch: BrokerEpoch | null;
   readonly sessionId: string | null;
-  /** Who leads the cluster as far as `/controller` was read: -1 unknown or nobody. */
+  /** The controller id last read from `/controller`, or -1 if it is unknown or there is none. */
   readonly activeControllerId: BrokerId;
-  /** What only the active controller has. */
+  /** Null unless this broker is the active controller. */
   readonly active: ActiveController | null;
-  /** Events not yet begun, in order (ControllerEventManager's queue). */
+  /** Pending events, in order (ControllerEventManager's queue). */
   readonly queue: readonly ControllerEvent[];
-  /** The event under way: what it still has to do and what it waits for. */
+  /** The event being processed. */
   readonly current: CurrentEvent | null;
   readonly net: NetworkClientState;
   readonly nextTag: number;
-  /** Elections done whose leaders this broker's metadata cache does not show yet: their requests are not answered. */
+  /** ElectLeaders requests that wait for the local metadata cache to show their elected leaders. */
   readonly delayedElections: readonly DelayedElection[];
 }
 
@@ -46,21 +46,27 @@ export interface ControllerSettings {
   readonly deletesTopics: boolean;
 }
 
-/** ControllerContext: what the active controller knows of the cluster. */
+/** The active controller's view of the cluster (ControllerContext). */
 export interface ActiveController {
   readonly epoch: ControllerEpoch;
-  /** Version of `/controller_epoch` that every write of ours demands. */
+  /** The version of `/controller_epoch` that every write checks. */
   readonly epochVersion: number;
   readonly brokers: PersistentMap<LiveBroker>;
   readonly shuttingDown: readonly BrokerId[];
-  /** By broker: its replicas whose log dir has failed, as LeaderAndIsr answered; nothing for a broker that has none (replicasOnOfflineDirs). */
+  /**
+   * The replicas on failed log dirs, by broker, as reported in LeaderAndIsr responses (replicasOnOfflineDirs). Brokers
+   * with none have no entry.
+   */
   readonly offlineDirReplicas: PersistentMap<readonly string[]>;
-  /** Topic id by topic: Base64, as it stands in the znode; empty where it has none. */
+  /** Topic ids by name, in Base64 as in the znode. The id is empty if the topic has none. */
   readonly topics: PersistentMap<string>;
   readonly partitions: PersistentMap<ControlledPartition>;
-  /** State of each replica by `replicaKey`; absent: NonExistentReplica. */
+  /** Replica states by `replicaKey`. A missing entry means NonExistentReplica. */
   readonly replicas: PersistentMap<ReplicaState>;
-  /** Topics to be deleted, sorted; those whose deletion has begun; those that must wait (TopicDeletionManager). */
+  /**
+   * The topics queued for deletion, followed by those whose deletion has started and those that are blocked
+   * (TopicDeletionManager).
+   */
   readonly deleting: readonly string[];
   readonly deletionStarted: readonly string[];
   readonly deletionIneligible: readonly string[];
@@ -93,12 +99,12 @@ export type ChannelRequest =
 export interface StopOrder {
   readonly topic: string;
   readonly partition: PartitionId;
-  /** -2 for a topic that is being deleted, -1 for a partition that has none. */
+  /** -2 if the topic is being deleted, and -1 if the partition has no epoch. */
   readonly leaderEpoch: LeaderEpoch;
   readonly deletes: boolean;
 }
 
-/** A partition's state at the moment when the request was made. */
+/** A partition's state at the time the request was built. */
 export interface PartitionForBroker extends Assignment {
   readonly topic: string;
   readonly topicId: string;
@@ -109,9 +115,7 @@ export interface PartitionForBroker extends Assignment {
   readonly offlineReplicas: readonly BrokerId[];
 }
 
-/**
- * ControllerBrokerRequestBatch: what one state change has to tell the brokers, by broker and by partition (`request-batch.ts`).
- */
+/** The requests that one state change sends, by broker and partition (ControllerBrokerRequestBatch). */
 export interface RequestBatch {
   readonly leaderAndIsr: PersistentMap<PersistentMap<PartitionForBroker>>;
   readonly metadataBrokers: readonly BrokerId[];
@@ -127,7 +131,7 @@ export const EMPTY_BATCH: RequestBatch = {
 };
 
 export type ControllerEvent =
-  /** Reelect: who leads is looked up, and where nobody does this broker tries. */
+  /** Kafka's Reelect event: look up the controller, and try to become it if there is none. */
   | { readonly type: 'Elect' }
   | { readonly type: 'ControllerChange' }
   | { readonly type: 'BrokerChange' }
@@ -161,20 +165,20 @@ export type ControllerEvent =
 
 export interface CurrentEvent {
   readonly event: ControllerEvent;
-  /** What is left to do, in order; a task may put others before them. */
+  /** The remaining tasks, in order. A task may insert others at the front. */
   readonly tasks: readonly Task[];
-  /** Tag of the zk call that is awaited, and what its answer is for. */
+  /** The tag of the pending ZooKeeper call, and the step that handles its response. */
   readonly awaiting: { readonly tag: string; readonly step: ReadStep } | null;
-  /** What the brokers will be told when the state change under way is complete. */
+  /** The requests to send when the current state change completes. */
   readonly batch: RequestBatch;
-  /** Elections of this event that failed, and how many did not. */
+  /** This event's failed elections, and the number of successful ones. */
   readonly failures: readonly Outcome[];
   readonly elected: number;
 }
 
 export type ControllerScope = Scope<ControllerEffect>;
 
-/** One step in the making: the state is replaced, never changed. */
+/** The mutable holder for one step. `state` is replaced, never mutated. */
 export interface Work {
   state: ControllerState;
   readonly scope: ControllerScope;
@@ -182,7 +186,7 @@ export interface Work {
 
 export const CONTROLLER_OWNER = 'controller';
 
-/** A controller part that waits for its broker to be registered. */
+/** Returns an inactive controller that waits for its broker to register. */
 export function newController(config: ControllerConfig): ControllerState {
   const net = newNetworkClient({
     owner: CONTROLLER_OWNER,
@@ -209,7 +213,7 @@ export function newController(config: ControllerConfig): ControllerState {
   };
 }
 
-/** What a broker's configs, by Kafka's names, mean to its controller. */
+/** Extracts the controller's settings from the broker's configs. */
 export function controllerSettings(configs: Readonly<Record<string, string>>): ControllerSettings {
   const flag = (name: string): boolean => flagConfig('broker', name, configs);
   const number = (name: string): number => numberConfig('broker', name, configs);
@@ -226,7 +230,7 @@ export function partitionKey(topic: string, partition: PartitionId): string {
   return `${topic}-${partition}`;
 }
 
-/** Topic and partition of a key; a topic's name may hold dashes. */
+/** Splits a partition key at its last dash, because topic names may contain dashes. */
 export function splitKey(key: string): { readonly topic: string; readonly partition: PartitionId } {
   const dash = key.lastIndexOf('-');
   return { topic: key.slice(0, dash), partition: Number(key.slice(dash + 1)) };
@@ -272,12 +276,12 @@ export function isBeingDeleted(active: ActiveController, topic: string): boolean
   return active.deleting.includes(topic);
 }
 
-/** A broker that is registered and not on its way down. */
+/** Returns whether a broker is registered and not shutting down. */
 export function isLive(active: ActiveController, brokerId: BrokerId): boolean {
   return isRegistered(active, brokerId) && !active.shuttingDown.includes(brokerId);
 }
 
-/** Live, or on its way down (liveOrShuttingDownBrokerIds). */
+/** Returns whether a broker is live or shutting down (liveOrShuttingDownBrokerIds). */
 export function isRegistered(active: ActiveController, brokerId: BrokerId): boolean {
   return mapGet(active.brokers, String(brokerId)) !== undefined;
 }
@@ -288,7 +292,7 @@ export function registeredIds(active: ActiveController): readonly BrokerId[] {
     .sort((a, b) => a - b);
 }
 
-/** Whether a broker's replica is there: the broker lives, and the replica's log dir has not failed (ControllerContext.isReplicaOnline). */
+/** Returns whether the replica's broker is live and its log dir has not failed (ControllerContext.isReplicaOnline). */
 export function isReplicaOnline(
   active: ActiveController,
   { key, brokerId }: ReplicaOf,
@@ -308,14 +312,14 @@ export function onlineReplicas(
   return part.replicas.filter((brokerId) => isReplicaOnline(active, { key, brokerId }, orShuttingDown));
 }
 
-/** All replicas that brokers host by assignment. */
+/** Returns all replicas assigned to these brokers. */
 export function replicasOn(active: ActiveController, brokers: readonly BrokerId[]): readonly ReplicaOf[] {
   return allPartitions(active).flatMap((part) =>
     part.replicas.filter((id) => brokers.includes(id)).map((brokerId): ReplicaOf => ({ key: keyOf(part), brokerId })),
   );
 }
 
-/** Asks ZooKeeper for this event; its tasks wait. */
+/** Sends a ZooKeeper call and suspends the current event until the response arrives. */
 export function awaitZooKeeper(work: Work, operations: readonly ZkOperation[], step: ReadStep): void {
   const { current, nextTag } = work.state;
   if (current === null) return;
@@ -324,13 +328,13 @@ export function awaitZooKeeper(work: Work, operations: readonly ZkOperation[], s
   work.state = { ...work.state, nextTag: nextTag + 1, current: { ...current, awaiting: { tag, step } } };
 }
 
-/** These come before all that is left to do. */
+/** Inserts tasks before the current event's remaining tasks. */
 export function runFirst(work: Work, tasks: readonly Task[]): void {
   const { current } = work.state;
   if (current !== null && tasks.length > 0) updateCurrent(work, { tasks: [...tasks, ...current.tasks] });
 }
 
-/** Puts an event at the end of the queue; one that means reading a list anew need not wait there twice. */
+/** Appends an event to the queue. Duplicates are dropped, except for requests. */
 export function enqueue(work: Work, event: ControllerEvent): void {
   const { queue } = work.state;
   const repeats =
@@ -343,7 +347,7 @@ export function beginEvent(event: ControllerEvent): CurrentEvent {
   return { event, tasks: [], awaiting: null, batch: EMPTY_BATCH, failures: [], elected: 0 };
 }
 
-/** A controller that has just been elected and knows nothing yet. */
+/** Returns the empty context of a newly elected controller. */
 export function newActive(epoch: ControllerEpoch, epochVersion: number): ActiveController {
   return {
     epoch,

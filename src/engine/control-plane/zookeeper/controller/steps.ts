@@ -5,9 +5,9 @@ import type { LeaderAndIsr, LiveBroker } from '../../../protocol/znodes.ts';
 import type { PartitionState, ReplicaState } from './charts.ts';
 import type { ElectionStrategy } from './contract.ts';
 
-/** What an event is made of, as plain data: tasks, done one after another, and what is asked of ZooKeeper between them. */
+/** The steps of a controller event as plain data: sequential tasks, and the ZooKeeper calls between them. */
 
-/** An ApiError of one partition, or NONE. */
+/** One partition's ApiError, or NONE. */
 export interface Outcome {
   readonly key: string;
   readonly error: ErrorName;
@@ -19,15 +19,15 @@ export interface ReplicaOf {
   readonly brokerId: BrokerId;
 }
 
-/** Why state znodes are read and written: what becomes of each state is decided by what ZooKeeper says it is now. */
+/** A change to apply to the current contents of state znodes. */
 export type StateChange =
   | { readonly type: 'elect'; readonly strategy: ElectionStrategy; readonly allowUnclean: boolean }
-  /** The replica of this broker leaves the ISR, as it goes offline. */
+  /** Removes this broker's replica from the ISR as it goes offline. */
   | { readonly type: 'removeReplica'; readonly brokerId: BrokerId }
-  /** Nothing but a new epoch, so that all hear of another assignment. */
+  /** Only bumps the leader epoch, to propagate a new assignment. */
   | { readonly type: 'raiseEpoch' };
 
-/** A state znode to be written over the version that was read. */
+/** A state znode write that is conditional on the version that was read. */
 export interface PlannedWrite {
   readonly key: string;
   readonly next: LeaderAndIsr;
@@ -41,7 +41,7 @@ export type Task =
   | { readonly type: 'brokersCame'; readonly brokers: readonly LiveBroker[] }
   /** Partitions whose leader is not online go to OfflinePartition. */
   | { readonly type: 'offlineLeaders' }
-  /** New and offline partitions, of one topic or of all, try to come online. */
+  /** Tries to bring new and offline partitions online, for one topic or for all. */
   | { readonly type: 'triggerOnline'; readonly topic: string | null }
   | {
       readonly type: 'partitionsTo';
@@ -55,30 +55,30 @@ export type Task =
       readonly allowUnclean: boolean;
     }
   | { readonly type: 'replicasTo'; readonly replicas: readonly ReplicaOf[]; readonly state: ReplicaState }
-  /** Every replica that these brokers host, at the time of the task. */
+  /** Applies to every replica that these brokers host when the task runs. */
   | {
       readonly type: 'hostedTo';
       readonly brokers: readonly BrokerId[];
       readonly state: 'OnlineReplica' | 'OfflineReplica';
     }
-  /** One broker's share of going to OfflineReplica. */
+  /** Moves one broker's replicas to OfflineReplica. */
   | { readonly type: 'takeOffline'; readonly brokerId: BrokerId; readonly keys: readonly string[] }
   | { readonly type: 'changeStates'; readonly keys: readonly string[]; readonly change: StateChange }
   | { readonly type: 'sendBatch' }
   | {
       readonly type: 'sendMetadata';
-      /** These, or all that are registered but `than`. */
+      /** The recipients. `all` means all registered brokers except those in `than`. */
       readonly brokers: readonly BrokerId[] | 'all';
       readonly than: readonly BrokerId[];
       readonly partitions: readonly string[] | 'withLeaders';
     }
-  /** Nobody heard yet who is alive now, as brokers that hosted nothing were gone. */
+  /** Sends the list of live brokers if the failure of these brokers caused no other request. */
   | { readonly type: 'metadataUnlessTold'; readonly brokers: readonly BrokerId[] }
-  /** Deletes znodes that are dealt with; one that is gone already is fine. */
+  /** Deletes processed znodes, ignoring any that no longer exist. */
   | { readonly type: 'deleteZnodes'; readonly paths: readonly string[] }
   | { readonly type: 'stopFollowers'; readonly brokerId: BrokerId; readonly keys: readonly string[] }
   | { readonly type: 'answerShutdown'; readonly requestId: number; readonly brokerId: BrokerId }
-  /** `keys`: those that an election was held for; `preset`: the answers of the others. */
+  /** `keys` are the partitions that had an election, and `preset` holds the outcomes of the others. */
   | {
       readonly type: 'answerElection';
       readonly requestId: number;
@@ -94,7 +94,7 @@ export type Task =
   | { readonly type: 'writeAssignment'; readonly key: string; readonly assignment: Assignment }
   | { readonly type: 'assignInMemory'; readonly key: string; readonly assignment: Assignment }
   | { readonly type: 'finishReassignment'; readonly key: string }
-  /** Reassignments under way go on, all but these, or those that have one of these brokers as a target. */
+  /** Resumes the reassignments not in `except`. If `brokers` is set, only those that target one of them. */
   | {
       readonly type: 'resumeReassignments';
       readonly except: readonly string[];
@@ -106,7 +106,7 @@ export type Task =
   | { readonly type: 'readZkElection' }
   | { readonly type: 'resumeDeletions' }
   | { readonly type: 'resumeDeletionOf'; readonly topics: readonly string[] }
-  /** Deletion resumes of topics that have replicas on these brokers. */
+  /** Resumes the deletion of topics that have replicas on these brokers. */
   | { readonly type: 'resumeDeletionOn'; readonly brokers: readonly BrokerId[] }
   | { readonly type: 'failDeletion'; readonly replicas: readonly ReplicaOf[] }
   | { readonly type: 'failDeletionOn'; readonly brokers: readonly BrokerId[] }
@@ -114,7 +114,7 @@ export type Task =
   | { readonly type: 'deleteReplicas'; readonly topics: readonly string[] }
   | { readonly type: 'completeDeletion'; readonly topic: string };
 
-/** What a new controller found in ZooKeeper's lists. */
+/** The child lists that a new controller read from ZooKeeper. */
 export interface FailoverLists {
   readonly brokers: readonly BrokerId[];
   readonly topics: readonly string[];
@@ -138,7 +138,7 @@ export type ReadStep =
   | { readonly type: 'isrChanges' }
   | { readonly type: 'isrChangeData'; readonly paths: readonly string[] }
   | { readonly type: 'isrChangeStates'; readonly keys: readonly string[]; readonly paths: readonly string[] }
-  /** Nothing is made of the answers, unless they say that another is controller. */
+  /** The results are only checked for fencing. */
   | { readonly type: 'ignored' }
   /** `written`: first id of the block that may have been written already. */
   | {
@@ -157,7 +157,7 @@ export type ReadStep =
   | { readonly type: 'topicData'; readonly topics: readonly string[] }
   | { readonly type: 'topicDeletions' }
   | { readonly type: 'completedDeletion'; readonly topic: string }
-  /** `topics`: those whose configs were read behind the states. */
+  /** `topics` lists the topics whose configs follow the states in the results. */
   | {
       readonly type: 'statesRead';
       readonly keys: readonly string[];
@@ -166,16 +166,18 @@ export type ReadStep =
     }
   | { readonly type: 'statesWritten'; readonly writes: readonly PlannedWrite[]; readonly change: StateChange }
   | { readonly type: 'statesCreated'; readonly writes: readonly PlannedWrite[] }
-  /** What was there already may be what was written before a connection was lost. */
+  /**
+   * Rereads znodes that already existed, because they may be this controller's writes from before a connection loss.
+   */
   | { readonly type: 'createdBefore'; readonly writes: readonly PlannedWrite[] }
   | {
       readonly type: 'isrAltered';
       readonly writes: readonly PlannedWrite[];
       readonly requestId: number;
-      /** Every partition of the request, in its order: why it is not written, or NONE. */
+      /** The outcome for each partition, in request order. */
       readonly outcomes: readonly Outcome[];
     }
-  /** Versions were others: perhaps a write that was repeated after a lost connection. */
+  /** Rereads znodes after a version conflict, which a write retried after a connection loss may have caused. */
   | {
       readonly type: 'isrReread';
       readonly writes: readonly PlannedWrite[];

@@ -33,7 +33,7 @@ import { awaitZooKeeper, type Work } from './state.ts';
 import type { Task } from './steps.ts';
 import { guarded } from './zookeeper-calls.ts';
 
-/** One task of the event under way. It may ask ZooKeeper, and the event goes on when that is answered. */
+/** Runs one task of the current event. A task that calls ZooKeeper suspends the event until the response arrives. */
 export function runTask(work: Work, task: Task): void {
   switch (task.type) {
     case 'brokersGone':
@@ -77,7 +77,7 @@ export function runTask(work: Work, task: Task): void {
   }
 }
 
-/** Of reassignments and deletions, which go on over many events. */
+/** Runs a reassignment or deletion task. These operations span many events. */
 function runLongTask(work: Work, task: LongTask): void {
   switch (task.type) {
     case 'completeReassignments':

@@ -16,7 +16,7 @@ import {
 import type { ReadStep, ReplicaOf } from './steps.ts';
 import { childrenOf, found, guarded, listen, read } from './zookeeper-calls.ts';
 
-/** Topics that come, grow, or are gone without having been deleted (processTopicChange, processPartitionModifications). */
+/** Reads and watches the topic list, to detect added and vanished topics (processTopicChange). */
 export function readTopicList(work: Work): void {
   awaitZooKeeper(work, [listen(TOPICS_PATH)], { type: 'topicList' });
 }
@@ -40,7 +40,7 @@ export function readTopics(work: Work, topics: readonly string[]): void {
   );
 }
 
-/** Takes a topic's assignment over; returns the keys of partitions that were not known. */
+/** Stores a topic's assignment and returns the keys of its new partitions. */
 export function takeTopic(work: Work, topic: string, data: ZkResult | undefined): string[] {
   const { active } = work.state;
   const stored = found(data);
@@ -57,7 +57,7 @@ export function takeTopic(work: Work, topic: string, data: ZkResult | undefined)
   return fresh;
 }
 
-/** onNewPartitionCreation: New, then Online, and so their replicas. */
+/** Moves new partitions and their replicas to New and then Online (onNewPartitionCreation). */
 export function onTopicData(
   work: Work,
   step: Extract<ReadStep, { type: 'topicData' }>,
@@ -90,7 +90,7 @@ export function onTopicData(
   ]);
 }
 
-/** A topic that is being deleted does not grow: its znode says again what it said before. */
+/** Reverts the znode of a topic that gained partitions while it was being deleted. */
 function restore(work: Work, topic: string, data: ZkResult | undefined): void {
   const { active } = work.state;
   const stored = found(data);

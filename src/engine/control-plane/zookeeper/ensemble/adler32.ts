@@ -1,8 +1,11 @@
 const MODULUS = 65521;
-/** As many bytes as both sums can take before they could pass 2^32. */
+/** The most bytes that can be summed before either sum could exceed 2^32. */
 const BYTES_BETWEEN_REDUCTIONS = 5552;
 
-/** java.util.zip.Adler32 of bytes [from, to): the checksum of ZooKeeper's logs and snapshots. A uint32. */
+/**
+ * Returns the Adler-32 of bytes [from, to) as a uint32, like java.util.zip.Adler32. ZooKeeper uses it for logs and
+ * snapshots.
+ */
 export function adler32(bytes: Uint8Array, from = 0, to = bytes.length): number {
   let a = 1;
   let b = 0;

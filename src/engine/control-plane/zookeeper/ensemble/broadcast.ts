@@ -18,13 +18,16 @@ import {
 import { logTransaction, transactionAfter } from './transaction-log.ts';
 import { applyTransaction } from './znode-tree.ts';
 
-/** The leader's broadcast: requests become proposals, and proposals that a quorum has on disk are committed in order. */
+/**
+ * A request in Zab's broadcast phase. The leader turns it into a proposal, and commits proposals in order once a quorum
+ * has flushed them.
+ */
 interface LearnerRequest extends ForwardedRequest {
-  /** The server whose client asks. */
+  /** The server that the client is connected to. */
   readonly learner: number;
 }
 
-/** A write from one of our own clients or forwarded by a follower: prepared, logged and proposed. */
+/** Prepares, logs and proposes a write from a local client or a follower. */
 export function proposeRequest(work: Work, request: LearnerRequest): void {
   const { leading } = work.state;
   if (leading === null || leading.stage !== 'broadcast') return;
@@ -87,7 +90,7 @@ function finishSync(work: Work, sync: PendingSync): void {
     sayZab(work, learner.connection, { kind: 'zabSynced', sessionId: sync.sessionId, xid: sync.xid });
 }
 
-/** A learner has everything up to `zxid` on its disk. */
+/** Records that a learner has flushed everything up to `zxid`. */
 export function onAck(work: Work, from: number, zxid: Zxid): void {
   const { leading } = work.state;
   if (leading === null) return;
@@ -99,7 +102,10 @@ export function onAck(work: Work, from: number, zxid: Zxid): void {
   commitInOrder(work);
 }
 
-/** No proposal commits before its predecessor (Leader.tryToCommit); the leader's own disk counts like any other. */
+/**
+ * Commits the proposals that a quorum has flushed, in zxid order (Leader.tryToCommit). The leader's own flush counts as
+ * one ACK.
+ */
 export function commitInOrder(work: Work): void {
   for (;;) {
     const { leading, log, config, tree } = work.state;
@@ -124,7 +130,10 @@ function finishSyncs(work: Work, committedZxid: Zxid): void {
   for (const sync of syncs) if (sync.afterZxid <= committedZxid) finishSync(work, sync);
 }
 
-/** Ends the sessions whose deadline is here, at each multiple of tickTime: proposals like any other, so without a quorum nothing expires. */
+/**
+ * Expires overdue sessions at each multiple of tickTime. Expiry is an ordinary proposal, so no session expires without
+ * a quorum.
+ */
 export function expireSessions(work: Work): void {
   const tickUs = work.state.config.tickTime * 1000;
   setTimer(work, 'expire', (tickUs - (work.scope.context.nowUs % tickUs)) / 1000);

@@ -25,7 +25,7 @@ const create = (path: string, data = '') =>
   ({ op: 'create', path, data, ephemeral: false, sequential: false }) as const;
 const SERVERS = ['zk1', 'zk2', 'zk3'];
 
-/** So many znodes, one transaction each, a hundred a second. */
+/** Creates `count` znodes, one per transaction, at 100 per second. */
 function write(ensemble: Ensemble, name: string, count: number): void {
   for (let from = 0; from < count; from += 100) {
     const length = Math.min(100, count - from);
@@ -51,7 +51,7 @@ function powerCut(ensemble: Ensemble, torn = false): void {
   run(ensemble, 10);
 }
 
-/** How often each way of catching up was taken since the last call, and how many transactions went with it. */
+/** Returns the number of DIFF, TRUNC, SNAP and proposal messages sent since the last call. */
 function taken(ensemble: Ensemble): Record<string, number> {
   const counts = Object.fromEntries(
     ['zabDiff', 'zabTrunc', 'zabSnap', 'zabProposal'].map((kind) => [kind.slice(3), ensemble.sent[kind] ?? 0]),
@@ -60,8 +60,8 @@ function taken(ensemble: Ensemble): Record<string, number> {
   return counts;
 }
 
-describe('a server that missed something', () => {
-  test('gets DIFF for the last 500 commits, SNAP for more; also after all have lost their power', () => {
+describe('a lagging server', () => {
+  test('gets DIFF for up to 500 missed commits and SNAP for more, even after a full power loss', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     write(ensemble, 'first', 10);
@@ -82,12 +82,12 @@ describe('a server that missed something', () => {
     command(ensemble, 'zk1', { type: 'kill' });
     write(ensemble, 'again', 300);
     powerCut(ensemble);
-    // What the leader has committed it reads from its disk again.
+    // The leader reloads its committed transactions from disk.
     expect(taken(ensemble)).toMatchObject({ Trunc: 0, Snap: 0 });
     expect([trees(ensemble).size, znode(ensemble, 'zk1', '/again299')]).toEqual([1, '']);
   });
 
-  test('gets SNAP when its disk is new', () => {
+  test('gets SNAP when its disk is empty', () => {
     const ensemble = newEnsemble(3, 1);
     command(ensemble, 'zk1', { type: 'kill' });
     run(ensemble, 5);
@@ -101,7 +101,7 @@ describe('a server that missed something', () => {
   });
 });
 
-/** zk3 leads, alone with its client, and logs a write that nobody else hears of. */
+/** Isolates the leader zk3 with its client and logs a write that no other server receives. */
 function loneWrite(ensemble: Ensemble): void {
   for (const host of ['zk1', 'zk2']) link(ensemble, 'c1', host, true);
   run(ensemble, 15);
@@ -118,8 +118,8 @@ function heal(ensemble: Ensemble): void {
   for (const host of ['zk1', 'zk2']) for (const other of ['zk3', 'c1']) link(ensemble, other, host, false);
 }
 
-describe('a leader that was cut off with a write', () => {
-  test('cuts it when it comes back, and the client asks anew', () => {
+describe('an isolated leader with an uncommitted write', () => {
+  test('truncates the write when it rejoins, and the client retries', () => {
     const ensemble = newEnsemble(3, 1);
     loneWrite(ensemble);
     taken(ensemble);
@@ -132,7 +132,7 @@ describe('a leader that was cut off with a write', () => {
     expect([trees(ensemble).size, znode(ensemble, 'zk3', '/x')]).toEqual([1, 'once']);
   });
 
-  test('gets SNAP when the next epoch has transactions: no cut goes back over its beginning', () => {
+  test('gets SNAP instead of TRUNC when the next epoch has transactions', () => {
     const ensemble = newEnsemble(3, 2);
     loneWrite(ensemble);
     ask(ensemble, 'c2', 'w2', [create('/y', 'other')]);
@@ -142,7 +142,7 @@ describe('a leader that was cut off with a write', () => {
     heal(ensemble);
     run(ensemble, 20);
     expect(taken(ensemble)).toMatchObject({ Trunc: 0, Snap: 1 });
-    // Its session is long over, and nobody asks for it again.
+    // The client's session has expired, so the write is not retried.
     expect([answer(ensemble, 'c1', 'w')?.[0], trees(ensemble).size]).toEqual([
       { ok: false, op: 'create', error: 'SESSIONEXPIRED' },
       1,
@@ -160,7 +160,7 @@ describe('files', () => {
   const filesOf = (ensemble: Ensemble, host: string): string[] =>
     listPaths(runnerOf(ensemble, host).state.disk.cache, 'version-2/').map((path) => path.slice('version-2/'.length));
 
-  test('are those of a real ensemble: a leader begins with a snapshot, a process with a log, and nothing is ever deleted', () => {
+  test('match a real ensemble: a snapshot per new leader, a log per process start, and no deletions', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     const epochs = ['acceptedEpoch', 'currentEpoch'];
@@ -175,7 +175,7 @@ describe('files', () => {
     expect(filesOf(ensemble, 'zk3')).toEqual([...epochs, 'log.100000001', 'log.200000001', 'snapshot.0']);
   });
 
-  test('a snapshot and a new log after half of snapCount, by chance some more; a start goes on from there', () => {
+  test('roll to a new snapshot and log after snapCount / 2 plus a random number of commits', () => {
     const ensemble = newEnsemble(1, 1, 1, { snapCount: 100 });
     run(ensemble, 3);
     write(ensemble, 'a', 400);
@@ -192,7 +192,7 @@ describe('files', () => {
 });
 
 describe('the choice of DIFF, TRUNC and SNAP', () => {
-  /** A log of zxids 101 ... 100 + count in the epoch given, all committed. */
+  /** Builds a log of committed transactions with the given zxids. */
   const logOf = (zxids: readonly number[]) => ({
     ...logAfter(emptyZnodeTree(), 0),
     transactions: arrayFrom(zxids.map((zxid) => ({ transaction: { zxid } }) as LogEntry)),
@@ -211,7 +211,7 @@ describe('the choice of DIFF, TRUNC and SNAP', () => {
     expect(catchUpOf(log, 2 * EPOCH + 2, peerZxid)).toEqual(expected);
   });
 
-  test('looks at the latest 501 commits', () => {
+  test('considers only the latest 501 commits', () => {
     const long = logOf(Array.from({ length: COMMITTED_LOG_COUNT + 10 }, (_, i) => EPOCH + 1 + i));
     const last = EPOCH + COMMITTED_LOG_COUNT + 10;
     expect(catchUpOf(long, last, last - 500)).toEqual({ by: 'diff', zxid: last - 500 });

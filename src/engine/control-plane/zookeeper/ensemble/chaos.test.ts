@@ -29,7 +29,9 @@ function isDown(ensemble: Ensemble, host: string): boolean {
   return ['killed', 'off', 'exited'].includes(runnerOf(ensemble, host).state.process.status);
 }
 
-/** Kills, pauses, cuts, power cuts and bad disks by chance, some in the middle of writes; then everything heals. */
+/**
+ * Injects random kills, pauses, partitions, power losses and disk faults, some during writes, and then heals them all.
+ */
 function trouble(ensemble: Ensemble, seed: number): void {
   const key = streamKey({ seed, owner: 'trouble', purpose: 'zookeeper' });
   let n = 0;
@@ -104,7 +106,10 @@ function harm(ensemble: Ensemble, pick: (bound: number) => number): void {
   }
 }
 
-/** Fails at the first trace that breaks a rule: one transaction a zxid, in order on each server, one leader an epoch. */
+/**
+ * Asserts on every trace event that each zxid has one transaction, that servers apply them in order, and that each
+ * epoch has one leader.
+ */
 function watchTraces(ensemble: Ensemble): void {
   const digests = new Map<number, number>();
   const leaderOf = new Map<number, number>();
@@ -140,7 +145,7 @@ function checkHealed(ensemble: Ensemble): void {
   }
 }
 
-/** Nobody reads something new before the watch on the old has told him. */
+/** Asserts that a client receives the watch event before it reads the changed data. */
 function checkWatches(ensemble: Ensemble, client: string): void {
   let lastPzxid: number | null = null;
   let wasTold = false;
@@ -161,7 +166,7 @@ function checkWatches(ensemble: Ensemble, client: string): void {
   }
 }
 
-/** Every write is answered in the end, and what was acknowledged is there, unless it went with its session. */
+/** Asserts that every write got a response and that acknowledged znodes exist, except ephemerals of closed sessions. */
 function checkAnswers(ensemble: Ensemble, client: string, tree: ZnodeTree): void {
   const answers = told(ensemble, client).flatMap((one) => (one.type === 'zkAnswer' ? [one] : []));
   expect(answers.length, `answers to ${client}`).toBe(2 * ROUNDS);
@@ -174,7 +179,7 @@ function checkAnswers(ensemble: Ensemble, client: string, tree: ZnodeTree): void
   }
 }
 
-test('100 seeds of trouble: one order of transactions, one leader an epoch, no acknowledged write lost, one tree in the end', () => {
+test('keeps one transaction order, one leader per epoch and all acknowledged writes under 100 seeds of random faults', () => {
   const failures: string[] = [];
   for (let seed = 1; seed <= 100; seed++) {
     const ensemble = newEnsemble(SIZES[seed % SIZES.length] as number, CLIENTS.length, seed);

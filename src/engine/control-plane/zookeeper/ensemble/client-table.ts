@@ -2,7 +2,7 @@ import { mapDelete, mapGet, mapSet } from '../../../kernel/persistent-map.ts';
 import type { ConnectionId } from '../../../kernel/units.ts';
 import { update, type ClientConnection, type Work } from './state.ts';
 
-/** The clients connected here, by connection and by session. */
+/** Looks up a connected client by its connection. */
 
 export function clientOf(work: Work, connection: ConnectionId): ClientConnection | undefined {
   return mapGet(work.state.clients, String(connection));
@@ -17,7 +17,7 @@ export function putClient(work: Work, client: ClientConnection): void {
   update(work, { clients: mapSet(work.state.clients, String(client.connection), client) });
 }
 
-/** From now on this connection speaks for its session. */
+/** Makes this connection the current one for its session. */
 export function bindSession(work: Work, client: ClientConnection & { readonly sessionId: string }): void {
   putClient(work, client);
   update(work, { sessionConnections: mapSet(work.state.sessionConnections, client.sessionId, client.connection) });

@@ -15,10 +15,10 @@ import { isServing, NO_SESSION, say, sayZab, update, type ClientConnection, type
 import { fireWatches, forgetWatches, NO_WATCHES, setWatches, watch } from './watches.ts';
 import { childrenOf, statOf, type TreeChange, type ZnodeTree } from './znode-tree.ts';
 
-/** The server's side towards its own clients: sessions, requests in order, reads served here, answers to writes. */
+/** Serves this server's own clients: session handshakes, request ordering, local reads and responses to writes. */
 type ConnectMessage = Extract<ZkClientMessage, { kind: 'zkConnect' }>;
 
-/** NIOServerCnxnFactory: how long a connection may be without a session. */
+/** How long a connection may stay open without a session (NIOServerCnxnFactory). */
 const SESSIONLESS_TIMEOUT_MS = 10_000;
 const LOWER_56_BITS_DIGITS = 14;
 
@@ -39,7 +39,7 @@ function answer(work: Work, connection: ConnectionId, message: Parameters<typeof
   say<ZkServerMessage>(work, connection, message);
 }
 
-/** Without a quorum a server serves nobody: it hangs up. */
+/** Handles a client message. A server without a quorum closes the connection instead. */
 export function onClientMessage(work: Work, connection: ConnectionId, message: ZkClientMessage): void {
   const known = clientOf(work, connection);
   if (known === undefined) return;
@@ -67,7 +67,10 @@ function isWrite(operation: WireOperation): boolean {
   );
 }
 
-/** A client that has seen more than this server is refused: its view must never go back. */
+/**
+ * Handles a handshake. A client that has seen a newer zxid than this server is rejected, so that it never reads older
+ * state.
+ */
 function onConnect(work: Work, client: ClientConnection, message: ConnectMessage): void {
   const { config, tree } = work.state;
   if (client.sessionId !== null || message.lastZxidSeen > tree.lastZxid) return hangUp(work, client);
@@ -79,7 +82,7 @@ function onConnect(work: Work, client: ClientConnection, message: ConnectMessage
     return;
   }
   const { sessionId } = message;
-  // The same session over an older connection of this server: its client has given that one up.
+  // The client has abandoned any older connection of the same session.
   const before = clientOfSession(work, sessionId);
   if (before !== undefined) hangUp(work, before);
   bindSession(work, { ...client, sessionId, timeoutMs });
@@ -88,7 +91,10 @@ function onConnect(work: Work, client: ClientConnection, message: ConnectMessage
   else if (following !== null) sayZab(work, following.connection, { kind: 'zabRevalidate', sessionId, timeoutMs });
 }
 
-/** SessionTrackerImpl.initializeNextSessionId: server id in the top byte, then 40 bits of the start's time, then a count. */
+/**
+ * Builds a session id from the server id (top byte), 40 bits of the start time and a counter
+ * (SessionTrackerImpl.initializeNextSessionId).
+ */
 function newSessionId(work: Work): string {
   const { config, startedMs, sessionCount } = work.state;
   update(work, { sessionCount: sessionCount + 1 });
@@ -103,7 +109,7 @@ function hexOf(value: number, digits: number): string {
   return value.toString(16).padStart(digits, '0');
 }
 
-/** The leader said whether a session that moved here still lives. */
+/** Completes or rejects a reconnect once the leader has revalidated the session. */
 export function onRevalidated(work: Work, sessionId: string, valid: boolean): void {
   const client = clientOfSession(work, sessionId);
   if (client === undefined || client.established) return;
@@ -132,19 +138,19 @@ export function onClientClosed(work: Work, connection: ConnectionId): void {
   removeClient(work, client);
 }
 
-/** Closes every client connection: this server no longer serves. */
+/** Closes all client connections when the server stops serving. */
 export function hangUpAll(work: Work): void {
   for (const client of mapValues(work.state.clients)) hangUp(work, client);
 }
 
-/** Closes connections over which nothing came for their session time-out: their clients are gone or elsewhere. */
+/** Closes the connections that have been idle for longer than their session timeout. */
 export function hangUpSilent(work: Work): void {
   const { nowUs } = work.scope.context;
   for (const client of mapValues(work.state.clients))
     if (client.lastHeardUs + msToUs(client.timeoutMs) < nowUs) hangUp(work, client);
 }
 
-/** Reads at the head of the queue are answered here and now; a write waits for its commit, and what is behind it too. */
+/** Serves the reads at the head of the queue. A write blocks the queue until it commits. */
 function answerReads(work: Work, connection: ConnectionId): void {
   for (;;) {
     const client = clientOf(work, connection);
@@ -166,7 +172,7 @@ function readNow(work: Work, connection: ConnectionId, operation: WireOperation)
     case 'getChildren': {
       const { op, path } = operation;
       const node = mapGet(work.state.tree.nodes, path);
-      // A watch on a znode that is not there waits for its creation; only `exists` may set it.
+      // Only `exists` can watch a missing znode, and that watch fires on creation.
       if (operation.watch && (node !== undefined || op === 'exists'))
         watch(work, connection, { list: op === 'getChildren' ? 'child' : 'data', path });
       if (node === undefined) return { error: 'NONODE' };
@@ -182,7 +188,10 @@ function readNow(work: Work, connection: ConnectionId, operation: WireOperation)
   }
 }
 
-/** Watches first, so that nobody sees the new data before the event; then the answer, if the client is ours. */
+/**
+ * Fires watches and then responds to the writer if it is a local client. Watches go first so that no client sees new
+ * data before the event.
+ */
 export function afterCommit(work: Work, transaction: ZabTransaction, changes: readonly TreeChange[]): void {
   for (const change of changes) fireWatches(work, change);
   const { sessionId, xid, body } = transaction;
@@ -203,12 +212,12 @@ function answerWrite(work: Work, client: ClientConnection, transaction: ZabTrans
   if (transaction.body.type !== 'closeSession') answerReads(work, client.connection);
 }
 
-/** The session's client is with another server: what still comes over this connection is late. */
+/** Returns whether the write was rejected because its session has moved to another server. */
 function isMoved(body: TransactionBody): boolean {
   return body.type === 'error' && body.error === 'SESSIONMOVED';
 }
 
-/** What the client is told of its own write. */
+/** Returns the result that the client receives for its write. */
 function resultOf(tree: ZnodeTree, body: TransactionBody): WireResult {
   switch (body.type) {
     case 'create':
@@ -231,7 +240,7 @@ function resultOf(tree: ZnodeTree, body: TransactionBody): WireResult {
   }
 }
 
-/** An error for each operation: none for those that were taken back. */
+/** Returns the result of a failed multi. Operations that were rolled back have no error. */
 function failedResult({
   error,
   prepared,
@@ -246,7 +255,7 @@ function failedResult({
   };
 }
 
-/** Everything proposed before the sync is applied here: the client may read on. */
+/** Responds to a `sync` once all earlier proposals have been applied here, and serves the reads behind it. */
 export function answerSync(work: Work, sessionId: string, xid: number): void {
   const client = clientOfSession(work, sessionId);
   if (client === undefined || client.queue[0]?.xid !== xid) return;

@@ -5,7 +5,7 @@ import { traceZooKeeper, update, type Work } from './state.ts';
 import { countCommit } from './snapshots.ts';
 import { replayTransaction } from './znode-tree.ts';
 
-/** FinalRequestProcessor: applies a committed transaction, fires watches, answers the client if it is ours. */
+/** Applies a committed transaction, fires watches and responds to a local client (FinalRequestProcessor). */
 export function applyCommitted(work: Work, transaction: ZabTransaction): void {
   const before = work.state.tree;
   const { tree, changes } = replayTransaction(before, transaction);
@@ -41,7 +41,7 @@ function traceSession(work: Work, transaction: ZabTransaction, existed: boolean)
     });
 }
 
-/** The path that a transaction is about, the first one that a multi changes. */
+/** Returns the path that a transaction changes. For a multi it returns the first one. */
 function pathOf(body: TransactionBody): string | null {
   if (body.type !== 'multi') return 'path' in body ? body.path : null;
   for (const inner of body.bodies) {

@@ -1,4 +1,7 @@
-/** CRC-32 as of java.util.zip.CRC32, fed piece by piece: `finishCrc(addX(addY(CRC_START, ...), ...))`. */
+/**
+ * The initial value of an incremental CRC-32 (java.util.zip.CRC32), used as `finishCrc(addX(addY(CRC_START, ...),
+ * ...))`.
+ */
 export const CRC_START = -1;
 const REVERSED_POLYNOMIAL = 0xedb88320;
 const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
@@ -15,12 +18,12 @@ export function addInt32(crc: number, value: number): number {
   return addByte(addByte(addByte(addByte(crc, value >>> 24), value >>> 16), value >>> 8), value);
 }
 
-/** A long that is no less than 0. */
+/** Adds a non-negative long. */
 export function addInt64(crc: number, value: number): number {
   return addInt32(addInt32(crc, Math.floor(value / 4294967296)), value >>> 0);
 }
 
-/** A text as UTF-8. */
+/** Adds a string as UTF-8. */
 export function addText(crc: number, text: string): number {
   let sum = crc;
   for (let i = 0; i < text.length; i++) {
@@ -38,7 +41,7 @@ export function addText(crc: number, text: string): number {
   return sum;
 }
 
-/** A uint32. */
+/** Returns the checksum as a uint32. */
 export function finishCrc(crc: number): number {
   return ~crc >>> 0;
 }

@@ -19,7 +19,7 @@ function notify(
   });
 }
 
-/** A server whose connections to its peers are open. */
+/** Returns a LOOKING server with open connections to its peers. */
 function looking(): Lone {
   const lone = started();
   for (const { connection } of lone.state.election.connections)
@@ -34,14 +34,14 @@ const timers = (lone: Lone): Record<string, number> =>
   );
 
 describe('votes and rounds', () => {
-  test('a newer epoch beats a longer history, that a higher id', () => {
+  test('orders votes by epoch, then zxid, then server id', () => {
     expect(beats(vote(1, 0, 2), vote(3, 9, 1))).toBe(true);
     expect(beats(vote(1, 9, 1), vote(3, 8, 1))).toBe(true);
     expect(beats(vote(2, 8, 1), vote(3, 8, 1))).toBe(false);
     expect(beats(vote(3, 8, 1), vote(3, 8, 1))).toBe(false);
   });
 
-  test('the server begins with a vote for itself and takes over a better one, which it tells everybody', () => {
+  test('votes for itself first, then adopts and broadcasts a better vote', () => {
     const lone = looking();
     expect(lone.state.election).toMatchObject({ round: 1, vote: vote(1) });
     notify(lone, 2, { vote: vote(2) });
@@ -51,7 +51,7 @@ describe('votes and rounds', () => {
     expect([lone.state.election.vote, messages(lone, 'zabNotification')]).toEqual([vote(2), []]);
   });
 
-  test('a later round counts anew, from its own vote; who is in an earlier one is told', () => {
+  test('restarts the count in a later round and notifies a peer in an earlier round', () => {
     const lone = looking();
     notify(lone, 2, { vote: vote(3) });
     notify(lone, 2, { vote: vote(0), round: 4 });
@@ -61,7 +61,7 @@ describe('votes and rounds', () => {
     expect(messages(lone, 'zabNotification')).toMatchObject([{ round: 4, vote: vote(1) }]);
   });
 
-  test('a quorum that agrees waits finalizeWait for somebody better, and begins again when one comes', () => {
+  test('waits finalizeWait after reaching a quorum and restarts on a better vote', () => {
     const lone = looking();
     notify(lone, 2, { vote: vote(2) });
     expect(timers(lone)['finalize']).toBe(200_000);
@@ -81,7 +81,7 @@ describe('votes and rounds', () => {
     expect(alone.state.phase).toBe('looking');
   });
 
-  test('in silence it says its vote again, each time after twice as long, up to a minute', () => {
+  test('resends its vote with exponential backoff, up to a minute', () => {
     const lone = looking();
     const pauses: number[] = [];
     for (let i = 0; i < 10; i++) {
@@ -94,7 +94,7 @@ describe('votes and rounds', () => {
 });
 
 describe('an ensemble that has a leader', () => {
-  test('is joined when a majority follows that leader and the leader says that it leads', () => {
+  test('is joined once a majority follows the leader and the leader confirms', () => {
     const lone = looking();
     notify(lone, 2, { vote: vote(2, 5, 3), round: 7, state: 'leading' });
     expect(lone.state.phase).toBe('looking');
@@ -107,14 +107,14 @@ describe('an ensemble that has a leader', () => {
     expect(unsure.state.phase).toBe('looking');
   });
 
-  test('our own vote counts in the round in which they decided', () => {
+  test("counts the joining server's own vote if it is in the same round", () => {
     const lone = looking();
     notify(lone, 2, { vote: vote(3) });
     notify(lone, 3, { vote: vote(3), state: 'leading' });
     expect(lone.state).toMatchObject({ phase: 'following', following: { leader: 3 } });
   });
 
-  test('tells a server that looks for a leader whom it follows', () => {
+  test('reports the current leader to a LOOKING server', () => {
     const lone = looking();
     notify(lone, 2, { vote: vote(3) });
     notify(lone, 3, { vote: vote(3), state: 'leading' });

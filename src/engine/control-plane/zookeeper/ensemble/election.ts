@@ -13,7 +13,7 @@ import {
   type Work,
 } from './state.ts';
 
-/** Fast leader election (FastLeaderElection): votes, rounds, and the moment when a quorum agrees. */
+/** The initial state of fast leader election (FastLeaderElection). */
 export const NO_ELECTION: Omit<ElectionState, 'vote' | 'notifyMs'> = {
   round: 0,
   received: [],
@@ -34,14 +34,14 @@ function ownVote(work: Work): ZabVote {
   return { leader: config.myid, zxid: log.lastZxid, peerEpoch: currentEpoch };
 }
 
-/** totalOrderPredicate: newer epoch, then longer history, then the higher id. */
+/** Compares votes by epoch, then zxid, then server id (totalOrderPredicate). */
 export function beats(a: ZabVote, b: ZabVote): boolean {
   if (a.peerEpoch !== b.peerEpoch) return a.peerEpoch > b.peerEpoch;
   if (a.zxid !== b.zxid) return a.zxid > b.zxid;
   return a.leader > b.leader;
 }
 
-/** Enters LOOKING: a new round, a vote for oneself, told to everybody. */
+/** Enters LOOKING: starts a new round and broadcasts a vote for this server. */
 export function lookForLeader(work: Work): void {
   const { election, config } = work.state;
   const round = election.round + 1;
@@ -58,7 +58,9 @@ export function lookForLeader(work: Work): void {
   considerVotes(work);
 }
 
-/** Enters LOOKING a tick later: a server whose disk refuses writes would find its leader at once, and fail at once again. */
+/**
+ * Enters LOOKING after one tick. Without the delay, a server with a failing disk would rejoin and fail in a tight loop.
+ */
 export function restBeforeLooking(work: Work): void {
   const { tickTime } = work.state.config;
   updateElection(work, {
@@ -76,7 +78,7 @@ function notifyAll(work: Work): void {
   setTimer(work, 'notify', election.notifyMs);
 }
 
-/** No decision yet: say it again, less and less often. */
+/** Resends the vote with exponential backoff while the election is undecided. */
 export function onNotifyTimer(work: Work): void {
   const { phase, election, config } = work.state;
   if (phase !== 'looking' || work.scope.context.nowUs < election.restsUntilUs) return;
@@ -93,7 +95,7 @@ function setConnection(work: Work, peer: number, connection: ElectionConnection 
   updateElection(work, { connections: connection === null ? others : [...others, connection] });
 }
 
-/** Tells a peer our present vote; over a connection that is not open yet, only the latest counts. */
+/** Sends the current vote to a peer. If the connection is not open yet, the latest vote is sent when it opens. */
 function notify(work: Work, peer: number): void {
   const known = connectionTo(work, peer);
   if (known === undefined) {
@@ -131,12 +133,12 @@ export function onElectionClosed(work: Work, connection: ConnectionId): void {
 
 export function onNotification(work: Work, message: Notification): void {
   if (work.state.phase !== 'looking') {
-    // A server that looks while we do not is told whom we follow.
+    // Report the current leader to a LOOKING peer.
     if (message.state === 'looking') notify(work, message.from);
     return;
   }
   if (work.scope.context.nowUs < work.state.election.restsUntilUs) return;
-  // Silence is counted from the last word: that of everybody, and that after which nobody better is expected.
+  // Every notification restarts both the resend timer and the finalize timer.
   setTimer(work, 'notify', work.state.election.notifyMs);
   if (work.state.election.finalizing) setTimer(work, 'finalize', work.state.config.finalizeWaitMs);
   if (message.state === 'looking') onLookingVote(work, message);
@@ -184,7 +186,7 @@ function sameVote(a: ZabVote, b: ZabVote): boolean {
   return a.leader === b.leader && a.zxid === b.zxid && a.peerEpoch === b.peerEpoch;
 }
 
-/** A quorum agrees with our proposal: wait a moment for anything better. */
+/** Starts the finalize timer once a quorum agrees with this server's vote, to allow time for a better one. */
 function considerVotes(work: Work): void {
   const { election, config } = work.state;
   const agreeing = 1 + election.received.filter((one) => sameVote(one.vote, election.vote)).length;
@@ -194,7 +196,7 @@ function considerVotes(work: Work): void {
   setTimer(work, 'finalize', config.servers.length === 1 ? 0 : config.finalizeWaitMs);
 }
 
-/** Nothing better came: the winner, or null if the quorum is gone again. */
+/** Returns the winner after finalizeWait, or null if the vote no longer has a quorum. */
 export function onFinalizeTimer(work: Work): number | null {
   const { phase, election, config } = work.state;
   if (phase !== 'looking' || !election.finalizing) return null;
@@ -203,8 +205,8 @@ export function onFinalizeTimer(work: Work): number | null {
 }
 
 /**
- * The leader that a settled quorum follows, or null: joined once the leader itself says so (FastLeaderElection.receivedFollowingNotification).
- * Our own vote counts only in the round in which they decided.
+ * Returns the leader that a quorum already follows, provided that the leader has confirmed it, or null
+ * (FastLeaderElection.receivedFollowingNotification). This server's own vote counts only in the same round.
  */
 export function settledLeader(work: Work, message: Notification): number | null {
   const { election, config, phase } = work.state;
@@ -218,7 +220,7 @@ export function settledLeader(work: Work, message: Notification): number | null 
   return leader;
 }
 
-/** QuorumPeer.updateElectionVote: who asks later is told the epoch in which the leader leads. */
+/** Updates the vote to the leader's epoch, for peers that join later (QuorumPeer.updateElectionVote). */
 export function settleVote(work: Work, epoch: number): void {
   updateElection(work, { vote: { ...work.state.election.vote, peerEpoch: epoch } });
 }

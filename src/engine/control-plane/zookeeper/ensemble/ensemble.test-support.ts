@@ -27,7 +27,7 @@ import { encodeSnapshot } from './snapshot-file.ts';
 import type { ZooKeeperTrace } from './trace.ts';
 import { withEnsemble, type ZnodeTree } from './znode-tree.ts';
 
-/** An ensemble and clients on real machines, for the tests of this folder. */
+/** Test support that runs an ensemble and its clients on simulated machines. */
 type ClientCommand = { readonly operations: readonly ZkOperation[]; readonly tag: string } | { readonly close: true };
 interface ClientState {
   readonly session: ZooKeeperSession;
@@ -79,7 +79,7 @@ const LINK: LinkSettings = { latencyUs: 1000, jitterUs: 500, lossPerMillion: 0, 
 export interface Ensemble {
   readonly runners: Runner[];
   readonly traces: TraceRecord[];
-  /** How many messages of each kind went out. */
+  /** The number of messages sent, by kind. */
   readonly sent: Record<string, number>;
   readonly serverCount: number;
   onTrace: (record: TraceRecord) => void;
@@ -213,13 +213,13 @@ export function serverOf(ensemble: Ensemble, client: string): string {
   return `zk${(order[serverIndex] ?? 0) + 1}`;
 }
 
-/** The trees of all servers, the same text for the same tree. */
+/** Returns the distinct trees of all servers as text. */
 export function trees(ensemble: Ensemble): Set<string> {
   const all = Array.from({ length: ensemble.serverCount }, (_, i) => serverState(ensemble, `zk${i + 1}`));
   return new Set(all.map((state) => (state === null ? 'none' : treeText(state.tree))));
 }
 
-/** A tree as text, the same for the same tree. Each server's own entry for the ensemble says when it started: that is left out. */
+/** Serializes a tree for comparison. It omits `/zookeeper/config`, which holds each server's own start time. */
 export function treeText(tree: ZnodeTree): string {
   return `${tree.lastZxid} ${Array.from(encodeSnapshot(withEnsemble(tree, '', 0))).join(' ')}`;
 }

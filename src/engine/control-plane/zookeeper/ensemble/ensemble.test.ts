@@ -39,7 +39,7 @@ describe('election and broadcast', () => {
     });
   }
 
-  test('the leader dies: another is elected with a higher epoch, nothing acknowledged is lost, the old one syncs', () => {
+  test('elects a new leader in a higher epoch without losing acknowledged writes when the leader dies', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'w', [create('/a', '1')]);
@@ -60,12 +60,12 @@ describe('election and broadcast', () => {
     expect(told(ensemble, 'c1').some((one) => one.type === 'zkSession' && one.state === 'expired')).toBe(false);
   });
 
-  test('a proposal that the next leader has is committed by it, though nobody was told; one that it lacks never was', () => {
+  test('commits an unacknowledged proposal only if the next leader has it', () => {
     const ensemble = newEnsemble(3, 1);
     for (const host of ['zk1', 'zk2']) link(ensemble, 'c1', host, true);
     run(ensemble, 20);
     expect([leaders(ensemble), serverOf(ensemble, 'c1')]).toEqual([['zk3'], 'zk3']);
-    // Only zk2 hears of the write, and its answer comes too late.
+    // Only zk2 receives the write, and its ACK never reaches the leader.
     link(ensemble, 'zk3', 'zk1', true);
     command(ensemble, 'zk2', { type: 'setLink', to: 2, cut: true, settings: null });
     ask(ensemble, 'c1', 'w', [create('/seen')]);
@@ -83,14 +83,14 @@ describe('election and broadcast', () => {
     ]);
     for (const host of ['zk1', 'zk2']) link(ensemble, 'c1', host, false);
     run(ensemble, 10);
-    // Asked again on the next connection, the first one finds its own work.
+    // On retry, the first create finds the znode that it had already created.
     expect([answer(ensemble, 'c1', 'w')?.[0], answer(ensemble, 'c1', 'w2')?.[0]?.ok]).toEqual([
       { ok: false, op: 'create', error: 'NODEEXISTS' },
       true,
     ]);
   });
 
-  test('no majority, no service: writes wait, sessions do not expire, and all goes on when it returns', () => {
+  test('blocks writes and session expiry without a majority, and resumes when it returns', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'e', [create('/e', '', { ephemeral: true })]);
@@ -109,7 +109,7 @@ describe('election and broadcast', () => {
     expect(eventsOf(ensemble, 'ZooKeeperSessionClosed')).toEqual([]);
   });
 
-  test('an acknowledged write is on the devices of a majority: power off all three, nothing is lost', () => {
+  test('keeps an acknowledged write after all three servers lose power', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'w', [create('/safe', 'yes')]);
@@ -125,7 +125,7 @@ describe('election and broadcast', () => {
 });
 
 describe('joining', () => {
-  test('the highest id coming back does not unseat the leader that a quorum follows', () => {
+  test('keeps the established leader when the server with the highest id rejoins', () => {
     const ensemble = newEnsemble(5, 0);
     command(ensemble, 'zk5', { type: 'kill' });
     run(ensemble, 5);
@@ -138,7 +138,7 @@ describe('joining', () => {
 });
 
 describe('znodes', () => {
-  test('errors, versions, sequential names, multi all or nothing', () => {
+  test('returns errors, checks versions, numbers sequential names and applies multi atomically', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'w', [
@@ -189,7 +189,7 @@ describe('znodes', () => {
     ]);
   });
 
-  test('watches fire once, before newer data, also for what happened while disconnected', () => {
+  test('fires watches once and before newer data, including for changes made while disconnected', () => {
     const ensemble = newEnsemble(3, 2);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'r', [
@@ -216,7 +216,7 @@ describe('znodes', () => {
 });
 
 describe('order', () => {
-  test('reads wait for the writes before them, and sync for everything proposed', () => {
+  test('orders reads after earlier writes, and sync after all proposals', () => {
     const ensemble = newEnsemble(3, 2);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'w', [
@@ -236,7 +236,7 @@ describe('order', () => {
 });
 
 describe('sessions', () => {
-  test('a dead client’s ephemerals go 12 to 21 s after its death; a closed session’s at once', () => {
+  test('deletes ephemerals 12 to 21 s after a client dies, and immediately when it closes its session', () => {
     for (const seed of [1, 2, 3, 4]) {
       const ensemble = newEnsemble(3, 2, seed);
       run(ensemble, 3 + seed * 0.7);
@@ -261,7 +261,7 @@ describe('sessions', () => {
     }
   });
 
-  test('a write that comes late over the connection its client has left is refused', () => {
+  test('rejects a late write on a connection that the client has abandoned', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'first', [create('/n')]);
@@ -287,7 +287,7 @@ describe('sessions', () => {
     ).toEqual(['established', 'disconnected', 'connected']);
   });
 
-  test('a session lives on under a new leader, with its full time-out again', () => {
+  test('keeps a session under a new leader and restarts its timeout', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     ask(ensemble, 'c1', 'e', [create('/e', '', { ephemeral: true })]);
@@ -301,7 +301,7 @@ describe('sessions', () => {
     expect(znodes(ensemble, 'zk1')).not.toContain('/e');
   });
 
-  test('a client cut off for long learns of its expiry on reconnecting and gets a new session', () => {
+  test('reports expiry and opens a new session when a client reconnects after a long partition', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
     for (const host of ['zk1', 'zk2', 'zk3']) link(ensemble, 'c1', host, true);

@@ -27,13 +27,13 @@ import {
 
 /** The follower's side of Zab (Learner, Follower). */
 
-/** Learner.connectToLeader: how often, and how long between. */
+/** The attempts and backoff of Learner.connectToLeader. */
 const CONNECT_ATTEMPTS = 5;
 const CONNECT_PAUSE_MS = 100;
 /** ExitCode.QUORUM_PACKET_ERROR. */
 const QUORUM_PACKET_ERROR = 13;
 
-/** What our log holds counts until the leader cuts it. */
+/** Starts following a leader. All logged transactions are applied, and remain so unless the leader truncates them. */
 export function startFollowing(work: Work, leader: number): void {
   catchUpTree(work);
   const { tree, log } = work.state;
@@ -71,7 +71,10 @@ export function connectToLeader(work: Work): void {
   });
 }
 
-/** The connection to the leader is gone. One that said nothing yet may still be on its way to leading: try again. False to look for a leader. */
+/**
+ * Handles the loss of the leader connection. It retries if the leader has not sent its epoch yet, because it may still
+ * be starting. Returns false if a new election is needed.
+ */
 export function onLeaderClosed(work: Work): boolean {
   const { following } = work.state;
   if (following === null || following.epoch > 0 || following.attempts >= CONNECT_ATTEMPTS) return false;
@@ -80,7 +83,7 @@ export function onLeaderClosed(work: Work): boolean {
   return true;
 }
 
-/** Every half tick: has the leader been silent for too long? */
+/** Checks the leader timeout every half tick. Returns false if it has expired. */
 export function onFollowerTick(work: Work): boolean {
   const { following, config } = work.state;
   if (following === null) return true;
@@ -97,7 +100,7 @@ export function onQuorumConnected(work: Work, connection: ConnectionId): void {
   sayZab(work, connection, { kind: 'zabFollowerInfo', from: config.myid, acceptedEpoch });
 }
 
-/** Returns false where the follower must look for a leader again. */
+/** Handles a message from the leader. Returns false if a new election is needed. */
 export function onLeaderMessage(work: Work, message: ZabMessage): boolean {
   const { following } = work.state;
   if (following === null) return true;
@@ -137,7 +140,10 @@ export function onLeaderMessage(work: Work, message: ZabMessage): boolean {
   }
 }
 
-/** The epoch is promised on disk before it is acknowledged: no older leader can win us back, and no other one of the same epoch. */
+/**
+ * Persists the accepted epoch before acknowledging it, so that this server never supports an older leader or a second
+ * leader of the same epoch.
+ */
 function onLeaderInfo(work: Work, epoch: number): boolean {
   const { acceptedEpoch } = work.state;
   if (epoch < acceptedEpoch) return false;
@@ -157,7 +163,7 @@ function ackEpoch(work: Work, currentEpoch: number): void {
     sayZab(work, following.connection, { kind: 'zabAckEpoch', currentEpoch, lastZxid: log.lastZxid });
 }
 
-/** Our log and tree are now what the leader made them; a server that cannot follow it ends. */
+/** Resets the follower's position after a TRUNC or SNAP. The process exits if that operation failed. */
 function onOtherHistory(work: Work, done: boolean): boolean {
   if (!done)
     work.scope.effects.push({ type: 'exit', code: QUORUM_PACKET_ERROR, reason: 'Not able to truncate the log' });
@@ -166,13 +172,13 @@ function onOtherHistory(work: Work, done: boolean): boolean {
   return true;
 }
 
-/** The last transaction that we have, logged or not yet. */
+/** Returns the zxid of the last transaction received, logged or not. */
 function lastKnownZxid(work: Work): Zxid {
   const { following, log } = work.state;
   return Math.max(log.lastZxid, following?.outstanding.at(-1)?.zxid ?? 0);
 }
 
-/** Logged, and acknowledged once it is on the device. */
+/** Logs a proposal. It is acknowledged once it has been flushed. */
 function onProposal(work: Work, transaction: ZabTransaction): boolean {
   const { following } = work.state;
   if (following === null || transaction.zxid <= lastKnownZxid(work)) return true;
@@ -181,7 +187,7 @@ function onProposal(work: Work, transaction: ZabTransaction): boolean {
   return true;
 }
 
-/** Behind a cut or a snapshot nothing is logged before that is on the device. */
+/** Logs the outstanding proposals, unless a truncation or snapshot is still being flushed. */
 function logOutstanding(work: Work): void {
   const { following, log } = work.state;
   if (following === null || !takesTransactions(log)) return;
@@ -200,7 +206,7 @@ export function onFollowerLogFlushed(work: Work): void {
   updateFollowing(work, { ackedZxid: Math.max(following.ackedZxid, log.flushedZxid) });
 }
 
-/** What came before NEWLEADER is on the device: only now may we say that our history is the epoch's. */
+/** Writes the current epoch once all transactions before NEWLEADER have been flushed. */
 function maybeWriteEpoch(work: Work): void {
   const { following, currentEpoch, log } = work.state;
   if (following === null || following.newLeader === null || following.newLeader.epochWriting) return;
@@ -240,7 +246,10 @@ function applyCommittedSoFar(work: Work): void {
   }
 }
 
-/** A quorum is synchronised: the leader's history is committed, and clients may come. */
+/**
+ * Handles UPTODATE: a quorum has synchronised, so the follower applies the committed history and starts serving
+ * clients.
+ */
 function onUpToDate(work: Work): boolean {
   const { following, config, tree } = work.state;
   if (following === null) return true;

@@ -29,12 +29,18 @@ import {
   writeCurrentEpoch,
 } from './transaction-log.ts';
 
-/** The leader's side of Zab before and beside the broadcast: discovery, synchronisation, learners (Leader, LearnerHandler). */
+/**
+ * The leader's side of Zab apart from broadcast: discovery, synchronisation and learner tracking (Leader,
+ * LearnerHandler).
+ */
 
-/** A current epoch in ACKEPOCH that does not count: its sender promised this epoch before. */
+/**
+ * Sent as the current epoch in ACKEPOCH by a follower that had already accepted this epoch. It does not count towards
+ * the quorum.
+ */
 export const NO_VOTE_FOR_EPOCH = -1;
 
-/** Begins to lead: everything in our own log counts as history of the new epoch. */
+/** Starts leading. The server's entire log becomes the history of the new epoch. */
 export function startLeading(work: Work): void {
   const { config } = work.state;
   catchUpTree(work);
@@ -64,7 +70,7 @@ function changeLearner(work: Work, connection: ConnectionId, change: Partial<Lea
   });
 }
 
-/** False when this server must not lead. */
+/** Handles a message from a learner. Returns false if this server must stop leading. */
 export function onLearnerMessage(work: Work, connection: ConnectionId, message: ZabMessage): boolean {
   if (message.kind === 'zabFollowerInfo') {
     onFollowerInfo(work, connection, message);
@@ -111,7 +117,7 @@ function onFollowerInfo(
   message: Extract<ZabMessage, { kind: 'zabFollowerInfo' }>,
 ): void {
   const { leading } = work.state;
-  // Not our follower any more: it connected to a leader that we were.
+  // The follower connected to this server while it was still the leader.
   if (leading === null) return void work.scope.effects.push({ type: 'close', connection });
   const stale = leading.learners.find((one) => one.id === message.from);
   if (stale !== undefined) dropLearner(work, stale);
@@ -142,7 +148,7 @@ export function onLearnerClosed(work: Work, connection: ConnectionId): void {
     updateLeading(work, { learners: leading.learners.filter((one) => one.connection !== connection) });
 }
 
-/** With a quorum's accepted epochs known, the new epoch is one above all of them; ours is on disk before anybody hears it. */
+/** Picks an epoch above all the accepted epochs of a quorum, and persists it before announcing it. */
 function chooseEpoch(work: Work): void {
   const { leading, config, acceptedEpoch } = work.state;
   if (leading === null || leading.epoch > 0 || !isQuorum(config, leading.learners.length + 1)) return;
@@ -165,7 +171,7 @@ function onAckEpoch(work: Work, learner: Learner, message: Extract<ZabMessage, {
   if (leading === null) return true;
   const ahead =
     message.currentEpoch > currentEpoch || (message.currentEpoch === currentEpoch && message.lastZxid > log.lastZxid);
-  // A follower that knows more than we do, before we are established: the election was wrong, look again.
+  // A follower with a newer history during discovery invalidates the election.
   if (leading.stage === 'discovery' && ahead) return false;
   changeLearner(work, learner.connection, {
     ackedEpoch: { currentEpoch: message.currentEpoch, lastZxid: message.lastZxid },
@@ -175,7 +181,7 @@ function onAckEpoch(work: Work, learner: Learner, message: Extract<ZabMessage, {
   return true;
 }
 
-/** A quorum accepted the epoch: bring each of them to our history, then NEWLEADER. */
+/** Synchronises the learners once a quorum has accepted the epoch. */
 function maybeSynchronise(work: Work): void {
   const { leading, config } = work.state;
   if (leading === null || leading.stage !== 'discovery' || !leading.ownEpochAccepted) return;
@@ -189,7 +195,7 @@ function maybeSynchronise(work: Work): void {
   maybeWriteCurrentEpoch(work);
 }
 
-/** Our history is on disk before we say that it is the epoch's. */
+/** Writes the current epoch once the leader's log has been flushed. */
 export function maybeWriteCurrentEpoch(work: Work): void {
   const { leading, log } = work.state;
   if (leading === null || leading.stage !== 'synchronisation' || leading.ownEpochCurrent !== 'waiting') return;
@@ -203,7 +209,7 @@ export function onLeaderEpochCurrent(work: Work): void {
   maybeEstablish(work);
 }
 
-/** LearnerHandler.syncFollower: DIFF, TRUNC or SNAP, the transactions after it, then NEWLEADER. */
+/** Sends DIFF, TRUNC or SNAP, the transactions that follow, and then NEWLEADER (LearnerHandler.syncFollower). */
 function synchroniseLearner(work: Work, connection: ConnectionId, peerLastZxid: Zxid): void {
   const { leading, log, tree, committed } = work.state;
   if (leading === null) return;
@@ -211,7 +217,7 @@ function synchroniseLearner(work: Work, connection: ConnectionId, peerLastZxid: 
   const catchUp = catchUpOf(log, tree.lastZxid, peerLastZxid);
   if (catchUp.by === 'diff') sayZab(work, connection, { kind: 'zabDiff', zxid: tree.lastZxid });
   else if (catchUp.by === 'trunc') sayZab(work, connection, { kind: 'zabTrunc', zxid: catchUp.zxid });
-  // Only what is committed goes into a snapshot: a log can be cut, a snapshot cannot.
+  // A snapshot holds only committed state, because it cannot be truncated like a log.
   else sayZab(work, connection, { kind: 'zabSnap', zxid: committed.lastZxid, snapshot: encodeSnapshot(committed) });
   forEachAfter(log, catchUp.by === 'snap' ? committed.lastZxid : catchUp.zxid, (transaction) => {
     sayZab(work, connection, { kind: 'zabProposal', transaction });
@@ -228,7 +234,7 @@ function onAckNewLeader(work: Work, learner: Learner, zxid: Zxid): void {
   commitInOrder(work);
 }
 
-/** A quorum acknowledged NEWLEADER, our own epoch is on disk: the ensemble serves. */
+/** Starts serving once a quorum has acknowledged NEWLEADER and the leader's current epoch is on disk. */
 function maybeEstablish(work: Work): void {
   const { leading, config } = work.state;
   if (leading === null || leading.stage !== 'synchronisation' || leading.ownEpochCurrent !== 'written') return;
@@ -244,7 +250,7 @@ function maybeEstablish(work: Work): void {
   for (const learner of acked) sayZab(work, learner.connection, { kind: 'zabUpToDate' });
 }
 
-/** From now on all that is logged is committed, and requests are taken. A leader begins with a snapshot (ZooKeeperServer.loadData). */
+/** Commits the entire log, takes a snapshot (ZooKeeperServer.loadData) and starts accepting requests. */
 function serve(work: Work, followers: readonly number[]): void {
   const { leading, config, tree } = work.state;
   if (leading === null) return;
@@ -265,20 +271,20 @@ function serve(work: Work, followers: readonly number[]): void {
   expireSessions(work);
 }
 
-/** A server that is alone needs nobody's vote: it goes on in the epoch it has, 0, like ZooKeeper's standalone server. */
+/** Starts serving in epoch 0 without an election, like ZooKeeper's standalone server. */
 export function serveAlone(work: Work): void {
   startLeading(work);
   updateLeading(work, { lastProposedZxid: work.state.tree.lastZxid });
   serve(work, []);
 }
 
-/** Our own log reached the device: the leader acknowledges like any other. */
+/** Handles the leader's own log flush, which counts as its ACK. */
 export function onLeaderLogFlushed(work: Work): void {
   maybeWriteCurrentEpoch(work);
   commitInOrder(work);
 }
 
-/** Every half tick: pings, learners that fell silent, and whether a quorum is still with us. False when it is not. */
+/** Drops timed-out learners and pings the rest, every half tick. Returns false if the quorum is lost. */
 export function onLeaderTick(work: Work): boolean {
   const { config } = work.state;
   dropSilentLearners(work);
@@ -292,7 +298,10 @@ export function onLeaderTick(work: Work): boolean {
   return true;
 }
 
-/** A learner may be silent for syncLimit, while it is being synchronised for initLimit; as long may the oldest proposal wait for its ACK. */
+/**
+ * Drops learners that are silent, or have left a proposal unacknowledged, for syncLimit ticks (initLimit while
+ * synchronising).
+ */
 function dropSilentLearners(work: Work): void {
   const { leading, config, log } = work.state;
   const { nowUs, nowMs } = work.scope.context;
@@ -305,7 +314,7 @@ function dropSilentLearners(work: Work): void {
   }
 }
 
-/** Discovery and synchronisation took longer than initLimit: false, give up. */
+/** Returns false if discovery and synchronisation did not finish within initLimit. */
 export function onInitTimer(work: Work): boolean {
   return work.state.leading === null || work.state.leading.stage === 'broadcast';
 }

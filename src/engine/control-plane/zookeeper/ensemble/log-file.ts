@@ -5,7 +5,7 @@ import type { ZabTransaction } from '../../../protocol/zookeeper-types.ts';
 import { adler32 } from './adler32.ts';
 import { FILE_HEADER, FILE_HEADER_BYTES, FILE_VERSION } from './snapshot-file.ts';
 
-/** FileTxnLog's format: a header, then a transaction after the other, then zeros up to where the file was padded. */
+/** FileTxnLog's format is a header, the transactions, and zero padding. */
 const FOLDER = 'version-2';
 export const ACCEPTED_EPOCH_FILE = `${FOLDER}/acceptedEpoch`;
 export const CURRENT_EPOCH_FILE = `${FOLDER}/currentEpoch`;
@@ -16,9 +16,9 @@ export const SNAPSHOT_PREFIX = `${FOLDER}/snapshot.`;
 const MAGIC = 0x5a4b4c47;
 /** Checksum and length of a transaction. */
 const ENTRY_HEADER_BYTES = 12;
-/** `B`, behind each transaction. */
+/** `B`, which follows each transaction. */
 const ENTRY_END = 0x42;
-/** FilePadding: a file is made longer by so much whenever fewer than 4 KiB are left. */
+/** A file grows by this much whenever fewer than 4 KiB are left (FilePadding). */
 const PREALLOCATED_BYTES = 65536 * 1024;
 const LEAST_LEFT_BYTES = 4096;
 
@@ -35,19 +35,17 @@ export function zxidOfPath(path: string): Zxid {
   return parseInt(path.slice(path.lastIndexOf('.') + 1), 16);
 }
 
-/** What a log file begins with. */
 export function encodeLogHeader(): Uint8Array {
   const writer = newWriter(FILE_HEADER_BYTES);
   FILE_HEADER.write(writer, { magic: MAGIC, version: FILE_VERSION, dbid: 0 });
   return writer.bytes;
 }
 
-/** The size that a file of `sizeBytes`, of which `endBytes` are written, gets before something is added; the same where there is room. */
+/** Returns the file size to use before an append at `endBytes`. It is `sizeBytes` if enough padding is left. */
 export function paddedBytes(sizeBytes: number, endBytes: number): number {
   return endBytes + LEAST_LEFT_BYTES < sizeBytes ? sizeBytes : sizeBytes + PREALLOCATED_BYTES;
 }
 
-/** One transaction as bytes of the log. */
 export function encodeLogEntry(transaction: ZabTransaction): Uint8Array {
   const body = encodeTransaction(transaction);
   const writer = newWriter(ENTRY_HEADER_BYTES + body.length + 1);
@@ -61,14 +59,14 @@ export function encodeLogEntry(transaction: ZabTransaction): Uint8Array {
 
 export interface LogEntry {
   readonly transaction: ZabTransaction;
-  /** Where it ends in its file. */
+  /** The entry's end position in its file. */
   readonly endBytes: number;
 }
 
 export interface LogFileContent {
-  /** Every whole entry from the front; what is behind them is torn, or was never written. */
+  /** The complete entries. Anything after them is torn or unwritten. */
   readonly entries: readonly LogEntry[];
-  /** An entry is there as a whole and its checksum is wrong: no power cut does that. */
+  /** True if a complete entry fails its checksum, which a power loss cannot cause. */
   readonly isDamaged: boolean;
 }
 

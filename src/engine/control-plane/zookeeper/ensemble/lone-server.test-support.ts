@@ -23,7 +23,7 @@ export const CONFIG: ZooKeeperServerConfig = {
   maxNotificationMs: 60_000,
 };
 
-/** One server by itself: the test is the rest of the world. */
+/** A server in isolation. The test plays its peers, clients and disk. */
 export interface Lone {
   state: ZooKeeperState;
   nowUs: number;
@@ -78,14 +78,14 @@ export function flushes(lone: Lone): { operation: number; path: string }[] {
   return lone.effects.flatMap((effect) => (effect.type === 'flush' ? [effect] : []));
 }
 
-/** The flush of `path` that the last input asked for is done. */
+/** Completes the flush of `path` that the last step requested. */
 export function flushed(lone: Lone, path: string, error: 'EIO' | null = null): void {
   const flush = flushes(lone).find((one) => one.path === path);
   expect(flush, `a flush of ${path}`).toBeDefined();
   feed(lone, { type: 'diskDone', owner: 'zk', operation: flush?.operation ?? 0, path: '', error });
 }
 
-/** Follows server 3, whose vote wins; returns the connection to it. */
+/** Elects server 3 and returns the connection to it. */
 export function follow(lone: Lone): number {
   hear(lone, ELECTION, {
     kind: 'zabNotification',

@@ -23,7 +23,7 @@ function acknowledged(ensemble: Ensemble): readonly string[] {
   );
 }
 
-/** Writes go on, and at some acknowledgement, to the tenth of a millisecond, all servers lose their power. */
+/** Starts writes and cuts power to all servers within 0.1 ms of acknowledgment number `count`. */
 function cutAtAcknowledgement(ensemble: Ensemble, count: number): readonly string[] {
   for (let i = 0; i < WRITES; i++)
     ask(ensemble, 'c1', `w${i}`, [{ op: 'create', path: `/n${i}`, data: '', ephemeral: false, sequential: false }]);
@@ -36,29 +36,26 @@ function cutAtAcknowledgement(ensemble: Ensemble, count: number): readonly strin
   return known;
 }
 
-test.each([1, 3, 5])(
-  '%i servers lose their power in the middle of writes: whichever majority comes back has all that was acknowledged',
-  (size) => {
-    for (let seed = 1; seed <= SEEDS; seed++) {
-      const key = streamKey({ seed, owner: 'power', purpose: 'zookeeper' });
-      const ensemble = newEnsemble(size, 1, seed);
-      run(ensemble, 3);
-      const known = cutAtAcknowledgement(ensemble, 1 + (drawAt(key, 0) % (WRITES - 2)));
-      // The others stay off: what only they had is gone.
-      const first = drawAt(key, 1) % size;
-      const back = Array.from({ length: Math.floor(size / 2) + 1 }, (_, i) => `zk${((first + i) % size) + 1}`);
-      for (const host of back) command(ensemble, host, { type: 'start' });
-      run(ensemble, 5);
-      const [leader] = leaders(ensemble);
-      expect(leader, `a leader among ${back.join(' ')}, seed ${seed}`).toBeDefined();
-      const there = new Set(znodes(ensemble, leader ?? ''));
-      expect(
-        known.filter((path) => !there.has(path)),
-        `lost, seed ${seed}`,
-      ).toEqual([]);
-      for (let id = 1; id <= size; id++) command(ensemble, `zk${id}`, { type: 'start' });
-      run(ensemble, 8);
-      expect(trees(ensemble).size, `one tree, seed ${seed}`).toBe(1);
-    }
-  },
-);
+test.each([1, 3, 5])('any majority of %i servers recovers all acknowledged writes after a power loss', (size) => {
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const key = streamKey({ seed, owner: 'power', purpose: 'zookeeper' });
+    const ensemble = newEnsemble(size, 1, seed);
+    run(ensemble, 3);
+    const known = cutAtAcknowledgement(ensemble, 1 + (drawAt(key, 0) % (WRITES - 2)));
+    // The other servers stay off, so data that only they had is lost.
+    const first = drawAt(key, 1) % size;
+    const back = Array.from({ length: Math.floor(size / 2) + 1 }, (_, i) => `zk${((first + i) % size) + 1}`);
+    for (const host of back) command(ensemble, host, { type: 'start' });
+    run(ensemble, 5);
+    const [leader] = leaders(ensemble);
+    expect(leader, `a leader among ${back.join(' ')}, seed ${seed}`).toBeDefined();
+    const there = new Set(znodes(ensemble, leader ?? ''));
+    expect(
+      known.filter((path) => !there.has(path)),
+      `lost, seed ${seed}`,
+    ).toEqual([]);
+    for (let id = 1; id <= size; id++) command(ensemble, `zk${id}`, { type: 'start' });
+    run(ensemble, 8);
+    expect(trees(ensemble).size, `one tree, seed ${seed}`).toBe(1);
+  }
+});

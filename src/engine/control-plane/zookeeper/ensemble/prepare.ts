@@ -1,6 +1,11 @@
 import { compareTexts } from '../../../kernel/order.ts';
 import { mapGet } from '../../../kernel/persistent-map.ts';
-import type { ForwardedOperation, TransactionBody, WireErrorName, WireOperation } from '../../../protocol/zookeeper-types.ts';
+import type {
+  ForwardedOperation,
+  TransactionBody,
+  WireErrorName,
+  WireOperation,
+} from '../../../protocol/zookeeper-types.ts';
 import { applyTransaction, isOwnPath, parentOf, type Znode, type ZnodeTree } from './znode-tree.ts';
 
 const ANY_VERSION = -1;
@@ -12,8 +17,8 @@ export interface PrepareFacts {
 }
 
 /**
- * PrepRequestProcessor: turns a request into an idempotent transaction body against the tree with every outstanding proposal
- * already applied, or into an error body. Sequential names and new versions are settled here.
+ * Turns a request into an idempotent transaction body or an error body (PrepRequestProcessor). `tree` must include all
+ * outstanding proposals. Sequential names and new versions are assigned here.
  */
 export function prepareBody(tree: ZnodeTree, operation: ForwardedOperation, facts: PrepareFacts): TransactionBody {
   switch (operation.op) {
@@ -28,7 +33,7 @@ export function prepareBody(tree: ZnodeTree, operation: ForwardedOperation, fact
   }
 }
 
-/** The end of a session takes its ephemerals with it. */
+/** Returns the transaction that closes a session and deletes its ephemerals. */
 export function prepareCloseSession(tree: ZnodeTree, sessionId: string): TransactionBody {
   const paths = (mapGet(tree.ephemerals, sessionId) ?? []).slice().sort(compareTexts);
   return { type: 'closeSession', paths };
@@ -103,7 +108,10 @@ function prepareCreate(tree: ZnodeTree, operation: Extract<WireOperation, { op: 
   };
 }
 
-/** PathUtils.validatePath: absolute, no empty or relative part, no slash at the end, no NUL. */
+/**
+ * Returns whether a path is absolute and has no empty or relative segment, trailing slash or NUL
+ * (PathUtils.validatePath).
+ */
 function isValidPath(path: string): boolean {
   if (path === '/') return true;
   if (!path.startsWith('/') || path.endsWith('/') || path.includes('\0')) return false;

@@ -19,7 +19,7 @@ import {
 } from './lone-server.test-support.ts';
 
 describe('a follower', () => {
-  test('promises an epoch on disk before it says so, and only once', () => {
+  test('persists an accepted epoch before acknowledging it, and votes for it only once', () => {
     const lone = started();
     const connection = follow(lone);
     expect(messages(lone, 'zabFollowerInfo')).toMatchObject([{ from: 1, acceptedEpoch: 0 }]);
@@ -36,7 +36,7 @@ describe('a follower', () => {
     expect(lone.state.phase).toBe('looking');
   });
 
-  test('says that its history is the epoch’s once that history and then the epoch are on disk', () => {
+  test('acknowledges NEWLEADER after flushing the history and then the current epoch', () => {
     const lone = started();
     const connection = follow(lone);
     hear(lone, connection, { kind: 'zabLeaderInfo', epoch: 2 });
@@ -55,7 +55,7 @@ describe('a follower', () => {
     expect(messages(lone, 'zabAckNewLeader')).toMatchObject([{ epoch: 2, zxid: EPOCH_1 + 1 }]);
   });
 
-  test('acknowledges a proposal when it is on the device, one flush at a time', () => {
+  test('acknowledges proposals after they are flushed, with one flush at a time', () => {
     const { lone, connection } = broadcasting();
     hear(lone, connection, { kind: 'zabProposal', transaction: write(EPOCH_1 + 1) });
     expect(said(lone)).toEqual([]);
@@ -72,7 +72,7 @@ describe('a follower', () => {
     expect(lone.state.tree.lastZxid).toBe(EPOCH_1 + 2);
   });
 
-  test('cuts what its leader does not know, and acknowledges when the cut is on the device', () => {
+  test('truncates transactions that the leader lacks and acknowledges after the flush', () => {
     const { lone, connection } = broadcasting();
     for (const count of [1, 2, 3]) hear(lone, connection, { kind: 'zabProposal', transaction: write(EPOCH_1 + count) });
     const sizes = arrayToList(lone.state.log.transactions).map((entry) => entry.endBytes);
@@ -92,7 +92,7 @@ describe('a follower', () => {
     expect(said(lone)).toEqual(['zabAckNewLeader']);
   });
 
-  test('looks for a leader again when its disk fails, and acknowledges nothing before that is on the device', () => {
+  test('returns to LOOKING when its disk fails and acknowledges nothing until a flush succeeds', () => {
     const { lone, connection } = broadcasting();
     hear(lone, connection, { kind: 'zabProposal', transaction: write(EPOCH_1 + 1) });
     flushed(lone, 'version-2/log.100000001', 'EIO');
@@ -119,7 +119,7 @@ describe('a follower', () => {
     expect(lone.effects).toContainEqual({ type: 'close', connection });
   });
 
-  test('tries a leader that does not lead yet five times', () => {
+  test('tries five times to connect to a leader that is not ready', () => {
     const lone = started();
     let connection = follow(lone);
     for (let attempt = 2; attempt <= 5; attempt++) {
@@ -133,7 +133,7 @@ describe('a follower', () => {
     expect(lone.state.phase).toBe('looking');
   });
 
-  test('with nothing to do handles a tick and a ping, and says one word', () => {
+  test('sends only a pong and keeps its state when idle', () => {
     const { lone, connection } = broadcasting();
     const before = lone.state;
     hear(lone, connection, { kind: 'zabPing' });
@@ -156,7 +156,7 @@ describe('clients of a follower', () => {
     client(lone, connection, { kind: 'zkConnect', lastZxidSeen, timeoutMs: 18_000, sessionId: SESSION });
   }
 
-  test('a client that has seen more is refused', () => {
+  test('rejects a client that has seen a newer zxid', () => {
     const { lone } = broadcasting();
     arrive(lone, 60, EPOCH_1 + 1);
     expect(lone.effects).toEqual([{ type: 'close', connection: 60 }]);
@@ -166,20 +166,20 @@ describe('clients of a follower', () => {
     [1, 4000],
     [18_000, 18_000],
     [100_000, 40_000],
-  ])('a time-out of %i ms becomes %i: 2 to 20 ticks', (timeoutMs, negotiated) => {
+  ])('clamps a session timeout of %i ms to %i (2 to 20 ticks)', (timeoutMs, negotiated) => {
     const { lone } = broadcasting();
     feed(lone, { type: 'accepted', connection: 60, port: 2181, peer: 'b1' });
     client(lone, 60, { kind: 'zkConnect', lastZxidSeen: 0, timeoutMs, sessionId: '0000000000000000' });
     expect(messages(lone, 'zabRequest')).toMatchObject([{ operation: { op: 'createSession', timeoutMs: negotiated } }]);
   });
 
-  test('without a quorum nobody is served', () => {
+  test('closes client connections without a quorum', () => {
     const lone = started();
     arrive(lone, 60, 0);
     expect(lone.effects).toEqual([{ type: 'close', connection: 60 }]);
   });
 
-  test('a session is confirmed by the leader; its older connection here is closed', () => {
+  test('revalidates a session with the leader and closes its older connection', () => {
     const { lone, connection } = broadcasting();
     arrive(lone, 60, 0);
     expect(messages(lone, 'zabRevalidate')).toMatchObject([{ sessionId: SESSION }]);
@@ -199,7 +199,7 @@ describe('clients of a follower', () => {
     ]);
   });
 
-  test('touches go to the leader with the next ping; a connection silent for its time-out is closed', () => {
+  test('reports active sessions with the next ping and closes timed-out connections', () => {
     const { lone, connection } = broadcasting();
     arrive(lone, 60, 0);
     hear(lone, connection, { kind: 'zabRevalidated', sessionId: SESSION, valid: true });
@@ -216,7 +216,7 @@ describe('clients of a follower', () => {
     expect(lone.effects[0]).toEqual({ type: 'close', connection: 60 });
   });
 
-  test('a read waits for the write before it; one that fails is answered too', () => {
+  test('serves a read only after the preceding write, even a failed one', () => {
     const { lone, connection } = broadcasting();
     arrive(lone, 60, 0);
     hear(lone, connection, { kind: 'zabRevalidated', sessionId: SESSION, valid: true });
@@ -237,7 +237,7 @@ describe('clients of a follower', () => {
 });
 
 describe('a leader', () => {
-  /** Server 2 votes for us, and nobody better comes. */
+  /** Returns a server that has won the election with server 2's vote. */
   function leading(): Lone {
     const lone = started();
     hear(lone, ELECTION, {
@@ -252,7 +252,7 @@ describe('a leader', () => {
     return lone;
   }
 
-  test('counts no follower that promised the epoch to somebody else', () => {
+  test('does not count a follower that had already accepted the epoch', () => {
     const lone = leading();
     feed(lone, { type: 'accepted', connection: 50, port: 2888, peer: 'zk2' });
     hear(lone, 50, { kind: 'zabFollowerInfo', from: 2, acceptedEpoch: 4 });
@@ -266,7 +266,7 @@ describe('a leader', () => {
     expect(said(lone)).toEqual(['zabDiff', 'zabNewLeader', 'zabDiff', 'zabNewLeader']);
   });
 
-  test('gives up when a follower knows more than it does', () => {
+  test('steps down when a follower has a newer history', () => {
     const lone = leading();
     hear(lone, 50, { kind: 'zabFollowerInfo', from: 2, acceptedEpoch: 0 });
     flushed(lone, 'version-2/acceptedEpoch.tmp');

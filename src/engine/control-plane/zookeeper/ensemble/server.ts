@@ -102,14 +102,14 @@ function newWork(state: ZooKeeperState, context: StepContext): Work {
   return { state, scope: { context, effects: [] }, forwards: [] };
 }
 
-/** ExitCode.UNEXPECTED_ERROR, and what a JVM ended by SIGTERM exits with. */
+/** ExitCode.UNEXPECTED_ERROR, and the exit code of a JVM stopped by SIGTERM. */
 const UNEXPECTED_ERROR = 1;
 const ENDED_BY_SIGTERM = 143;
 
 /**
- * ZooKeeperCriticalThread: a server whose disk refuses a write says nothing that relies on it. In an ensemble it stops serving and looks for a
- * leader again, until the next write fails like this one, or does not. A leader's proposals are out before its own log has them, so that
- * the others know more than it does when they vote.
+ * Handles a failed disk write by discarding the step's effects (ZooKeeperCriticalThread). An ensemble member stops
+ * serving and retries the election until its writes succeed. A leader's proposals are still sent, because ZooKeeper
+ * sends them before logging, so the followers have a newer history in the next election.
  */
 function withoutDisk(
   state: ZooKeeperState,
@@ -132,7 +132,7 @@ function giveUpForDisk(work: Work, { path, error }: DiskFailure): void {
   restBeforeLooking(work);
 }
 
-/** A flush that is over is over, also when what follows it is refused. */
+/** Marks a flush as complete even though the step that handled it is discarded. */
 function settled(state: ZooKeeperState, input: Input): ZooKeeperState {
   if (input.type !== 'diskDone') return state;
   const { log, awaiting } = state;
@@ -149,7 +149,7 @@ function ended(state: ZooKeeperState, failure: DiskFailure): Step<ZooKeeperState
   return { state, effects: [{ type: 'exit', code: UNEXPECTED_ERROR, reason }] };
 }
 
-/** What the start found is on the device: from now on it counts. */
+/** Opens the ports and starts the election, once the recovered state has been flushed. */
 function open(work: Work): void {
   update(work, { isOpen: true });
   const ports = isAlone(work) ? [CLIENT_PORT] : [CLIENT_PORT, QUORUM_PORT, ELECTION_PORT];
@@ -240,7 +240,7 @@ function onReceived(work: Work, connection: ConnectionId, message: WireMessage):
     case 'zkReply':
     case 'zkPong':
     case 'zkWatchEvent':
-      // Not for a ZooKeeper server: whoever says it speaks the wrong protocol.
+      // The peer is using the wrong protocol.
       work.scope.effects.push({ type: 'close', connection });
       return;
     default:
@@ -300,7 +300,7 @@ function onTimer(work: Work, name: string): void {
   }
 }
 
-/** Twice in each tickTime, while leading or following. */
+/** Runs twice per tickTime while leading or following. */
 function onTick(work: Work): void {
   if (work.state.phase === 'looking') return;
   hangUpSilent(work);
@@ -308,7 +308,7 @@ function onTick(work: Work): void {
   if (!goesOn) goLooking(work);
 }
 
-/** The election is over: lead or follow. */
+/** Starts leading or following after an election. */
 function decide(work: Work, leader: number): void {
   const leads = leader === work.state.config.myid;
   enterPhase(work, leads ? 'leading' : 'following');
@@ -327,7 +327,7 @@ function goLooking(work: Work): void {
   lookForLeader(work);
 }
 
-/** Nobody is served, every quorum connection is closed. */
+/** Closes all client and quorum connections. */
 function stopServing(work: Work): void {
   const { leading, following } = work.state;
   hangUpAll(work);
@@ -338,7 +338,7 @@ function stopServing(work: Work): void {
   update(work, { leading: null, following: null });
 }
 
-/** A flush is on the device, or failed. */
+/** Handles a completed or failed flush. */
 function onDiskDone(work: Work, input: Extract<Input, { type: 'diskDone' }>): void {
   const awaited = work.state.awaiting.find((one) => one.operation === input.operation);
   if (awaited === undefined) return;
@@ -350,7 +350,7 @@ function onDiskDone(work: Work, input: Extract<Input, { type: 'diskDone' }>): vo
   else if (work.state.phase !== 'looking') giveUpForDisk(work, failure);
 }
 
-/** What waited for a flush goes on, unless the server has changed its part since. */
+/** Runs a flush's continuation. Epoch continuations are skipped if the phase has changed since. */
 function onFlushed(work: Work, awaited: AwaitedFlush): void {
   const { then } = awaited;
   const isSamePhase = awaited.phaseCount === work.state.phaseCount;
@@ -374,7 +374,7 @@ function onFlushed(work: Work, awaited: AwaitedFlush): void {
   }
 }
 
-/** Writes of our clients go to the leader, in order: to ourselves or over the quorum connection. */
+/** Passes client writes to the leader in order, either locally or over the quorum connection. */
 function handForwardsOn(work: Work): void {
   for (let i = 0; i < work.forwards.length; i++) {
     const request = work.forwards[i];

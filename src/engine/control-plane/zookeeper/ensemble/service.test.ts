@@ -25,18 +25,18 @@ const set = (path: string, data: string) => ({ op: 'setData', path, data, versio
 const read = (path: string) => ({ op: 'getData', path, watch: false }) as const;
 const SERVERS = ['zk1', 'zk2', 'zk3'];
 
-/** What a client read last under this tag. */
+/** Returns the data from the last result of the tagged call. */
 function seen(ensemble: Ensemble, client: string, tag: string): string | null {
   const result = answer(ensemble, client, tag)?.at(-1);
   return result?.ok === true && result.op === 'getData' ? result.data : null;
 }
 
-/** Lets a client reach only one server. */
+/** Partitions a client from all servers but one. */
 function bind(ensemble: Ensemble, client: string, server: string): void {
   for (const host of SERVERS) link(ensemble, client, host, host !== server);
 }
 
-/** Ensemble of three, led by zk3; c1 is with zk1, a follower, c2 with the leader. */
+/** Returns three servers led by zk3, with c1 connected to the follower zk1 and c2 to the leader. */
 function withReaders(): Ensemble {
   const ensemble = newEnsemble(3, 2);
   bind(ensemble, 'c1', 'zk1');
@@ -49,7 +49,7 @@ function withReaders(): Ensemble {
 }
 
 describe('reads', () => {
-  test('a follower that is cut off from the leader answers old data until syncLimit; then its client goes elsewhere and sees no older data again', () => {
+  test('a partitioned follower serves stale data until syncLimit, then its client reconnects and reads current data', () => {
     const ensemble = withReaders();
     for (const other of ['zk2', 'zk3']) link(ensemble, 'zk1', other, true);
     ask(ensemble, 'c2', 'new', [set('/n', 'new')]);
@@ -68,14 +68,14 @@ describe('reads', () => {
     expect(serverOf(ensemble, 'c1')).not.toBe('zk1');
   });
 
-  test('a client that has seen more than a server is refused by it', () => {
+  test('a server rejects a client that has seen a newer zxid', () => {
     const ensemble = withReaders();
     for (const other of ['zk2', 'zk3']) link(ensemble, 'zk1', other, true);
     ask(ensemble, 'c2', 'new', [set('/n', 'new'), read('/n')]);
     run(ensemble, 1);
     bind(ensemble, 'c2', 'zk1');
     ask(ensemble, 'c2', 'again', [read('/n')]);
-    // zk1 still serves its own client, but not one that knows better.
+    // zk1 still serves its own client, but not the one that has seen newer data.
     run(ensemble, 7);
     ask(ensemble, 'c1', 'stale', [read('/n')]);
     run(ensemble, 0.5);
@@ -85,9 +85,9 @@ describe('reads', () => {
     expect(seen(ensemble, 'c2', 'again')).toBe('new');
   });
 
-  test('sync brings a follower to what its leader has committed, a read alone does not', () => {
+  test('sync makes a follower catch up with the leader, but a plain read does not', () => {
     const ensemble = withReaders();
-    // What the leader says takes 400 ms to zk1, and is in order.
+    // Messages from the leader take 400 ms to reach zk1, in order.
     const slow = { latencyUs: 400_000, jitterUs: 0, lossPerMillion: 0, bytesPerSecond: 1_000_000_000 };
     command(ensemble, 'zk3', { type: 'setLink', to: 0, cut: null, settings: slow });
     ask(ensemble, 'c2', 'new', [set('/n', 'new')]);
@@ -105,7 +105,7 @@ describe('majorities', () => {
     [1, 0],
     [3, 1],
     [5, 2],
-  ])('of %i servers %i may fail: writes go on, and with one more they wait', (size, spare) => {
+  ])('%i servers tolerate %i failures, and one more blocks writes', (size, spare) => {
     const ensemble = newEnsemble(size, 1);
     run(ensemble, 3);
     for (let i = 0; i < spare; i++) command(ensemble, `zk${size - i}`, { type: 'kill' });
@@ -123,7 +123,7 @@ describe('majorities', () => {
     expect(answer(ensemble, 'c1', 'wait')?.[0]?.ok).toBe(true);
   });
 
-  test('a leader that hears of no majority for syncLimit serves nobody any more', () => {
+  test('a leader stops serving after syncLimit without a majority', () => {
     const ensemble = withReaders();
     for (const other of ['zk1', 'zk2']) link(ensemble, 'zk3', other, true);
     const cutUs = ensemble.nowUs;
@@ -137,7 +137,7 @@ describe('majorities', () => {
 });
 
 describe('sessions', () => {
-  test('a client of a follower is kept alive by its pings, which the leader hears of', () => {
+  test('pings to a follower keep a session alive on the leader', () => {
     const ensemble = withReaders();
     ask(ensemble, 'c1', 'e', [create('/e', '', true)]);
     run(ensemble, 90);
@@ -145,7 +145,7 @@ describe('sessions', () => {
     expect(eventsOf(ensemble, 'ZooKeeperSessionExpiring')).toEqual([]);
   });
 
-  test('a follower that cannot pass on what it hears lets its clients’ sessions run out', () => {
+  test('sessions on a follower expire when it is partitioned from the leader', () => {
     const ensemble = withReaders();
     ask(ensemble, 'c1', 'e', [create('/e', '', true)]);
     run(ensemble, 1);
@@ -155,11 +155,11 @@ describe('sessions', () => {
   });
 });
 
-describe('a disk that refuses writes', () => {
+describe('disk faults', () => {
   const isRunning = (ensemble: Ensemble, host: string): boolean =>
     runnerOf(ensemble, host).state.process.status === 'running';
 
-  test('the leader’s: another leads, nothing is lost, and with room on the disk it follows again without a restart', () => {
+  test('a leader with a full disk is replaced without data loss and rejoins when space is freed', () => {
     const ensemble = withReaders();
     command(ensemble, 'zk3', { type: 'fillDisk', freeBytes: 0 });
     for (const host of SERVERS) link(ensemble, 'c2', host, false);
@@ -180,7 +180,7 @@ describe('a disk that refuses writes', () => {
     expect(eventsOf(ensemble, 'ZooKeeperLeaderEstablished').length).toBe(2);
   });
 
-  test('a follower’s: the others go on, and it is dropped when it acknowledges nothing for syncLimit', () => {
+  test('a follower with a slow disk is dropped after syncLimit without blocking writes', () => {
     const ensemble = withReaders();
     command(ensemble, 'zk1', { type: 'slowDisk', factor: 20_000 });
     ask(ensemble, 'c2', 'new', [set('/n', 'new')]);
@@ -196,7 +196,7 @@ describe('a disk that refuses writes', () => {
     ).toEqual([2]);
   });
 
-  test('of a server that is alone: it ends', () => {
+  test('a standalone server exits when its disk fails', () => {
     const ensemble = newEnsemble(1, 1);
     run(ensemble, 3);
     command(ensemble, 'zk1', { type: 'failDisk', dir: '', fails: true });

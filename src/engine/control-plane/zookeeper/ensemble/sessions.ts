@@ -3,9 +3,12 @@ import type { InstantUs } from '../../../kernel/units.ts';
 import type { WireErrorName } from '../../../protocol/zookeeper-types.ts';
 import { updateFollowing, updateLeading, type TrackedSession, type Work } from './state.ts';
 
-/** SessionTrackerImpl: only the leader decides that a session has expired; followers tell it whom they heard of. */
+/**
+ * Session tracking (SessionTrackerImpl). Only the leader expires sessions. Followers report the sessions that were
+ * active.
+ */
 
-/** A session begins, or is known again under a new leader: with its full time-out. */
+/** Starts tracking a session with its full timeout, when it is created or a new leader takes over. */
 export function trackSession(
   work: Work,
   sessionId: string,
@@ -24,13 +27,13 @@ export function trackAllSessions(work: Work): void {
     trackSession(work, sessionId, { timeoutMs, owner: null });
 }
 
-/** ExpiryQueue: rounded up to the next multiple of tickTime. */
+/** Returns the expiry time, rounded up to the next multiple of tickTime (ExpiryQueue). */
 function deadlineUs(work: Work, timeoutMs: number): InstantUs {
   const tickUs = work.state.config.tickTime * 1000;
   return (Math.floor((work.scope.context.nowUs + timeoutMs * 1000) / tickUs) + 1) * tickUs;
 }
 
-/** A session was heard of: the leader moves its deadline, a follower remembers it for the next ping. */
+/** Records session activity. The leader extends the deadline, and a follower reports it with the next ping. */
 export function touchSession(work: Work, sessionId: string): void {
   const { leading, following } = work.state;
   if (following !== null && !following.touched.includes(sessionId))
@@ -46,7 +49,9 @@ function putSession(work: Work, sessionId: string, session: TrackedSession): voi
   if (leading !== null) updateLeading(work, { sessions: mapSet(leading.sessions, sessionId, session) });
 }
 
-/** Whether a server may ask something for a session: not when it is over, nor when its client has moved to another server. */
+/**
+ * Returns the error for a request from server `owner` if the session has expired or moved to another server, or null.
+ */
 export function checkSession(work: Work, sessionId: string, owner: number): WireErrorName | null {
   const session = mapGet(trackedSessions(work), sessionId);
   if (session === undefined || session.closing) return 'SESSIONEXPIRED';
@@ -54,7 +59,7 @@ export function checkSession(work: Work, sessionId: string, owner: number): Wire
   return session.owner === null || session.owner === owner ? null : 'SESSIONMOVED';
 }
 
-/** A client has come to `owner` with its session: false when the session is over. */
+/** Moves a session to server `owner`. Returns false if it has expired. */
 export function revalidateSession(work: Work, sessionId: string, owner: number): boolean {
   const session = mapGet(trackedSessions(work), sessionId);
   if (session === undefined || session.closing) return false;

@@ -24,7 +24,10 @@ import {
   type ZnodeTree,
 } from './znode-tree.ts';
 
-/** FileSnap and DataTree.serialize: header, sessions, access lists, znodes each before its children, end mark, checksum. */
+/**
+ * The header of log and snapshot files. In a snapshot (FileSnap, DataTree.serialize) it is followed by sessions, ACLs,
+ * znodes in preorder, an end marker and a checksum.
+ */
 export interface FileHeader {
   readonly magic: number;
   readonly version: number;
@@ -36,9 +39,9 @@ export const FILE_HEADER_BYTES = 16;
 const MAGIC = 0x5a4b534e;
 export const FILE_VERSION = 2;
 const END_MARK = '/';
-/** SnapStream.sealStream: the checksum of all before it, and a mark. */
+/** A checksum of all preceding bytes, and a marker (SnapStream.sealStream). */
 const SEAL_BYTES = 8 + 5;
-/** ZxidDigest: zxid, version, digest of the tree. It came later, so a seal stands before it and another behind it. */
+/** The tree digest (ZxidDigest). It was added to the format later, so there is a seal both before and after it. */
 interface StoredDigest {
   readonly zxid: Zxid;
   readonly version: number;
@@ -47,7 +50,7 @@ interface StoredDigest {
 const DIGEST = record<StoredDigest>({ zxid: LONG, version: INT, digest: LONG });
 const DIGEST_VERSION = 2;
 
-/** Access lists other than the open one, by number. ZooKeeper's own one is 1, for `/zookeeper/config`, which everybody may read. */
+/** An ACL other than the open one. ACL 1 is ZooKeeper's world-readable ACL for `/zookeeper/config`. */
 interface AccessList {
   readonly id: number;
   readonly entries: readonly { readonly permissions: number; readonly scheme: string; readonly who: string }[];
@@ -79,11 +82,11 @@ const ZNODE_FIELDS = {
   pzxid: LONG,
 };
 const ZNODE = record<StoredZnode>(ZNODE_FIELDS);
-/** ZooKeeper's own znodes have data of no bytes, all others none. */
+/** Empty data is stored as zero bytes in ZooKeeper's own znodes, and as null in all others. */
 const OWN_ZNODE = record<StoredZnode>({ ...ZNODE_FIELDS, data: TEXT });
 
 interface Visited {
-  /** The root's is empty in the file, as `/` is the mark of the end. */
+  /** The root's path is stored as an empty string, because `/` is the end marker. */
   readonly path: string;
   readonly node: Znode;
 }
@@ -97,7 +100,7 @@ function formatOf(path: string): Jute<StoredZnode> {
   return isOwnPath(path === '' ? '/' : path) ? OWN_ZNODE : ZNODE;
 }
 
-/** The content of a snapshot file of the tree. `Simplified:` znodes and sessions stand in order, not as hash maps have them. */
+/** Encodes a tree as a snapshot file. `Simplified:` znodes and sessions are sorted, not in hash map order. */
 export function encodeSnapshot(tree: ZnodeTree): Uint8Array {
   const visits = preorder(tree, '', []);
   const sessions = mapEntries(tree.sessions);
@@ -150,7 +153,7 @@ function preorder(tree: ZnodeTree, path: string, visits: Visited[]): Visited[] {
   return visits;
 }
 
-/** The tree of a snapshot file, or null where the file is damaged or no snapshot. */
+/** Decodes a snapshot file, or returns null if it is corrupt or not a snapshot. */
 export function decodeSnapshot(bytes: Uint8Array, lastZxid: Zxid): ZnodeTree | null {
   if (bytes.length < FILE_HEADER_BYTES + SEAL_BYTES) return null;
   const sealAt = bytes.length - SEAL_BYTES;
@@ -186,7 +189,7 @@ function readTree(reader: Reader, lastZxid: Zxid): ZnodeTree | null {
   return zxid === lastZxid && zxid > 0 && digest !== tree.digest ? null : tree;
 }
 
-/** Adds a znode whose parent is there already. */
+/** Adds a znode whose parent already exists. */
 function withZnode(tree: ZnodeTree, path: string, stored: StoredZnode): ZnodeTree {
   const { data, czxid, mzxid, pzxid, ctimeMs, mtimeMs, version, createdChildren, ephemeralOwner } = stored;
   const children = mapFrom<true>([]);

@@ -13,8 +13,8 @@ const LOG_FLUSHED: FlushThen = { type: 'logFlushed' };
 const NOTHING: FlushThen = { type: 'snapshotFlushed' };
 
 /**
- * ZooKeeperServer.takeSnapshot of the tree as it is. Only of one that is committed as a whole: a log can be cut, a snapshot cannot.
- * Nothing is deleted: `autopurge.purgeInterval` is 0.
+ * Writes a snapshot of the current tree (ZooKeeperServer.takeSnapshot), which must be fully committed because a
+ * snapshot cannot be truncated. Old files are never deleted, as with `autopurge.purgeInterval=0`.
  */
 export function takeSnapshot(work: Work): void {
   const { log, tree } = work.state;
@@ -23,18 +23,21 @@ export function takeSnapshot(work: Work): void {
   update(work, { log: { ...work.state.log, snapshotZxid: tree.lastZxid, commitsToSnapshot: drawCommits(work) } });
 }
 
-/** SyncRequestProcessor.shouldSnapshot: after half of snapCount, and by chance up to as many again, so that not all servers do it at once. */
+/**
+ * Returns the number of commits until the next snapshot: snapCount / 2 plus a random amount up to the same, so that
+ * servers do not snapshot together (SyncRequestProcessor.shouldSnapshot).
+ */
 function drawCommits(work: Work): number {
   const half = Math.max(1, Math.floor((work.state.config.snapCount ?? SNAP_COUNT) / 2));
   return half + (work.scope.context.draw('zookeeper-snapshot') % half);
 }
 
-/** At a start the count begins anew. */
+/** Resets the snapshot countdown at startup. */
 export function startCounting(work: Work): void {
   update(work, { log: { ...work.state.log, commitsToSnapshot: drawCommits(work) } });
 }
 
-/** Called after each commit: when it is time, a snapshot is taken and the next transaction begins a file. */
+/** Counts a commit. When the countdown ends, it takes a snapshot and rolls the log. */
 export function countCommit(work: Work): void {
   const { log } = work.state;
   const left = log.commitsToSnapshot - 1;
@@ -44,7 +47,7 @@ export function countCommit(work: Work): void {
   update(work, { log: { ...work.state.log, beginsFile: true } });
 }
 
-/** The first snapshot, of the empty tree, without which a log would say nothing. */
+/** Writes the snapshot of the empty tree, without which a log cannot be replayed. */
 export function writeFirstSnapshot(work: Work): void {
   const { log, tree } = work.state;
   const operation = replaceAtomically(work, snapshotPath(tree.lastZxid), {
@@ -61,14 +64,14 @@ export function writeFirstSnapshot(work: Work): void {
   });
 }
 
-/** Replaces everything by a leader's snapshot, as a follower does that is too far behind. False when the snapshot is damaged. */
+/** Replaces a lagging follower's state with the leader's snapshot. Returns false if the snapshot is corrupt. */
 export function installSnapshot(work: Work, zxid: Zxid, bytes: Uint8Array): boolean {
   const decoded = decodeSnapshot(bytes, zxid);
   if (decoded === null) return false;
-  // Who belongs to the ensemble stands in our own configuration, not in the leader's.
+  // Ensemble membership comes from this server's config, not from the leader's snapshot.
   const own = mapGet(work.state.tree.nodes, CONFIG_PATH);
   const tree = own === undefined ? decoded : withEnsemble(decoded, own.data, own.mtimeMs);
-  // What we have beyond it was never committed, and must not follow it when this server starts again.
+  // Transactions after the snapshot were never committed and must not be replayed after a restart.
   cutAfter(work, indexAfter(work.state.log.transactions, zxid));
   update(work, { tree, committed: tree, log: logAfter(tree, zxid) });
   const operation = replaceAtomically(work, snapshotPath(zxid), { bytes, then: LOG_FLUSHED });

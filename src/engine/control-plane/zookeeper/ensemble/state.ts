@@ -36,42 +36,48 @@ export interface ZooKeeperServerConfig {
   readonly finalizeWaitMs: number;
   readonly minNotificationMs: number;
   readonly maxNotificationMs: number;
-  /** `zookeeper.snapCount`, 100,000 where it is not said: a snapshot is taken after half as many transactions, or by chance some more. */
+  /**
+   * `zookeeper.snapCount`, 100,000 by default. A snapshot is taken after a random number of transactions between half
+   * of this and all of it.
+   */
   readonly snapCount?: number;
 }
 
 export interface ZooKeeperState {
   readonly config: ZooKeeperServerConfig;
-  /** False until what a start found is on the device: a killed process leaves its last entries in the page cache. */
+  /**
+   * False until the recovered state has been flushed, because a killed process leaves its last entries in the page
+   * cache.
+   */
   readonly isOpen: boolean;
   readonly phase: ZabState;
-  /** When the present phase began; with `phaseCount`, what a flush asked for in an earlier phase is void. */
+  /** When the current phase began. `phaseCount` identifies flushes that were requested in an earlier phase. */
   readonly phaseSinceUs: InstantUs;
   readonly phaseCount: number;
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   readonly log: TransactionLog;
-  /** What clients see. While the server looks for a leader or joins one, all that is logged is in it, committed or not. */
+  /** The tree that clients read. During an election or synchronisation it also includes uncommitted transactions. */
   readonly tree: ZnodeTree;
-  /** The newest tree of which all is known to be committed: nobody ever cuts behind it. */
+  /** The newest tree that is known to be fully committed. The log is never truncated below it. */
   readonly committed: ZnodeTree;
   readonly election: ElectionState;
   readonly leading: LeadingState | null;
   readonly following: FollowingState | null;
   readonly clients: PersistentMap<ClientConnection>;
-  /** Session id to the connection that speaks for it here. */
+  /** Each session's current connection on this server, by session id. */
   readonly sessionConnections: PersistentMap<ConnectionId>;
-  /** Paths watched, with the connections that wait, in order: `data:/path`, `child:/path`. */
+  /** The watching connections, in order, keyed by `data:/path` or `child:/path`. */
   readonly watches: PersistentMap<readonly ConnectionId[]>;
-  /** Sessions made here since the start, which began at `startedMs`: both are in a session's id. */
+  /** The number of sessions created since `startedMs`. Both values are part of a session id. */
   readonly sessionCount: number;
   readonly startedMs: EpochMs;
-  /** Flushes under way. */
+  /** Flushes in progress. */
   readonly awaiting: readonly AwaitedFlush[];
   readonly nextOperation: number;
 }
 
-/** What goes on when a flush is done. */
+/** The continuation to run when a flush completes. */
 export type FlushThen =
   | { readonly type: 'logFlushed' | 'epochAccepted' | 'snapshotFlushed' }
   | { readonly type: 'epochCurrent'; readonly epoch: number };
@@ -79,7 +85,7 @@ export type FlushThen =
 export interface AwaitedFlush {
   readonly operation: number;
   readonly then: FlushThen;
-  /** The last transaction in the log when the flush was asked for. */
+  /** The last logged zxid when the flush was requested. */
   readonly coversZxid: Zxid;
   readonly phaseCount: number;
 }
@@ -88,17 +94,20 @@ export interface AwaitedFlush {
 export interface TransactionLog {
   /** Files that hold `transactions`, oldest first. */
   readonly files: readonly LogFile[];
-  /** The next transaction begins a file, once all before it is on the device: a power cut never leaves a hole between two files. */
+  /**
+   * True if the next transaction starts a new file. The roll waits until the log is flushed, so that a power loss never
+   * leaves a gap between files.
+   */
   readonly beginsFile: boolean;
-  /** Everything after this zxid is in `transactions`: all that is not committed, and the latest of what is. */
+  /** `transactions` holds everything after this zxid: all uncommitted transactions and the latest committed ones. */
   readonly windowZxid: Zxid;
   readonly transactions: PersistentArray<LogEntry>;
   readonly lastZxid: Zxid;
-  /** On the device up to here; -1 while a cut or a snapshot is not. */
+  /** The last flushed zxid, or -1 while a truncation or snapshot is unflushed. */
   readonly flushedZxid: Zxid;
-  /** The flush under way, whose end moves `flushedZxid`. */
+  /** The flush in progress, which advances `flushedZxid` when it completes. */
   readonly flushOperation: number | null;
-  /** The newest snapshot, and how many commits bring the next one. */
+  /** The zxid of the newest snapshot, and the number of commits until the next one. */
   readonly snapshotZxid: Zxid | null;
   readonly commitsToSnapshot: number;
 }
@@ -106,7 +115,7 @@ export interface TransactionLog {
 export interface LogFile {
   readonly path: string;
   readonly sizeBytes: number;
-  /** Index of its first transaction in the window, and where that begins in the file. */
+  /** The index in `transactions` of the file's first in-memory transaction, and its position in the file. */
   readonly from: number;
   readonly fromBytes: number;
 }
@@ -114,13 +123,13 @@ export interface LogFile {
 export interface ElectionState {
   readonly round: number;
   readonly vote: ZabVote;
-  /** Votes of this round by server id; votes of servers that already lead or follow beside them. */
+  /** `received` holds this round's votes, and `settled` those of servers that already lead or follow. */
   readonly received: readonly ReceivedVote[];
   readonly settled: readonly ReceivedVote[];
   readonly notifyMs: number;
   readonly connections: readonly ElectionConnection[];
   readonly finalizing: boolean;
-  /** After a disk refused a write nobody is listened to before this. */
+  /** After a disk failure, notifications are ignored until this time. */
   readonly restsUntilUs: InstantUs;
 }
 
@@ -131,7 +140,7 @@ export interface ReceivedVote {
   readonly state: ZabState;
 }
 
-/** Our own connection towards a peer; what it still has to be told is only ever the latest. */
+/** An outgoing election connection. `pending` means that the latest vote has yet to be sent. */
 export interface ElectionConnection {
   readonly peer: number;
   readonly connection: ConnectionId;
@@ -145,12 +154,12 @@ export interface LeadingState {
   readonly epoch: number;
   readonly learners: readonly Learner[];
   readonly ownEpochAccepted: boolean;
-  /** Our current epoch: waits for our log, is being written, is on the device. */
+  /** The progress of writing the leader's current epoch, which first waits for the log flush. */
   readonly ownEpochCurrent: 'waiting' | 'writing' | 'written';
   /** The tree with every proposal applied, committed or not: requests are prepared against it. */
   readonly prepared: ZnodeTree;
   readonly lastProposedZxid: Zxid;
-  /** Session id to what the leader tracks of it (SessionTrackerImpl). */
+  /** The tracked sessions, by id (SessionTrackerImpl). */
   readonly sessions: PersistentMap<TrackedSession>;
   readonly syncs: readonly PendingSync[];
 }
@@ -159,13 +168,13 @@ export interface TrackedSession {
   readonly timeoutMs: number;
   /** A multiple of tickTime (ExpiryQueue). */
   readonly deadlineUs: InstantUs;
-  /** The server that its client is connected to; null while nobody asked for it. */
+  /** The server that the client is connected to, or null until one sends a request for this session. */
   readonly owner: number | null;
-  /** Its end is proposed: nothing brings it back. */
+  /** True once closing the session has been proposed. It cannot be revived. */
   readonly closing: boolean;
 }
 
-/** A `sync` that is answered once everything proposed before it is committed. */
+/** A `sync` that completes once all earlier proposals are committed. */
 export interface PendingSync {
   readonly afterZxid: Zxid;
   readonly learner: number;
@@ -178,11 +187,11 @@ export interface Learner {
   readonly connection: ConnectionId;
   readonly acceptedEpoch: number;
   readonly ackedEpoch: { readonly currentEpoch: number; readonly lastZxid: Zxid } | null;
-  /** Brought to our history, at least on its way: it gets every proposal. */
+  /** True once synchronisation has started. The learner then receives every proposal. */
   readonly synchronised: boolean;
   readonly ackedNewLeader: boolean;
   readonly upToDate: boolean;
-  /** It has everything up to here on disk. */
+  /** The last zxid that the learner has flushed. */
   readonly ackedZxid: Zxid;
   readonly lastHeardUs: InstantUs;
 }
@@ -191,33 +200,36 @@ export interface FollowingState {
   readonly leader: number;
   readonly connection: ConnectionId;
   readonly stage: 'connecting' | 'discovery' | 'synchronisation' | 'broadcast';
-  /** How often we connected; a leader that does not lead yet is tried again. */
+  /** The number of connection attempts. A leader that is not ready yet is retried. */
   readonly attempts: number;
   readonly epoch: number;
   readonly lastHeardUs: InstantUs;
-  /** NEWLEADER came when the log ended here: once that is on the device the epoch is written, then NEWLEADER acknowledged. */
+  /**
+   * The last zxid when NEWLEADER arrived. Once that is flushed, the follower writes the epoch and then acknowledges
+   * NEWLEADER.
+   */
   readonly newLeader: { readonly zxid: Zxid; readonly epochWriting: boolean } | null;
   /** Proposals logged or being logged, not yet applied. */
   readonly outstanding: readonly ZabTransaction[];
   /** Proposals acknowledged up to here. */
   readonly ackedZxid: Zxid;
   readonly committedZxid: Zxid;
-  /** Sessions heard of since the last ping. */
+  /** The sessions that were active since the last ping. */
   readonly touched: readonly string[];
-  /** The leader said UPTODATE: what is committed is applied, and clients are served. */
+  /** True after UPTODATE, when the follower applies commits and serves clients. */
   readonly upToDate: boolean;
 }
 
 export interface ClientConnection {
   readonly connection: ConnectionId;
   readonly peer: HostName;
-  /** Null until the client said who it is. */
+  /** Null until the client's handshake. */
   readonly sessionId: string | null;
   readonly timeoutMs: number;
   /** False until the session is created or confirmed. */
   readonly established: boolean;
   readonly lastHeardUs: InstantUs;
-  /** Requests not yet answered, in order. */
+  /** Pending requests, in order. */
   readonly queue: readonly PendingRequest[];
   /** Keys of the watches this connection waits for. */
   readonly watching: PersistentMap<true>;
@@ -230,11 +242,11 @@ export interface PendingRequest {
 
 export type ZooKeeperScope = Scope<SystemEffect<WireMessage, ZooKeeperTrace>>;
 
-/** One step in the making: the state is replaced, never changed. */
+/** The mutable holder for one step. `state` is replaced, never mutated. */
 export interface Work {
   state: ZooKeeperState;
   readonly scope: ZooKeeperScope;
-  /** Writes for the leader, in order; handed on when the input is done with. */
+  /** Writes to pass to the leader, in order, at the end of the step. */
   readonly forwards: ForwardedRequest[];
 }
 
@@ -245,7 +257,7 @@ export interface ForwardedRequest {
   readonly operation: ForwardedOperation;
 }
 
-/** True while clients are served: only in a quorum that is up to date. */
+/** Returns whether the server serves clients, which requires an up-to-date quorum. */
 export function isServing(state: ZooKeeperState): boolean {
   return state.leading?.stage === 'broadcast' || state.following?.upToDate === true;
 }
@@ -285,7 +297,7 @@ export function traceZooKeeper(work: Work, event: ZooKeeperTrace): void {
   work.scope.effects.push({ type: 'trace', event });
 }
 
-/** Servers that make a majority (QuorumMaj): more than half. */
+/** Returns whether `count` servers are a majority (QuorumMaj). */
 export function isQuorum(config: ZooKeeperServerConfig, count: number): boolean {
   return count > config.servers.length / 2;
 }

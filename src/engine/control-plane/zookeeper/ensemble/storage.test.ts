@@ -35,7 +35,7 @@ function create(
   );
 }
 
-/** The tree after one more transaction, and that with its digest. */
+/** Applies one transaction and returns the new tree and the transaction with its digest. */
 function after(
   tree: ZnodeTree,
   count: number,
@@ -46,7 +46,7 @@ function after(
   return { tree: next, transaction: { ...undigested, digest: next.digest } };
 }
 
-/** A few transactions as a leader would have made them, with the tree after each. */
+/** Builds `count` transactions as a leader would, with the tree after each. */
 function history(count: number): { transactions: ZabTransaction[]; trees: ZnodeTree[]; tree: ZnodeTree } {
   const transactions: ZabTransaction[] = [];
   const trees: ZnodeTree[] = [];
@@ -76,7 +76,10 @@ function withSnapshot(files: FileTree, tree: ZnodeTree): FileTree {
   return replaceFile(files, snapshotPath(tree.lastZxid), encodeSnapshot(tree));
 }
 
-/** What a real ZooKeeper 3.8 wrote while a broker started, topics came and went, and configurations changed. */
+/**
+ * Reads a file recorded from a real ZooKeeper 3.8 while a broker started, topics were created and deleted, and configs
+ * changed.
+ */
 function recorded(name: string): Uint8Array {
   return new Uint8Array(readFileSync(new URL(`../../../../testing/goldens/zookeeper/${name}`, import.meta.url)));
 }
@@ -84,12 +87,12 @@ function recorded(name: string): Uint8Array {
 describe('recorded files', () => {
   const snapshot = decodeSnapshot(recorded('snapshot.0'), 0);
 
-  test('the first snapshot has the very bytes', () => {
+  test('encodes the empty tree exactly like the recorded first snapshot', () => {
     expect(encodeSnapshot(emptyZnodeTree())).toEqual(recorded('snapshot.0'));
     expect(encodeSnapshot(snapshot as ZnodeTree)).toEqual(recorded('snapshot.0'));
   });
 
-  test('each recorded transaction is read, leads to the digest that it names, and is written again byte for byte', () => {
+  test('decodes each recorded transaction, matches its digest and re-encodes it byte for byte', () => {
     const { entries, isDamaged } = readLogFile(recorded('log.1'));
     expect([entries.length, isDamaged]).toEqual([123, false]);
     let tree = snapshot as ZnodeTree;
@@ -102,7 +105,7 @@ describe('recorded files', () => {
     );
   });
 
-  test('a start on a recorded disk ends with the tree of its last snapshot', () => {
+  test('recovers the tree of the last snapshot from the recorded log', () => {
     const bytes = recorded('log.1');
     const files = resizeFile(
       replaceFile(replaceFile(emptyTree(), snapshotPath(0), recorded('snapshot.0')), logPath(1), bytes),
@@ -112,7 +115,7 @@ describe('recorded files', () => {
     const stored = readStoredState(files);
     const last = decodeSnapshot(recorded('snapshot.7b'), 0x7b) as ZnodeTree;
     expect(encodeSnapshot(stored?.tree as ZnodeTree)).toEqual(encodeSnapshot(last));
-    // A server that starts again makes one more list of who may read `/zookeeper/config`.
+    // A restarted real server adds a second ACL for `/zookeeper/config`.
     expect(encodeSnapshot(last).length).toBe(recorded('snapshot.7b').length - 35);
   });
 });
@@ -126,7 +129,7 @@ describe('files', () => {
     expect(finishCrc(addText(CRC_START, 'é€😀'))).toBe(0x84d8cda6);
   });
 
-  test('a log torn anywhere is read up to its last whole entry, also where zeros follow; a changed byte is damage', () => {
+  test('reads a torn log up to its last complete entry and detects a changed byte', () => {
     const { transactions } = history(5);
     const parts = [encodeLogHeader(), ...transactions.map(encodeLogEntry)];
     const bytes = concatBytes(parts);
@@ -138,7 +141,7 @@ describe('files', () => {
       const flipped = bytes.slice();
       flipped[size] = (flipped[size] ?? 0) ^ 0x10;
       const read = readLogFile(flipped);
-      // A length that is too great looks like a torn end; nobody looks at the dbid.
+      // An oversized length looks like a torn tail, and the dbid is not checked.
       expect(read.entries.length === whole || (size >= 8 && size < 16)).toBe(true);
     }
     expect(readLogFile(concatBytes([bytes, new Uint8Array(5000)]))).toMatchObject({
@@ -147,7 +150,7 @@ describe('files', () => {
     });
   });
 
-  test('a snapshot is the tree; one with a changed byte is none', () => {
+  test('round-trips a snapshot and rejects one with a changed byte', () => {
     const { tree } = history(12);
     const bytes = encodeSnapshot(tree);
     const read = decodeSnapshot(bytes, tree.lastZxid);
@@ -168,14 +171,14 @@ describe('files', () => {
   });
 });
 
-describe('a start', () => {
+describe('recovery at startup', () => {
   const { transactions, trees, tree } = history(9);
   const [first, rest] = [transactions.slice(0, 4), transactions.slice(4)];
   const middle = trees[3] as ZnodeTree;
   const firstPath = logPath(EPOCH_1 + 1);
   const oldFiles = withLog(withSnapshot(emptyTree(), emptyZnodeTree()), first);
 
-  test('an empty disk is a new server', () => {
+  test('starts as a new server on an empty disk', () => {
     expect(readStoredState(emptyTree())).toMatchObject({
       acceptedEpoch: 0,
       currentEpoch: 0,
@@ -183,7 +186,7 @@ describe('a start', () => {
     });
   });
 
-  test('the newest snapshot and what the logs have after it; the epoch is at least the log’s', () => {
+  test("replays the logs after the newest snapshot and raises the epochs to the log's epoch", () => {
     const files = withSnapshot(withLog(oldFiles, rest), trees[5] as ZnodeTree);
     const stored = readStoredState(files);
     expect(encodeSnapshot(stored?.tree as ZnodeTree)).toEqual(encodeSnapshot(tree));
@@ -202,7 +205,7 @@ describe('a start', () => {
     expect(arrayToList(stored?.log.transactions as never).length).toBe(3);
   });
 
-  test('a damaged snapshot gives way to the one before it, with both logs', () => {
+  test('falls back to the previous snapshot and both logs if a snapshot is corrupt', () => {
     const files = replaceFile(
       withLog(withSnapshot(oldFiles, middle), rest),
       snapshotPath(middle.lastZxid),
@@ -219,7 +222,7 @@ describe('a start', () => {
     });
   });
 
-  test('a torn end is passed over, and a later file goes on from there', () => {
+  test('skips a torn tail and continues with the next file', () => {
     const whole = readFile(oldFiles, firstPath) ?? new Uint8Array(0);
     const torn = replaceFile(oldFiles, firstPath, whole.slice(0, whole.length - 1));
     expect(readStoredState(torn)?.log.lastZxid).toBe(EPOCH_1 + 3);
@@ -228,7 +231,7 @@ describe('a start', () => {
     expect(encodeSnapshot(gone?.tree as ZnodeTree)).toEqual(encodeSnapshot(next.tree));
   });
 
-  test('damage, or a log without a snapshot, is not taken up', () => {
+  test('fails on a corrupt log or a log without a snapshot', () => {
     expect(readStoredState(withLog(emptyTree(), first))).toBeNull();
     const rotten = (readFile(oldFiles, firstPath) ?? new Uint8Array(0)).slice();
     rotten[60] = (rotten[60] ?? 0) ^ 1;
@@ -237,7 +240,7 @@ describe('a start', () => {
 });
 
 describe('znodes', () => {
-  test('sequential names count the children ever created, cversion the deletions too', () => {
+  test('numbers sequential names by children created, while cversion also counts deletions', () => {
     let tree = emptyZnodeTree();
     let count = 0;
     const does = (body: TransactionBody): string => {
@@ -269,7 +272,7 @@ describe('znodes', () => {
     ['/', 'NODEEXISTS'],
     ['/x/y', 'NONODE'],
     ['/zookeeper', 'NODEEXISTS'],
-  ])('creating %j is refused: %s', (path, error) => {
+  ])('rejects creating %j with %s', (path, error) => {
     expect(create(emptyZnodeTree(), path)).toEqual({ type: 'error', error });
   });
 

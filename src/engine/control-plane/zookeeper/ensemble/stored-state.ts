@@ -16,7 +16,7 @@ import { decodeSnapshot, FILE_HEADER_BYTES } from './snapshot-file.ts';
 import { epochOf, type LogFile, type TransactionLog } from './state.ts';
 import { emptyZnodeTree, replayTransaction, type ZnodeTree } from './znode-tree.ts';
 
-/** What a server finds on its disk (FileTxnSnapLog.restore). */
+/** The state that a server recovers from disk (FileTxnSnapLog.restore). */
 export interface StoredState {
   readonly log: TransactionLog;
   /** The snapshot with every logged transaction applied, committed or not. */
@@ -27,7 +27,10 @@ export interface StoredState {
   readonly currentEpoch: number;
 }
 
-/** Reads the newest sound snapshot and every log after it. Null where the files cannot be right: the server does not start. */
+/**
+ * Reads the newest valid snapshot and replays the logs after it. Returns null if the files are corrupt, in which case
+ * the server does not start.
+ */
 export function readStoredState(files: FileTree): StoredState | null {
   const logs = byZxid(listPaths(files, LOG_PREFIX));
   const snapshots = byZxid(listPaths(files, SNAPSHOT_PREFIX).filter((path) => !path.endsWith('.tmp')));
@@ -37,7 +40,7 @@ export function readStoredState(files: FileTree): StoredState | null {
     const tree = decodeSnapshot(readFile(files, path) ?? new Uint8Array(0), zxidOfPath(path));
     const stored = tree === null ? null : replayLogs(files, tree, logs);
     if (stored === null) continue;
-    // The log of an epoch is only begun once the whole history before it is there, so its epoch is ours.
+    // A server logs in an epoch only after it has the full earlier history, so the logged epoch is a lower bound.
     const loggedEpoch = epochOf(stored.log.lastZxid);
     return {
       ...stored,
@@ -63,10 +66,10 @@ export function newStoredState(): StoredState {
   return { log: logAfter(tree, null), tree, committed: tree, acceptedEpoch: 0, currentEpoch: 0 };
 }
 
-/** Nothing is known to be on the device. */
+/** The `flushedZxid` when nothing is known to be flushed. */
 export const NOT_FLUSHED = -1;
 
-/** An empty log behind a tree; `snapshotZxid` is that of the newest snapshot. */
+/** Returns an empty log that starts after `tree`. `snapshotZxid` is the zxid of the newest snapshot. */
 export function logAfter(tree: ZnodeTree, snapshotZxid: Zxid | null): TransactionLog {
   const zxid: Zxid = tree.lastZxid;
   return {
@@ -82,7 +85,7 @@ export function logAfter(tree: ZnodeTree, snapshotZxid: Zxid | null): Transactio
   };
 }
 
-/** Applies what the logs have after the snapshot. Null where an entry is damaged. A torn end is passed over: the next file goes on from there. */
+/** Replays the log entries after the snapshot, skipping torn tails. Returns null if an entry is corrupt. */
 function replayLogs(
   files: FileTree,
   snapshot: ZnodeTree,
@@ -111,7 +114,10 @@ function replayLogs(
   return { log, tree, committed: snapshot };
 }
 
-/** The last file that begins no later than the first transaction after the snapshot (FileTxnLog.getLogFiles), or the first of all. */
+/**
+ * Returns the index of the last log file that starts at or before the first transaction after the snapshot, or 0
+ * (FileTxnLog.getLogFiles).
+ */
 function firstToRead(logs: readonly string[], snapshotZxid: Zxid): number {
   const after = logs.findIndex((path) => zxidOfPath(path) > snapshotZxid + 1);
   return Math.max(0, (after < 0 ? logs.length : after) - 1);

@@ -2,11 +2,14 @@ import type { DiskError } from '../../../kernel/system.ts';
 import type { Zxid } from '../../../kernel/units.ts';
 import type { TreeChange } from './znode-tree.ts';
 
-/** Domain events of one ZooKeeper server. `server` is its `myid`. */
+/** The trace events of a ZooKeeper server. `server` is its `myid`. */
 export type ZooKeeperTrace =
   | { readonly type: 'ZooKeeperLooking'; readonly server: number; readonly round: number }
   | { readonly type: 'ZooKeeperVoted'; readonly server: number; readonly forServer: number; readonly round: number }
-  /** This server leads: a quorum acknowledged NEWLEADER of `epoch`. Its history up to `zxid` is committed; `digest` is that of the tree then. */
+  /**
+   * A quorum acknowledged NEWLEADER for `epoch`, which commits the history up to `zxid`. `digest` is the tree digest at
+   * that point.
+   */
   | {
       readonly type: 'ZooKeeperLeaderEstablished';
       readonly server: number;
@@ -25,7 +28,7 @@ export type ZooKeeperTrace =
       readonly digest: number;
     }
   | { readonly type: 'ZooKeeperQuorumLost'; readonly server: number }
-  /** This server served, and its disk refuses what it has to write: it serves nobody until the disk takes it. */
+  /** A disk write failed, so this server stops serving until its writes succeed. */
   | { readonly type: 'ZooKeeperDiskRefused'; readonly server: number; readonly path: string; readonly error: DiskError }
   /** This server applied a committed transaction. `digest` is that of its tree afterwards, for comparing servers. */
   | {

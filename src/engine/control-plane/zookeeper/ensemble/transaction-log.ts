@@ -33,17 +33,20 @@ import {
 import { NOT_FLUSHED } from './stored-state.ts';
 import { replayTransaction } from './znode-tree.ts';
 
-/** ZKDatabase.committedLog: so many committed transactions are at hand for a follower that lacks some (`zookeeper.commitLogCount`, and one). */
+/**
+ * The number of committed transactions retained for DIFF synchronisation: `zookeeper.commitLogCount` plus one
+ * (ZKDatabase.committedLog).
+ */
 export const COMMITTED_LOG_COUNT = 501;
 
 const LOG_FLUSHED: FlushThen = { type: 'logFlushed' };
 
-/** True when all that the log holds is on the device, cuts and snapshots included. */
+/** Returns whether the log is fully flushed, including truncations and snapshots. */
 export function isLogFlushed(log: TransactionLog): boolean {
   return log.flushedZxid >= log.lastZxid;
 }
 
-/** True when transactions may be added: a cut or a snapshot before them must be on the device first. */
+/** Returns whether the log accepts appends. A truncation or snapshot must be flushed first. */
 export function takesTransactions(log: TransactionLog): boolean {
   return log.flushedZxid !== NOT_FLUSHED;
 }
@@ -60,12 +63,12 @@ export function indexAfter(transactions: PersistentArray<LogEntry>, zxid: Zxid):
   return low;
 }
 
-/** The first transaction after `zxid`; a leader's log holds what it proposed, so this is the next one to commit. */
+/** Returns the first logged transaction after `zxid`. On a leader that is the next one to commit. */
 export function transactionAfter(log: TransactionLog, zxid: Zxid): ZabTransaction | undefined {
   return arrayGet(log.transactions, indexAfter(log.transactions, zxid))?.transaction;
 }
 
-/** Appends to the log; a flush is under way or starts now, and its end is told by `logFlushed`. */
+/** Appends a transaction and starts a flush unless one is in progress. `logFlushed` signals its completion. */
 export function logTransaction(work: Work, transaction: ZabTransaction): void {
   assert(takesTransactions(work.state.log), 'a log whose beginning is on the device');
   assert(
@@ -82,7 +85,7 @@ export function logTransaction(work: Work, transaction: ZabTransaction): void {
   flushLog(work);
 }
 
-/** Keeps what a follower may need, or a leader may cut; called at each transaction, works at every five hundredth. */
+/** Evicts old committed transactions from memory, about 500 at a time. It retains those needed for DIFF or TRUNC. */
 function forgetOldTransactions(work: Work): void {
   const { log, committed } = work.state;
   if (log.transactions.length < 2 * COMMITTED_LOG_COUNT) return;
@@ -90,7 +93,7 @@ function forgetOldTransactions(work: Work): void {
   if (dropped < COMMITTED_LOG_COUNT) return;
   const last = arrayGet(log.transactions, dropped - 1);
   assert(last !== undefined, 'a transaction before those that are kept');
-  // A file whose first transaction is forgotten begins for us where the next one does.
+  // A partly evicted file now starts at its first retained transaction.
   const files = log.files.flatMap((file, i): LogFile[] => {
     const end = log.files[i + 1]?.from ?? log.transactions.length;
     if (end <= dropped) return [];
@@ -102,7 +105,7 @@ function forgetOldTransactions(work: Work): void {
   update(work, { log: { ...log, files, transactions, windowZxid: last.transaction.zxid } });
 }
 
-/** The file for the next transaction, padded where it needs to be, and where in it that goes. */
+/** Returns the file and position for the next transaction, rolling or padding the file if needed. */
 function placeInFile(work: Work, zxid: Zxid): { readonly path: string; readonly startBytes: number } {
   const { log } = work.state;
   const last = log.files[log.files.length - 1];
@@ -139,13 +142,13 @@ function endOfFile(log: TransactionLog, file: LogFile): number {
     : (arrayGet(log.transactions, log.transactions.length - 1)?.endBytes ?? 0);
 }
 
-/** One flush at a time: what comes meanwhile goes with the next. */
+/** Starts a flush unless one is in progress. Appends made during a flush are covered by the next. */
 export function flushLog(work: Work): void {
   const { log } = work.state;
   if (log.flushOperation === null && !isLogFlushed(log)) startFlush(work);
 }
 
-/** A flush of the last file: with it everything is durable that the log now holds, as no file is begun before that holds for the one before. */
+/** Flushes the last file. That makes the entire log durable, because a file is only rolled once it has been flushed. */
 function startFlush(work: Work): void {
   const { log } = work.state;
   const path = log.files[log.files.length - 1]?.path ?? snapshotPath(log.snapshotZxid ?? 0);
@@ -153,7 +156,9 @@ function startFlush(work: Work): void {
   update(work, { log: { ...work.state.log, flushOperation: operation } });
 }
 
-/** The log as it was when the flush began is on the device; anything since starts the next one. Void after a cut or a new snapshot. */
+/**
+ * Advances `flushedZxid` and starts the next flush if needed. A flush from before a truncation or snapshot is ignored.
+ */
 export function onLogFlushed(work: Work, awaited: AwaitedFlush): void {
   const { log } = work.state;
   if (log.flushOperation !== awaited.operation) return;
@@ -161,13 +166,13 @@ export function onLogFlushed(work: Work, awaited: AwaitedFlush): void {
   flushLog(work);
 }
 
-/** The device refused a flush: the next one is asked for when the log is needed again. */
+/** Clears a failed flush. The next one starts when the log is used again. */
 export function onLogFlushFailed(work: Work, awaited: AwaitedFlush): void {
   const { log } = work.state;
   if (log.flushOperation === awaited.operation) update(work, { log: { ...log, flushOperation: null } });
 }
 
-/** Asks for a flush of `path`; `then` is what the server goes on with. Returns the operation. */
+/** Requests a flush of `path` with the continuation `then`, and returns the operation id. */
 function awaitFlush(work: Work, path: string, then: FlushThen): number {
   const { nextOperation, awaiting, phaseCount, log } = work.state;
   work.scope.effects.push({ type: 'flush', owner: OWNER, operation: nextOperation, path });
@@ -180,13 +185,15 @@ function awaitFlush(work: Work, path: string, then: FlushThen): number {
 
 const ACCEPTED_EPOCH: FlushThen = { type: 'epochAccepted' };
 
-/** Promises on disk to follow no leader of an older epoch; `epochAccepted` follows. */
+/** Persists the accepted epoch, below which no leader is followed. The continuation is `epochAccepted`. */
 export function writeAcceptedEpoch(work: Work, epoch: number): void {
   update(work, { acceptedEpoch: epoch });
   replaceAtomically(work, ACCEPTED_EPOCH_FILE, { bytes: utf8Encode(String(epoch)), then: ACCEPTED_EPOCH });
 }
 
-/** Writes that our history is that of `epoch`: only once the log is on the device, or a shorter one could win an election. */
+/**
+ * Persists the current epoch. The log must be flushed first, or a server with a shorter history could win an election.
+ */
 export function writeCurrentEpoch(work: Work, epoch: number): void {
   replaceAtomically(work, CURRENT_EPOCH_FILE, {
     bytes: utf8Encode(String(epoch)),
@@ -194,7 +201,10 @@ export function writeCurrentEpoch(work: Work, epoch: number): void {
   });
 }
 
-/** AtomicFileOutputStream: tmp, flush, rename. Durable as a whole once the flush is done. */
+/**
+ * Replaces a file by writing a temporary file, flushing and renaming (AtomicFileOutputStream). It is durable once the
+ * flush completes.
+ */
 export function replaceAtomically(
   work: Work,
   path: string,
@@ -207,8 +217,8 @@ export function replaceAtomically(
 }
 
 /**
- * Cuts every transaction after `zxid` from log and files, and the tree goes back with it. False when something committed would go:
- * no leader asks for that.
+ * Truncates the log after `zxid` and rebuilds the tree. Returns false if that would remove a committed transaction,
+ * which no correct leader requests.
  */
 export function truncateLog(work: Work, zxid: Zxid): boolean {
   const { log, committed } = work.state;
@@ -220,7 +230,7 @@ export function truncateLog(work: Work, zxid: Zxid): boolean {
   return true;
 }
 
-/** Cuts all but the first `kept` transactions of the window; the next one begins a new file. */
+/** Truncates the log to its first `retainedCount` in-memory transactions. The next transaction starts a new file. */
 export function cutAfter(work: Work, kept: number): void {
   const { log } = work.state;
   const files: LogFile[] = [];
@@ -242,7 +252,9 @@ export function cutAfter(work: Work, kept: number): void {
   });
 }
 
-/** Applies what is logged and not in the tree yet, committed or not: history that a leader starts from and a follower offers. */
+/**
+ * Applies all logged transactions that are not in the tree yet, committed or not, before the server leads or follows.
+ */
 export function catchUpTree(work: Work): void {
   const { log } = work.state;
   let { tree } = work.state;
@@ -261,7 +273,7 @@ export function forEachAfter(log: TransactionLog, zxid: Zxid, visit: (transactio
   }
 }
 
-/** How a follower whose log ends at `peerZxid` comes to the history of a leader whose tree is at `treeZxid` (LearnerHandler.syncFollower). */
+/** How a follower synchronises with the leader (LearnerHandler.syncFollower). */
 export type CatchUp = { readonly by: 'diff' | 'trunc'; readonly zxid: Zxid } | { readonly by: 'snap' };
 
 export function catchUpOf(log: TransactionLog, treeZxid: Zxid, peerZxid: Zxid): CatchUp {
@@ -276,6 +288,6 @@ export function catchUpOf(log: TransactionLog, treeZxid: Zxid, peerZxid: Zxid): 
   const next = indexAfter(transactions, peerZxid);
   const common = zxidAt(next - 1) ?? oldest;
   if (common === peerZxid) return { by: 'diff', zxid: peerZxid };
-  // No cut goes back over the beginning of an epoch.
+  // TRUNC never crosses an epoch boundary.
   return epochOf(zxidAt(next) ?? 0) === epochOf(peerZxid) ? { by: 'trunc', zxid: common } : { by: 'snap' };
 }

@@ -11,7 +11,7 @@ function fired(ensemble: Ensemble, client: string): string[] {
   return told(ensemble, client).flatMap((one) => (one.type === 'zkWatch' ? [`${one.kind} ${one.path}`] : []));
 }
 
-/** c1 watches, then c2 acts. */
+/** Sets watches from c1, performs writes from c2 and returns the events that fired. */
 function watched(
   watches: readonly ReturnType<typeof watchOf>[],
   acts: readonly (ReturnType<typeof create> | ReturnType<typeof remove> | ReturnType<typeof set>)[],
@@ -62,7 +62,7 @@ test.each([
   expect(watched(asked, acts)).toEqual(expected);
 });
 
-test('a client that was away is told of what it missed, once for all of it; a znode that came and went meanwhile is never seen', () => {
+test('fires each missed watch once on reconnect, except for a znode that was created and deleted meanwhile', () => {
   const ensemble = newEnsemble(3, 2);
   run(ensemble, 3);
   ask(ensemble, 'c1', 'make', [create('/a'), create('/b'), create('/quiet')]);
@@ -76,7 +76,7 @@ test('a client that was away is told of what it missed, once for all of it; a zn
   ]);
   run(ensemble, 1);
   for (const host of SERVERS) link(ensemble, 'c1', host, true);
-  // Long enough to give its connection up, too short to lose its session.
+  // This is long enough to drop the connection but not to expire the session.
   run(ensemble, 13);
   ask(ensemble, 'c2', 'act', [set('/a'), set('/a'), remove('/b'), create('/short'), remove('/short'), create('/new')]);
   run(ensemble, 1);

@@ -25,7 +25,7 @@ export function watch(
   putClient(work, { ...client, watching: mapSet(client.watching, key, true) });
 }
 
-/** A connection is gone, and its watches with it. */
+/** Removes the watches of a closed connection. */
 export function forgetWatches(work: Work, client: ClientConnection): void {
   for (const key of mapKeys(client.watching)) {
     const left = (mapGet(work.state.watches, key) ?? []).filter((other) => other !== client.connection);
@@ -35,7 +35,10 @@ export function forgetWatches(work: Work, client: ClientConnection): void {
   }
 }
 
-/** After a reconnect: what changed since the client's last zxid fires at once, the rest waits here (DataTree.setWatches). */
+/**
+ * Restores watches after a reconnect. Those whose znode changed since the client's last zxid fire immediately
+ * (DataTree.setWatches).
+ */
 export function setWatches(
   work: Work,
   connection: ConnectionId,
@@ -65,12 +68,15 @@ function fire(work: Work, connection: ConnectionId, event: WatchEventType, path:
   say<ZkServerMessage>(work, connection, { kind: 'zkWatchEvent', event, path });
 }
 
-/** A creation fires data and the parent's child watches, a change data, a deletion data, child and the parent's child. */
+/**
+ * Fires the data watches of a changed znode. A creation or deletion also fires the parent's child watches, and a
+ * deletion the znode's own.
+ */
 export function fireWatches(work: Work, change: TreeChange): void {
   const told = take(work, keyOf('data', change.path));
   for (const connection of told) fire(work, connection, change.event, change.path);
   if (change.event === 'dataChanged') return;
-  // Who watches both data and children of a deleted znode is told once.
+  // A connection that watches both the data and the children of a deleted znode gets one event.
   if (change.event === 'deleted')
     for (const connection of take(work, keyOf('child', change.path)))
       if (!told.includes(connection)) fire(work, connection, 'deleted', change.path);
@@ -78,7 +84,7 @@ export function fireWatches(work: Work, change: TreeChange): void {
   for (const connection of take(work, keyOf('child', parent))) fire(work, connection, 'childrenChanged', parent);
 }
 
-/** The connections that wait for a key, which they do no longer. */
+/** Removes and returns the connections that watch a key. */
 function take(work: Work, key: string): readonly ConnectionId[] {
   const waiting = mapGet(work.state.watches, key);
   if (waiting === undefined) return [];

@@ -27,28 +27,28 @@ export interface Znode {
   readonly createdChildren: number;
   readonly ephemeralOwner: string | null;
   readonly children: PersistentMap<true>;
-  /** Its part of the tree's digest. */
+  /** This znode's contribution to the tree digest. */
   readonly digest: number;
 }
 
-/** DataTree with the session table: all that transactions change. */
+/** The DataTree and session table, which is all the state that transactions change. */
 export interface ZnodeTree {
   readonly nodes: PersistentMap<Znode>;
-  /** Session id to its negotiated time-out in ms. */
+  /** The negotiated timeout in ms, by session id. */
   readonly sessions: PersistentMap<number>;
   /** Session id to the paths of its ephemerals. */
   readonly ephemerals: PersistentMap<readonly string[]>;
   readonly lastZxid: Zxid;
-  /** The sum of its znodes' digests (AdHash): equal trees have equal ones, and each transaction says what it must be after it. */
+  /** The sum of the znode digests (AdHash). Each transaction records the value that the tree must have after it. */
   readonly digest: number;
 }
 
 export interface TreeChange {
   readonly event: 'created' | 'deleted' | 'dataChanged';
   readonly path: string;
-  /** Of its data, from now on; of a deleted znode the last one. */
+  /** The new data version, or the last one for a deleted znode. */
   readonly version: number;
-  /** The session that an ephemeral goes with. */
+  /** The session that owns an ephemeral znode. */
   readonly owner: string | null;
 }
 
@@ -90,12 +90,18 @@ export function emptyZnodeTree(): ZnodeTree {
   };
 }
 
-/** A server of an ensemble shows who belongs to it, as its own configuration says (ZKDatabase.initConfigInZKDatabase). */
+/**
+ * Stores the ensemble membership from the server's own config in `/zookeeper/config`
+ * (ZKDatabase.initConfigInZKDatabase).
+ */
 export function withEnsemble(tree: ZnodeTree, data: string, nowMs: number): ZnodeTree {
   return { ...tree, nodes: mapSet(tree.nodes, CONFIG_PATH, { ...EMPTY, data, version: -1, mtimeMs: nowMs }) };
 }
 
-/** The znode with its digest as it is now (DigestCalculator). What lies below `/zookeeper` differs from server to server and has none. */
+/**
+ * Returns the znode with its digest recomputed (DigestCalculator). Znodes under `/zookeeper` differ between servers and
+ * have none.
+ */
 export function digested(path: string, node: Znode): Znode {
   if (path.startsWith('/zookeeper/')) return node;
   let crc = addText(addText(CRC_START, path === '/' ? '' : path), node.data);
@@ -125,7 +131,7 @@ export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** What a client sees of a znode beside its data (DataNode.copyStat). */
+/** Returns a znode's Stat (DataNode.copyStat). */
 export function statOf(node: Znode): WireStat {
   return {
     czxid: node.czxid,
@@ -145,10 +151,10 @@ export function childrenOf(node: Znode): readonly string[] {
   return mapKeys(node.children);
 }
 
-/** What a transaction is made of before its digest is known. */
+/** A transaction before its digest is known. */
 export type Undigested = Omit<ZabTransaction, 'digest' | 'xid'>;
 
-/** The tree after a transaction, with what watches must hear of. Transactions were validated when they were prepared. */
+/** Applies a prepared transaction and returns the new tree and the changes for watches. */
 export function applyTransaction(
   tree: ZnodeTree,
   transaction: Undigested,
@@ -158,7 +164,7 @@ export function applyTransaction(
   return { tree: applied, changes };
 }
 
-/** Applies what the leader made of it, and finds out whether the trees are still the same (DataTree.compareDigest). */
+/** Applies a transaction from the leader and asserts that the tree digest matches (DataTree.compareDigest). */
 export function replayTransaction(tree: ZnodeTree, transaction: ZabTransaction): ReturnType<typeof applyTransaction> {
   const applied = applyTransaction(tree, transaction);
   const { digest } = transaction;
@@ -230,7 +236,7 @@ function deletionOf(tree: ZnodeTree, path: string): TreeChange {
   return { event: 'deleted', path, version: node?.version ?? 0, owner: node?.ephemeralOwner ?? null };
 }
 
-/** The tree with a znode that is new or changed. */
+/** Adds or replaces a znode and updates the tree digest. */
 function withNode(tree: ZnodeTree, path: string, node: Znode): ZnodeTree {
   const now = digested(path, node);
   const before = mapGet(tree.nodes, path)?.digest ?? 0;
