@@ -27,21 +27,21 @@ function broker(brokerId: number, flushedBytes = 0): BrokerView {
 
 const TWO: View = { ...EMPTY_VIEW, brokers: [broker(1), broker(2)] };
 
-describe('a delta', () => {
-  test('what it does not mention keeps its identity', () => {
+describe('view deltas', () => {
+  test('keeps the identity of sections that the delta omits', () => {
     const next = applyDelta(TWO, { nowUs: 5 });
     expect(next.nowUs).toBe(5);
     expect(next.brokers).toBe(TWO.brokers);
     expect(next.events).toBe(TWO.events);
   });
 
-  test('one changed row leaves the other rows the same objects', () => {
+  test('keeps the identity of the other rows when one row changes', () => {
     const next = applyDelta(TWO, { nowUs: 5, brokers: { whole: [broker(2, 7)], patches: [] } });
     expect(next.brokers[0]).toBe(TWO.brokers[0]);
     expect(next.brokers[1]?.disk.flushedBytes).toBe(7);
   });
 
-  test('an equal copy is no news', () => {
+  test('keeps the previous object when the delta has an equal copy', () => {
     const next = applyDelta(TWO, {
       nowUs: 5,
       brokers: { whole: [structuredClone(broker(2))], patches: [] },
@@ -51,7 +51,7 @@ describe('a delta', () => {
     expect(next.truth).toBe(TWO.truth);
   });
 
-  test('of a row that is known only what changed in it crosses', () => {
+  test('sends only the changed fields of an existing row', () => {
     const delta = diffViews(TWO, { ...TWO, brokers: [broker(1), broker(2, 7)] });
     expect(delta).toEqual({ nowUs: 0, brokers: { whole: [], patches: [['b2', { disk: { flushedBytes: 7 } }]] } });
     const [, second] = applyDelta(TWO, delta).brokers;
@@ -59,7 +59,7 @@ describe('a delta', () => {
     expect(second?.disk.counters).toBe(TWO.brokers[1]?.disk.counters);
   });
 
-  test('a patch leads from any plain data to any other, and leaves the first as it was', () => {
+  test('patches any plain data into any other without mutating the original', () => {
     const { data } = fc.letrec((tie) => ({
       data: fc.oneof(
         { maxDepth: 3 },
@@ -79,7 +79,7 @@ describe('a delta', () => {
     );
   });
 
-  test('rows come and go by the order', () => {
+  test("adds and removes rows according to the delta's order", () => {
     const grown = applyDelta(TWO, {
       nowUs: 1,
       brokers: { order: ['b1', 'b2', 'b3'], whole: [broker(3)], patches: [] },
@@ -92,7 +92,7 @@ describe('a delta', () => {
     ).toEqual([2]);
   });
 
-  test('events are cut and grow again', () => {
+  test('truncates and appends events', () => {
     const event = (id: number): View['events'][number] => ({
       id,
       atUs: id,
@@ -104,7 +104,7 @@ describe('a delta', () => {
     expect(rewound.events.map((row) => row.id)).toEqual([1, 9]);
   });
 
-  test('another branch has the same events up to its fork, and its own after it', () => {
+  test('replaces the events after the fork point when the branch changes', () => {
     const event = (id: number, host: string): View['events'][number] => ({
       id,
       atUs: id,
@@ -119,13 +119,13 @@ describe('a delta', () => {
     expect(diffViews(here, here).events).toBeUndefined();
   });
 
-  test('the whole view as a delta gives the view', () => {
+  test('rebuilds a view from its full delta', () => {
     expect(applyDelta(EMPTY_VIEW, wholeView(TWO))).toEqual(TWO);
   });
 });
 
 describe('share', () => {
-  test('keeps equal parts, also inside changed ones', () => {
+  test('reuses equal parts, including those nested in changed objects', () => {
     const before = { list: [{ a: 1 }, { a: 2 }], rest: { deep: [1, 2] } };
     const after = share(before, { list: [{ a: 1 }, { a: 3 }], rest: { deep: [1, 2] } });
     expect(after.list[0]).toBe(before.list[0]);
@@ -133,7 +133,7 @@ describe('share', () => {
     expect(after.list[1]).toEqual({ a: 3 });
   });
 
-  test('a shorter list or a missing key is a change', () => {
+  test('treats a shorter array or a missing key as a change', () => {
     const before = { list: [1, 2], maybe: { x: 1 } as { x: number; y?: number } };
     expect(share(before, { list: [1], maybe: { x: 1 } }).list).toEqual([1]);
     expect(share({ x: 1, y: 2 }, { x: 1 })).toEqual({ x: 1 });

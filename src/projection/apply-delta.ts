@@ -3,7 +3,10 @@ import { patched } from './patch.ts';
 import { share } from './share.ts';
 import { ROW_KEYS, type Grown, type RowKey, type Rows, type View, type ViewDelta } from './view.ts';
 
-/** The view after a delta. Whatever did not change is the same object as before, so that selectors see no news. */
+/**
+ * Returns the view with a delta applied. Unchanged parts keep their identity, so that selectors do not trigger a
+ * render.
+ */
 export function applyDelta(view: View, delta: ViewDelta): View {
   return {
     nowUs: delta.nowUs,
@@ -58,7 +61,7 @@ function grown<T>(previous: readonly T[], delta: Grown<T> | undefined): readonly
   return [...previous.slice(0, delta.keep), ...delta.added];
 }
 
-/** A delta that turns `EMPTY_VIEW` into `view`. */
+/** Returns a delta that turns `EMPTY_VIEW` into `view`. */
 export function wholeView(view: View): ViewDelta {
   return {
     ...view,

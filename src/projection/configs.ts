@@ -9,7 +9,7 @@ import type { World } from '../engine/world/world-state.ts';
 import type { ZnodeTree } from '../engine/control-plane/zookeeper/ensemble/znode-tree.ts';
 import type { ConfigsView } from './view.ts';
 
-/** What brokers and clients go by. */
+/** Returns the configs of all brokers and clients. */
 export function configsOf({ runners, profile }: World, tree: ZnodeTree | null): ConfigsView {
   const brokers: ConfigsView['brokers'][number][] = [];
   const clients: ConfigsView['clients'][number][] = [];
@@ -29,7 +29,7 @@ export function configsOf({ runners, profile }: World, tree: ZnodeTree | null): 
   };
 }
 
-/** What a running broker believes; else what it would find in its file and in ZooKeeper. */
+/** Returns a running broker's config sources. For a stopped broker, it reads server.properties and ZooKeeper. */
 function sourcesOf(runner: Runner, config: KafkaServerConfig, tree: ZnodeTree | null): BrokerConfigSources {
   const process = runner.state.process.state;
   const broker = process?.kind === 'kafka' ? process.state.broker : null;

@@ -1,7 +1,9 @@
 import { patchOf, type Patch } from './patch.ts';
 import { ROW_KEYS, type RowKey, type Rows, type View, type ViewDelta } from './view.ts';
 
-/** What changed from one view to the next. It costs what is not the same object in both, and nothing that is equal crosses again. */
+/**
+ * Returns the delta between two views. Identical objects are skipped without comparison, and equal values are omitted.
+ */
 export function diffViews(previous: View, next: View): ViewDelta {
   return {
     nowUs: next.nowUs,
@@ -54,7 +56,10 @@ function rows<Name extends string, Row>(
   return { [name]: value } as Partial<Record<Name, Rows<Row>>>;
 }
 
-/** Mostly the list has grown. Another branch has the events before its fork, and others after them. */
+/**
+ * Diffs the event lists. Usually events were only appended, but after a branch switch the lists differ from the fork
+ * point on.
+ */
 function grownEvents({ events: previous }: View, { events: next }: View): Pick<ViewDelta, 'events'> {
   if (Object.is(previous, next)) return {};
   const parting = next.findIndex((told, i) => told !== previous[i]);

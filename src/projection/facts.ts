@@ -13,19 +13,19 @@ import {
 import type { World } from '../engine/world/world-state.ts';
 import type { EnsembleView } from './view.ts';
 
-/** One record as it stands in a replica's log. */
+/** A record in a replica's log. */
 export interface StoredRecord {
   readonly offset: number;
   readonly leaderEpoch: number;
   readonly key: string | null;
-  /** Null: a tombstone. */
+  /** Null for a tombstone. */
   readonly value: string | null;
 }
 
 /**
- * The records that a broker's log of a partition holds, from its start to its end: from memory while it runs, from its files (page
- * cache included) while it does not. Null when it has no such log. A torn end, control records and batches of a codec that is not
- * loaded do not count.
+ * Returns the records in a broker's log of a partition, or null if it has no such log. It reads from memory if the
+ * broker is running, and otherwise from its files, including the page cache. It skips a torn tail, control records and
+ * batches whose codec is not loaded.
  */
 export function recordsOfReplica(world: World, brokerId: number, key: string): readonly StoredRecord[] | null {
   const runner = world.runners.find(
@@ -77,7 +77,7 @@ function recordsOfBatch(batch: Uint8Array, codecs: Codecs): readonly StoredRecor
   }));
 }
 
-/** The server that leads with a majority of running servers behind it, or null: what a client of the ensemble would find. */
+/** Returns the id of the ZooKeeper leader if a majority of servers is running in its epoch, or null otherwise. */
 export function quorumLeader(ensemble: EnsembleView): number | null {
   const running = ensemble.servers.filter((server) => server.process === 'running');
   const majority = Math.floor(ensemble.servers.length / 2) + 1;

@@ -4,21 +4,21 @@ import { mapGet, mapValues } from '../engine/kernel/persistent-map.ts';
 import type { World } from '../engine/world/world-state.ts';
 import type { PartitionKey } from './view.ts';
 
-/** Brokers with a process that has read its logs, also one that stands still. */
+/** Returns the brokers that have loaded their logs, including paused ones. */
 export function runningBrokers(world: World): readonly BrokerState[] {
   return world.runners.flatMap(({ state: { process } }) =>
     process.state?.kind === 'kafka' && process.state.state.broker !== null ? [process.state.state.broker] : [],
   );
 }
 
-/** The replica that leads a partition; null while none does. */
+/** Returns the leader replica of a partition, or null if there is none. */
 export function leaderOf(brokers: readonly BrokerState[], key: PartitionKey): Partition | null {
   let leader: Partition | null = null;
   for (const { partitions } of brokers) leader = laterLeader(leader, mapGet(partitions, key) ?? null);
   return leader;
 }
 
-/** The same for every partition that has one. */
+/** Returns the leader replica of every partition that has one. */
 export function leadersOf(brokers: readonly BrokerState[]): ReadonlyMap<PartitionKey, Partition> {
   const leaders = new Map<PartitionKey, Partition>();
   for (const { partitions } of brokers) {
@@ -30,7 +30,7 @@ export function leadersOf(brokers: readonly BrokerState[]): ReadonlyMap<Partitio
   return leaders;
 }
 
-/** Of several that believe to lead, the one with the latest epoch does. */
+/** If several replicas consider themselves the leader, the one with the highest epoch wins. */
 function laterLeader(known: Partition | null, replica: Partition | null): Partition | null {
   if (replica === null || replica.role.kind !== 'leader') return known;
   return known === null || known.leaderEpoch < replica.leaderEpoch ? replica : known;

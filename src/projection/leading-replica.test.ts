@@ -11,14 +11,14 @@ function row(brokerId: number, process: ProcessView, highWatermark: number): Rep
   return { broker: { ...BROKER, brokerId, process }, replica: { ...REPLICA, highWatermark } };
 }
 
-describe('the replica that stands for a partition', () => {
-  test('the leader while it runs, even where another knows more', () => {
+describe('the replica that represents a partition', () => {
+  test('is the running leader, even if another replica has a higher high watermark', () => {
     expect(
       leadingReplica([row(1, 'running', 13), row(2, 'running', 18)], { leader: 1, isr: [1, 2] })?.highWatermark,
     ).toBe(13);
   });
 
-  test('a leader that was killed does not take the high watermark back to its checkpoint', () => {
+  test('is the most advanced in-sync follower when the leader is killed', () => {
     expect(
       leadingReplica([row(1, 'killed', 13), row(2, 'running', 17), row(3, 'running', 18)], {
         leader: 1,
@@ -27,11 +27,11 @@ describe('the replica that stands for a partition', () => {
     ).toBe(18);
   });
 
-  test('who is out of the ISR does not stand for it; with nobody left the files of the leader do', () => {
+  test("uses the dead leader's checkpointed high watermark when no running replica is in the ISR", () => {
     expect(leadingReplica([row(1, 'off', 13), row(2, 'running', 18)], { leader: 1, isr: [1] })?.highWatermark).toBe(13);
   });
 
-  test('it is told whose numbers stand for those of a leader that is down', () => {
+  test('is reported as a follower or a checkpoint while the leader is down', () => {
     const rows = [row(1, 'killed', 3), row(2, 'running', 6)];
     expect(standInOf(rows, { leader: 1, isr: [1, 2] })).toBe('follower');
     expect(standInOf(rows, { leader: 1, isr: [1] })).toBe('checkpoint');
@@ -39,7 +39,7 @@ describe('the replica that stands for a partition', () => {
     expect([[2], [1]].map((isr) => standInOf(rows, { leader: -1, isr }))).toEqual(['follower', null]);
   });
 
-  test('unread is what its isolation lets a consumer read and it has not, also where the last fetch told less', () => {
+  test('determines consumer lag by isolation level, even if the last fetch reported less', () => {
     const view = fixtureView('failover', 0);
     const [first] = view.partitions;
     if (first === undefined || REPLICA === undefined) throw new Error('expected a partition in the fixture');

@@ -8,8 +8,9 @@ export interface ReplicaRow {
 }
 
 /**
- * The replica whose high watermark and log end stand for the partition: the leader's. While the leader is down, its files tell
- * only the last checkpoint, so the highest water that is still known in the ISR stands for it; a high watermark never goes back.
+ * Returns the replica whose offsets represent the partition, normally the leader. A stopped leader's files have only
+ * its last checkpoint, so the running ISR member with the highest high watermark is used instead. This keeps the
+ * displayed high watermark from moving backwards.
  */
 export function leadingReplica(
   rows: readonly ReplicaRow[],
@@ -25,7 +26,10 @@ export function leadingReplica(
   return highest ?? leader?.replica;
 }
 
-/** Whose numbers `leadingReplica` gives while the leader is down or has been removed; null while it is not, or there are none to give. */
+/**
+ * Returns where `leadingReplica` takes its offsets from while the leader is down or removed. Returns null if the leader
+ * is up or no replica is available.
+ */
 export function standInOf(
   rows: readonly ReplicaRow[],
   partition: Pick<PartitionView, 'leader' | 'isr'>,
@@ -37,7 +41,7 @@ export function standInOf(
   return leadingReplica(rows, partition) === leader.replica ? 'checkpoint' : 'follower';
 }
 
-/** Every copy that there is of a partition, by broker. */
+/** Returns all replicas of a partition with their brokers. */
 export function replicaRows(brokers: readonly BrokerView[], key: PartitionKey): ReplicaRow[] {
   const rows: ReplicaRow[] = [];
   for (const broker of brokers) {
@@ -47,7 +51,7 @@ export function replicaRows(brokers: readonly BrokerView[], key: PartitionKey): 
   return rows;
 }
 
-/** `leadingReplica` by the partition's key; undefined for one that the cluster does not have. */
+/** Looks up `leadingReplica` by partition key. Returns undefined for an unknown partition. */
 export function leadingReplicaOf(
   { partitions, brokers }: Pick<View, 'partitions' | 'brokers'>,
   key: PartitionKey,
@@ -58,7 +62,10 @@ export function leadingReplicaOf(
   return replicaOn(leader, key) ?? leadingReplica(replicaRows(brokers, key), partition);
 }
 
-/** Records that a reader may read and has not, whatever its last fetch has told it: with `read_committed` none from the last stable offset on. */
+/**
+ * Returns a consumer's lag, including records committed since its last fetch. With `read_committed`, it counts only up
+ * to the last stable offset.
+ */
 export function unreadOf(
   view: Pick<View, 'partitions' | 'brokers'>,
   { isolation, positions }: Pick<ConsumerView, 'isolation' | 'positions'>,
@@ -71,7 +78,7 @@ export function unreadOf(
   );
 }
 
-/** Its process is gone; its files are there. */
+/** Returns whether the broker's process is not running. Its files still exist. */
 export function isDown(broker: BrokerOutline): boolean {
   return broker.process === 'killed' || broker.process === 'stopped' || broker.process === 'off';
 }

@@ -12,7 +12,10 @@ interface UnusualLink {
   readonly link: LinkState;
 }
 
-/** A machine's links that are cut, slow or hold packets back: nearly always none, of as many as there are machines. */
+/**
+ * A machine's links that are cut, slowed or holding packets. The result is cached because it is nearly always empty,
+ * while every machine has a link to every other.
+ */
 const unusualLinks = remember((runner: Runner, links: Runner['state']['links']): readonly UnusualLink[] => {
   const found: UnusualLink[] = [];
   arrayForEach(links, (link, to) => {
@@ -25,7 +28,7 @@ export function unusualLinksOf(runner: Runner): readonly UnusualLink[] {
   return unusualLinks(runner, runner.state.links);
 }
 
-/** Links between two machines about which there is something to say, by rank. */
+/** Returns the links that are cut or slowed, ordered by machine rank. */
 export function linksOf({ runners }: World): LinkView[] {
   const pairs = new Set<number>();
   runners.forEach((runner, rank) => {

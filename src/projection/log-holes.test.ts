@@ -12,7 +12,7 @@ import type { OffsetRange } from './view.ts';
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
-/** One batch of a log before and after the cleaner: how many records it had, and of each whether it stays. */
+/** A generated batch. `stays` says for each record whether it survives compaction. */
 interface Batch {
   readonly stays: readonly boolean[];
   readonly isGone: boolean;
@@ -42,7 +42,7 @@ function cleaned({ stays, isCompressed }: Batch, baseOffset: number): Uint8Array
   );
 }
 
-/** Segments, the log's end, and the offsets that are still there. */
+/** Builds the segments of a compacted log, and returns them with the log end offset and the surviving offsets. */
 function logOf(batches: readonly Batch[]): {
   readonly segments: readonly BatchList[];
   readonly end: number;
@@ -79,7 +79,7 @@ function naiveHoles(
   return { count: missing.length, newest };
 }
 
-test('the holes of any log are those of its records, wherever it starts', () => {
+test('finds the same holes as a record-by-record scan, for any log and start offset', () => {
   fc.assert(
     fc.property(
       fc.array(someBatch, { maxLength: 200 }),
@@ -100,7 +100,7 @@ test('the holes of any log are those of its records, wherever it starts', () => 
   );
 });
 
-test('offsets in damaged bytes are not taken for cleaned ones', () => {
+test('does not count offsets in corrupt bytes as compacted', () => {
   const whole = { stays: [true, true], isGone: false, isCompressed: false, endsSegment: false };
   const { segments, end } = logOf([whole, { ...whole, isGone: true }, { ...whole, isGone: true }, whole]);
   const parts = segments.map((batches) => ({ batches, damaged: [{ position: 0, end: 1, from: 3, to: 5 }] }));
@@ -113,7 +113,7 @@ test('offsets in damaged bytes are not taken for cleaned ones', () => {
   });
 });
 
-test('what a cleaner takes away is a hole in the view of its log, also once the broker is dead', () => {
+test('shows compacted offsets as holes, also after the broker is killed', () => {
   const player = newPlayer({
     ...compaction,
     commands: [...compaction.commands, { atMs: 95_000, command: { type: 'killProcess', machine: 'b1' } }],
@@ -131,7 +131,7 @@ test('what a cleaner takes away is a hole in the view of its log, also once the 
   const before = holes(94_900);
   for (const { count, kept } of before) {
     expect(count).toBeGreaterThan(20);
-    // Five things have a price, and what was written since the last cleaning is there as well.
+    // The scenario has five keys, plus the records written since the last compaction.
     expect(kept).toBeGreaterThan(5);
   }
   expect(holes(95_300)[0]).toEqual(before[0]);

@@ -14,20 +14,20 @@ import type { DamagedStretch } from '../engine/log/damage.ts';
 import { readRecords, recordCount } from '../engine/protocol/record-batch.ts';
 import type { HolesView, OffsetRange } from './view.ts';
 
-/** Holes are told one by one among so many offsets at the end of a log: more than any tank has rows. */
+/** Individual holes are listed only within this many offsets of the log end, which is more than the page can draw. */
 export const NEWEST_OFFSETS = 64;
 
 export const NO_HOLES: HolesView = { count: 0, newest: [] };
 
-/** What is asked of a segment, or of a `.log` that was read. */
+/** The fields needed from a segment or from a parsed `.log` file. */
 export interface LogPart {
   readonly batches: BatchList;
   readonly damaged: readonly DamagedStretch[];
 }
 
 /**
- * The offsets in [from, end) of a log that have no record any more, as the cleaner has taken it. Batches say how many records they have;
- * only one that has lost some, near the log's end, is opened to see which. What lies in damaged bytes was not cleaned away.
+ * Returns the offsets in [from, end) whose records were removed by compaction. It counts from batch headers and decodes
+ * a partly compacted batch only when it needs the individual offsets. Offsets in corrupt bytes are not holes.
  */
 export function holesOf(parts: readonly LogPart[], range: OffsetRange, codecs: Codecs): HolesView {
   let count = range.end - range.from;
@@ -52,7 +52,7 @@ function without(holes: readonly OffsetRange[], taken: OffsetRange): readonly Of
     .filter(({ from, end }) => from < end);
 }
 
-/** Records at `from` or above. Only a segment that holds `from` has any below. */
+/** Counts a segment's records at or above `from`. */
 function countFrom(batches: BatchList, from: Offset, codecs: Codecs): number {
   if (batches.length === 0) return 0;
   const all = countBefore(batches, batches.length);
@@ -65,8 +65,8 @@ function countFrom(batches: BatchList, from: Offset, codecs: Codecs): number {
 }
 
 /**
- * Records up to the end of a sealed chunk, from the start of its segment. Chunks are never changed and always follow the same ones, so
- * that what was counted once holds for as long as the chunk is there, and a frame counts only what is new.
+ * Caches the number of records from the start of a segment to the end of each sealed chunk. Sealed chunks and their
+ * predecessors are immutable, so each frame counts only new batches.
  */
 const COUNTED = new WeakMap<SealedChunk, number>();
 
@@ -95,7 +95,7 @@ function countedOf(batches: BatchList, chunks: number): number | undefined {
   return chunk === undefined ? undefined : COUNTED.get(chunk);
 }
 
-/** From the end of the log backwards, as far as they are told. */
+/** Lists the holes in the last `NEWEST_OFFSETS` offsets by scanning backwards. */
 function newestHoles(parts: readonly LogPart[], { from, end }: OffsetRange, codecs: Codecs): readonly OffsetRange[] {
   const lowest = Math.max(from, end - NEWEST_OFFSETS);
   const holes: OffsetRange[] = [];
@@ -120,7 +120,7 @@ function isWhole(batch: BatchEntry): boolean {
   return recordCount(batch.bytes) === batch.lastOffset - batch.baseOffset + 1;
 }
 
-/** Offsets of the records that a batch still has; of one that cannot be read, all that it says it had. */
+/** Returns the offsets of a batch's remaining records, or its full offset range if it cannot be decoded. */
 function offsetsOf(batch: BatchEntry, codecs: Codecs): readonly Offset[] {
   if (!isWhole(batch)) {
     const read = readRecords(batch.bytes, codecs);

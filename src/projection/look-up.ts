@@ -1,12 +1,15 @@
 import { remember } from './remember.ts';
 import type { BrokerView, PartitionKey, PartitionView, ReplicaView } from './view.ts';
 
-/** The partitions of a view; made once for as long as none of them changes. */
+/** Indexes a view's partitions by key. The index is cached per array. */
 export const partitionsByKey = remember(
   (partitions: readonly PartitionView[]): ReadonlyMap<PartitionKey, PartitionView> => byKey(partitions),
 );
 
-/** Where a broker's replicas stood when it was last asked. Its list is a new one whenever a record comes, and its order nearly always the same. */
+/**
+ * Caches each replica's index in its broker's list. The list is recreated on every append, but its order rarely
+ * changes.
+ */
 const lastPlaces = new Map<number, ReadonlyMap<PartitionKey, number>>();
 
 const placesIn = remember(
@@ -14,7 +17,7 @@ const placesIn = remember(
     new Map(replicas.map(({ key }, i) => [key, i])),
 );
 
-/** What a broker has of a partition; undefined where it has nothing, or there is no such broker. */
+/** Returns a broker's replica of a partition, or undefined if the broker or the replica does not exist. */
 export function replicaOn(
   broker: Pick<BrokerView, 'brokerId' | 'replicas'> | undefined,
   key: PartitionKey,

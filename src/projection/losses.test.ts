@@ -15,7 +15,7 @@ const deletedAt = (atUs: number): EventView => ({
   event: { type: 'TopicDeleted', topic: 'my-orders', controllerEpoch: 1 },
 });
 
-test('what a topic that was made anew has lost is told of its partition, until that one is deleted too', () => {
+test('reports the losses of a recreated topic under its plain name until it is deleted again', () => {
   const lost = [lostAt(1, 'my-orders-0', 2), lostAt(3, 'my-orders#2-0', 7), lostAt(4, 'my-orders#2-0', 5)];
   expect(lossesOf(lost, [deletedAt(2)])).toEqual([{ key: 'my-orders-0', fromOffset: 5, recordCount: 2 }]);
   expect(lossesOf(lost, [deletedAt(2), deletedAt(5)])).toEqual([]);

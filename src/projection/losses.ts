@@ -4,7 +4,7 @@ import type { EventView, LossView } from './view.ts';
 
 const NO_LOSSES: readonly LossView[] = [];
 
-/** Acknowledged records that are gone, by partition. */
+/** Returns the lost acknowledged records, grouped by partition. */
 export function lossesOf(lost: readonly Forfeit[], events: readonly EventView[]): readonly LossView[] {
   if (lost.length === 0) return NO_LOSSES;
   const rows = new Map<string, LossView>();
@@ -20,7 +20,7 @@ export function lossesOf(lost: readonly Forfeit[], events: readonly EventView[])
   return [...rows.values()];
 }
 
-/** Those of a deleted topic are not held against a new one of its name. */
+/** Drops the losses of deleted topics, so that they are not attributed to a new topic with the same name. */
 export function stillCounted(lost: readonly Forfeit[], events: readonly EventView[]): readonly Forfeit[] {
   const deletedAtUs = new Map<string, number>();
   for (const { event, atUs } of events) if (event.type === 'TopicDeleted') deletedAtUs.set(event.topic, atUs);

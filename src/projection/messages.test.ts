@@ -34,7 +34,7 @@ function metadata(from: string, to: string): Packet {
   };
 }
 
-/** As much of a world as the messages of it are read from. */
+/** Builds a minimal world that has only these packets in flight. */
 function worldWith(...packets: readonly Packet[]): World {
   const runners = KINDS.map((kind, rank) => ({
     heap: { items: packets.flatMap((packet) => (rank === packet.to ? { input: { type: 'packet', packet } } : [])) },
@@ -57,23 +57,23 @@ function fetched(errorCode: number, highWatermark: number): Packet {
   return { ...metadata('b1', 'b2'), message };
 }
 
-describe('messages under way', () => {
+describe('in-flight messages', () => {
   test.each([
     ['producer-1', 'b1', 'produce'],
     ['b2', 'producer-1', 'produce'],
     ['consumer-1', 'b1', 'fetch'],
     ['admin', 'b1', 'control'],
     ['b1', 'b2', 'control'],
-  ] as const)('Metadata from %s to %s is of the kind %s', (from, to, kind) => {
+  ] as const)('gives Metadata from %s to %s the kind %s', (from, to, kind) => {
     expect(messagesOf(worldWith(metadata(from, to))).messages).toMatchObject([{ from, to, kind, api: 'Metadata' }]);
   });
 
-  test('a fetch that was refused is told as that, not as a high watermark of -1', () => {
+  test('labels a failed fetch as rejected instead of showing a high watermark of -1', () => {
     expect(messagesOf(worldWith(fetched(0, 7))).messages).toMatchObject([{ label: 'HW 7' }]);
     expect(messagesOf(worldWith(fetched(74, -1))).messages).toMatchObject([{ label: 'refused' }]);
   });
 
-  test('among too many, those of an admin client are kept and the rest is counted', () => {
+  test('keeps admin client messages when over the limit, and counts the rest', () => {
     const others = Array.from({ length: 510 }, () => metadata('b2', 'b1'));
     const all = messagesOf(worldWith(...others, metadata('admin', 'b2'), metadata('b1', 'admin')));
     expect([all.messages.length, all.unseenMessageCount]).toEqual([502, 10]);

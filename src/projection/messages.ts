@@ -9,7 +9,7 @@ import { remember } from './remember.ts';
 import { messageCountOf, type MessageKind, type MessageView, type View } from './view.ts';
 
 const MESSAGE_LIMIT = 500;
-/** Said all the time and telling nothing: the picture leaves them out. */
+/** ZooKeeper pings, which are too frequent to draw. */
 const QUIET: readonly ZooKeeperMessage['kind'][] = ['zkPing', 'zkPong', 'zabPing', 'zabPong'];
 const SEQUENCE_SPAN = 4294967296;
 
@@ -18,7 +18,7 @@ export interface Messages {
   readonly unseenMessageCount: number;
 }
 
-/** Everything under way between two machines at this moment, in order of arrival. */
+/** Returns the messages in flight between machines, in order of arrival. */
 export function messagesOf(world: World): Messages {
   const found: MessageView[] = [];
   let count = 0;
@@ -36,12 +36,15 @@ export function messagesOf(world: World): Messages {
   return { messages: found, unseenMessageCount: count - found.length };
 }
 
-/** Null for what the picture leaves out. */
+/** Returns a packet's message, or null if it is not drawn. */
 export function shownMessageOf({ message, from, to }: Packet): WireMessage | null {
   return message === null || from === to || isQuiet(message) ? null : message;
 }
 
-/** A view that only counts all messages but those of admin clients, whose commands say what they wait for. */
+/**
+ * Returns a view that lists only admin client messages and counts the rest. Dialogs use those messages to show what a
+ * command is waiting for.
+ */
 export function withMessagesOfAdmins(view: View): View {
   const messages = view.messages.filter(({ from, to }) => view.admins.some(({ host }) => host === from || host === to));
   return { ...view, messages, unseenMessageCount: messageCountOf(view) - messages.length };
@@ -55,12 +58,12 @@ function isQuiet(message: WireMessage): boolean {
   return message.kind !== 'request' && message.kind !== 'response' && QUIET.includes(message.kind);
 }
 
-/** The same for every picture of a packet, and of no other one in a run. */
+/** Returns an id that is stable across frames and unique within a run. */
 export function messageId({ from, sequence }: Packet): number {
   return from * SEQUENCE_SPAN + sequence;
 }
 
-/** A message as the page shows it. */
+/** Returns the view of one message. */
 export function messageOf(world: World, packet: Packet, message: WireMessage, held: boolean): MessageView {
   const { hosts } = world.surroundings;
   return messageBetween(
@@ -73,7 +76,7 @@ export function messageOf(world: World, packet: Packet, message: WireMessage, he
   );
 }
 
-/** A packet is under way for many frames, and says the same in each. */
+/** Cached per packet, because a packet stays in flight for many frames. */
 const messageBetween = remember(
   (
     packet: Packet,
@@ -100,7 +103,10 @@ const messageBetween = remember(
   },
 );
 
-/** What a client and a broker say between them is not the controller's, whatever the API: it has the client's colour. */
+/**
+ * Returns the message kind implied by the endpoints. Messages between a client and a broker use the client's kind, and
+ * so its colour, instead of `control`.
+ */
 export function kindBetween(world: World, packet: Pick<Packet, 'from' | 'to'>): MessageKind {
   for (const rank of [packet.from, packet.to]) {
     const runner = world.runners[rank];
@@ -174,7 +180,7 @@ function describeResponse(frame: ResponseFrame): Told {
       }
       const from = baseOffset(first);
       const to = lastOffset(last);
-      // Offsets of several partitions make no range.
+      // Offsets from several partitions do not form a range, so show a count.
       const count = batches.reduce((sum, batch) => sum + recordCount(batch), 0);
       return told('data', sources.length > 1 ? `×${count}` : from === to ? String(from) : `${from}–${to}`);
     }
@@ -183,7 +189,7 @@ function describeResponse(frame: ResponseFrame): Told {
   }
 }
 
-/** The error of an answer as a whole; 0: none. */
+/** Returns the top-level error code of a response, or 0 if there is none. */
 export function errorOf({ body }: ResponseFrame): number {
   return 'errorCode' in body && typeof body.errorCode === 'number' ? body.errorCode : 0;
 }

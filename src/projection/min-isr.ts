@@ -4,7 +4,10 @@ import type { PartitionView, View } from './view.ts';
 
 const NAME = 'min.insync.replicas';
 
-/** The value in force: the topic's own, else its leader's, of which what was set last and nearest is strongest, else Kafka's default. */
+/**
+ * Returns the effective `min.insync.replicas`. In order of precedence: the topic's, the leader's dynamic config, the
+ * cluster default, server.properties, and Kafka's default.
+ */
 export function minIsrInForce(topic: ConfigTexts | undefined, leader: BrokerConfigSources | undefined): number {
   return Number(
     topic?.[NAME] ??
@@ -15,7 +18,7 @@ export function minIsrInForce(topic: ConfigTexts | undefined, leader: BrokerConf
   );
 }
 
-/** `min.insync.replicas` of a partition. */
+/** Returns the effective `min.insync.replicas` of a partition. */
 export function minIsrOf(
   { topics, configs }: Pick<View, 'topics' | 'configs'>,
   { topic, leader }: Pick<PartitionView, 'topic' | 'leader'>,

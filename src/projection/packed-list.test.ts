@@ -9,7 +9,7 @@ const change = fc.oneof(
   fc.record({ kind: fc.constantFrom('drop' as const, 'prefix' as const), count: fc.nat(14) }),
 );
 
-test('whatever is added, packed, dropped and taken over, it reads as an array does', () => {
+test('behaves like an array under any sequence of push, pack, drop and prefix', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(change, place, place), { maxLength: 40, size: 'max' }), (changes) => {
       let list = new PackedList<number>(4);
@@ -40,7 +40,7 @@ test('whatever is added, packed, dropped and taken over, it reads as an array do
   );
 });
 
-test('packing leaves less than a block loose', () => {
+test('leaves less than one block unpacked after packing', () => {
   const list = new PackedList(4, [1, 2, 3, 4, 5, 6, 7, 8, 9]);
   expect([list.pack(), list.pack(), list.pack(), list.looseCount]).toEqual([true, true, false, 1]);
 });

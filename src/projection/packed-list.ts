@@ -1,29 +1,29 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 
-/** Items that follow one another, as deflated JSON. Never changed, so lists share it. */
+/** Consecutive items stored as deflated JSON. Blocks are immutable, so lists can share them. */
 interface Block<T> {
-  /** Its first item, by which it is found without being unpacked. */
+  /** The first item, which allows a binary search without unpacking. */
   readonly head: T;
   readonly bytes: Uint8Array;
   unpacked: WeakRef<readonly T[]> | null;
 }
 
 /**
- * A list that grows at its end for as long as a run plays, and whose older part is seldom read: that part is kept in a twentieth of the memory.
- * Items must come out of JSON as they went in.
+ * An append-only list that compresses its older, rarely read items to about a twentieth of their size in memory. Items
+ * must survive a JSON round trip.
  */
 export class PackedList<T> {
   private readonly blockCount: number;
   private blocks: Block<T>[] = [];
-  /** So many items of the first block were dropped. */
+  /** The number of items dropped from the first block. */
   private skipped = 0;
-  /** In all blocks, without those. */
+  /** The number of items in all blocks, excluding the dropped ones. */
   private packedCount = 0;
   private tail: T[];
-  /** Null: what was unpacked stays until memory is next collected. */
+  /** Strong references to unpacked blocks. If null, they can be garbage collected at any time. */
   private held: Set<readonly T[]> | null = null;
 
-  /** `blockCount`: how many items are packed together. */
+  /** `blockCount` is the number of items per block. */
   constructor(blockCount: number, items: T[] = []) {
     this.blockCount = blockCount;
     this.tail = items;
@@ -33,7 +33,7 @@ export class PackedList<T> {
     return this.packedCount + this.tail.length;
   }
 
-  /** How many items are not packed. */
+  /** The number of items that are not packed yet. */
   get looseCount(): number {
     return this.tail.length;
   }
@@ -42,7 +42,7 @@ export class PackedList<T> {
     this.tail.push(item);
   }
 
-  /** Packs one block, which takes time; false when there are too few loose items for one. */
+  /** Packs one block, which is slow. Returns false if there are not enough unpacked items to fill one. */
   pack(): boolean {
     if (this.tail.length < this.blockCount) return false;
     const items = this.tail.slice(0, this.blockCount);
@@ -56,7 +56,10 @@ export class PackedList<T> {
     return true;
   }
 
-  /** For who will read the same again and again: what is unpacked from now on stays so until `letGo`. */
+  /**
+   * Keeps the blocks that are unpacked from now on in memory until `releaseUnpacked` is called. Use it before repeated
+   * reads.
+   */
   holdUnpacked(): void {
     this.held ??= new Set();
   }
@@ -69,7 +72,7 @@ export class PackedList<T> {
     return index < 0 ? undefined : this.slice(index, index + 1)[0];
   }
 
-  /** `to` is not included. Neither may be negative. */
+  /** Returns the items in [from, to). Negative indexes are not supported. */
   slice(from = 0, to = Infinity): T[] {
     const items: T[] = [];
     if (from < this.packedCount) {
@@ -83,7 +86,7 @@ export class PackedList<T> {
     return items.concat(this.tail.slice(Math.max(0, from - this.packedCount), Math.max(0, to - this.packedCount)));
   }
 
-  /** Of a list in the order of `keyOf`: how many items have a lower key. */
+  /** Returns the number of items with a key below `key`. The list must be sorted by `keyOf`. */
   countBelow(keyOf: (item: T) => number, key: number): number {
     const inTail = countBelow(this.tail, keyOf, key);
     if (inTail > 0) return this.packedCount + inTail;
@@ -93,7 +96,7 @@ export class PackedList<T> {
     return Math.max(0, (begun - 1) * this.blockCount + countBelow(this.read(last), keyOf, key) - this.skipped);
   }
 
-  /** Another list of the first `count` items; what is added to either is unknown to the other. */
+  /** Returns an independent list with the first `count` items. */
   prefix(count: number): PackedList<T> {
     const whole = Math.min(this.blocks.length, Math.floor((count + this.skipped) / this.blockCount));
     const packedCount = Math.max(0, whole * this.blockCount - this.skipped);
@@ -104,7 +107,7 @@ export class PackedList<T> {
     return list;
   }
 
-  /** Forgets the first `count` items; the others are numbered from 0 again. */
+  /** Removes the first `count` items. The remaining items are indexed from 0. */
   drop(count: number): void {
     const packed = Math.min(count, this.packedCount);
     this.tail.splice(0, count - packed);
@@ -128,7 +131,7 @@ function itemsOf<T>(block: Block<T>): readonly T[] {
   return items;
 }
 
-/** Of a list in the order of `keyOf`: how many items have a lower key. */
+/** Returns the number of items with a key below `key`. The items must be sorted by `keyOf`. */
 export function countBelow<T>(items: readonly T[], keyOf: (item: T) => number, key: number): number {
   let low = 0;
   let high = items.length;

@@ -1,8 +1,8 @@
 import { isRecord, share } from './share.ts';
 
 /**
- * How plain data became other plain data: the new value, in a list of its own unless it is a primitive, or what changed in it by field or index.
- * A broker of 200 replicas crosses to the page as the few numbers that moved.
+ * A change to plain data: a new primitive, a replacement wrapped in a one-element array, or nested patches by field or
+ * index. This way a broker with 200 replicas is sent to the page as only the numbers that changed.
  */
 export type Patch = string | number | boolean | null | readonly [unknown] | PatchOfParts;
 
@@ -12,7 +12,7 @@ interface PatchOfParts {
 
 type Parts = Readonly<Record<string, unknown>>;
 
-/** Undefined when both are equal. Parts that are the same object are not looked into. */
+/** Returns the patch from `previous` to `next`, or undefined if they are equal. Identical objects are not traversed. */
 export function patchOf(previous: unknown, next: unknown): Patch | undefined {
   if (Object.is(previous, next)) return undefined;
   if (next === null || typeof next === 'string' || typeof next === 'number' || typeof next === 'boolean') return next;
@@ -42,7 +42,7 @@ function patchOfFields(previous: Parts, next: Parts): Patch | undefined {
   return parts;
 }
 
-/** The data after a patch that was made from data equal to `previous`. What did not change is the same object as before. */
+/** Applies a patch that was computed from data equal to `previous`. Unchanged parts keep their identity. */
 export function patched<T>(previous: T, patch: Patch): T {
   if (patch === null || typeof patch !== 'object') return patch as T;
   if (isWhole(patch)) return share(previous, patch[0] as T);

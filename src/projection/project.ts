@@ -33,14 +33,15 @@ import type {
   ZooKeeperServerView,
 } from './view.ts';
 
-/** What a projection needs besides the world. */
 export interface ProjectionInput {
   readonly world: World;
   readonly ghosts: Pick<Ghosts, 'breaches' | 'losses' | 'forfeits'>;
   readonly events: readonly EventView[];
 }
 
-/** The whole view of a world at this moment: a pure function of engine state and trace. */
+/**
+ * Projects the complete view of a world at its current time. It is a pure function of the engine state and the trace.
+ */
 export function projectView(input: ProjectionInput): View {
   const { world } = input;
   const tree = committedTree(world);
@@ -77,12 +78,12 @@ export function projectView(input: ProjectionInput): View {
   };
 }
 
-/** The same list for as long as no broker is killed or started. */
+/** The ids of killed brokers. The array keeps its identity until a broker is killed or started. */
 const killedOf = remember((_scenario: World['scenario'], brokers: readonly BrokerView[]) =>
   brokers.filter(({ process }) => process === 'killed').map(({ brokerId }) => brokerId),
 );
 
-/** Rows of a machine, made anew when it has done something since the last frame. */
+/** A machine's rows are recomputed only if its state has changed since the last frame. */
 const brokerRows = remember(
   (runner: Runner, _state: MachineState, partitions: readonly PartitionView[], codecs: Codecs) =>
     brokerOf(runner, partitions, codecs),
@@ -135,7 +136,10 @@ function isStopping(state: ProcessState | null): boolean {
   return name === 'controlledShutdown' || name === 'stopping' || name === 'closing';
 }
 
-/** A broker takes part once ZooKeeper has its registration; while it reads its logs it is `recovering`. */
+/**
+ * A broker counts as starting until it is registered in ZooKeeper. Log recovery is reported separately, as
+ * `recovering`.
+ */
 function isJoining(state: ProcessState | null): boolean {
   return state?.kind === 'kafka' && (state.state.phase.name === 'starting' || state.state.phase.name === 'registering');
 }
@@ -189,7 +193,10 @@ function brokerOf(runner: Runner, partitions: readonly PartitionView[], codecs: 
   return [view];
 }
 
-/** A session id of zeros belongs to one that has expired, or, before the broker was ever registered, to none yet. */
+/**
+ * Returns the ZooKeeper session status. An all-zero session id means that the session expired, unless the broker has
+ * never registered.
+ */
 function sessionOf(state: KafkaServerState | null): BrokerView['session'] {
   const status = state?.session.status ?? 'closed';
   if (state === null || status === 'closed') return 'none';
@@ -197,7 +204,10 @@ function sessionOf(state: KafkaServerState | null): BrokerView['session'] {
   return /^0+$/.test(state.session.sessionId) && state.registeredSessionId !== null ? 'expired' : 'connecting';
 }
 
-/** Marks where replicas part from the log of the leader that the cluster has. Brokers without any that do stay as they are. */
+/**
+ * Sets `divergedFrom` on replicas whose log diverges from the leader's. Brokers without such replicas keep their
+ * identity.
+ */
 function markDivergence(brokers: readonly BrokerView[], partitions: readonly PartitionView[]): BrokerView[] {
   const byId = new Map(brokers.map((broker) => [broker.brokerId, broker]));
   const truths = partitionsByKey(partitions);

@@ -10,7 +10,7 @@ import { EMPTY_VIEW, type ReplicaView, type View } from './view.ts';
 
 const viewOf = ({ world, checker }: Player): View => projectView({ world, ghosts: checker.ghosts, events: [] });
 
-test('an answer is kept while everything it was made of is the same', () => {
+test('returns the cached result while all arguments are identical', () => {
   let asked = 0;
   const sum = remember((key: { readonly n: number }, more: number) => ({ value: key.n + more, nth: ++asked }));
   const key = { n: 1 };
@@ -19,7 +19,7 @@ test('an answer is kept while everything it was made of is the same', () => {
   expect(sum({ n: 1 }, 2)).toEqual({ value: 3, nth: 3 });
 });
 
-test('a view that was projected and told frame by frame is the one that is projected only once', () => {
+test('builds the same view from per-frame deltas as from a single projection', () => {
   const watched = newPlayer(killTheLeader);
   let [told, shown] = [EMPTY_VIEW, EMPTY_VIEW];
   for (const untilMs of [20_000, 45_000]) {
@@ -35,7 +35,7 @@ test('a view that was projected and told frame by frame is the one that is proje
   }
 });
 
-test('rows of machines that did nothing keep their identity', () => {
+test('keeps the identity of rows whose machines did not change', () => {
   const player = newPlayer(killTheLeader);
   playUntil(player, 20_000);
   const { brokers, producers, partitions } = viewOf(player);
@@ -45,7 +45,7 @@ test('rows of machines that did nothing keep their identity', () => {
   expect(again.partitions).toBe(partitions);
 });
 
-test('where replicas part is read from their epochs alone: the first offset with another epoch, or the end behind which the longer one goes on in an epoch that was over', () => {
+test('finds where replicas diverge from their leader epochs alone', () => {
   const log = (logEndOffset: number, ...epochs: readonly (readonly [number, number])[]): ReplicaView =>
     ({
       logStartOffset: 0,

@@ -1,9 +1,9 @@
 import { share } from './share.ts';
 
 /**
- * A projection that is asked for 60 times a second, most of the time of things that have not changed. State of the engine is never changed in
- * place, so the same objects mean the same answer: the latest one for each `key` is kept, as long as the key is there, and given again
- * while all else is identical. A new answer keeps what is equal of the one before, so that `diffViews` sees at a glance what is new.
+ * Memoizes a projection that runs on every frame. Engine state is immutable, so identical arguments give the same
+ * result. The latest result for each `key` is cached for as long as the key is alive. A recomputed result shares its
+ * unchanged parts with the previous one, which keeps `diffViews` fast.
  */
 export function remember<Key extends object, Rest extends readonly unknown[], Answer>(
   project: (key: Key, ...rest: Rest) => Answer,

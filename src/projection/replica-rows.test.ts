@@ -7,7 +7,7 @@ import { projectView } from './project.ts';
 
 const KILLED_MS = 30_000;
 
-test('what is on the disk of a broker stays in view while it starts, before a controller tells it what it holds', () => {
+test("shows a starting broker's logs from disk before it receives LeaderAndIsr", () => {
   const player = newPlayer({
     ...firstLook,
     commands: [
@@ -30,12 +30,12 @@ test('what is on the disk of a broker stays in view while it starts, before a co
     seen.add(broker?.process);
     expect(replica?.logEndOffset).toBeGreaterThanOrEqual(kept);
   }
-  // In between it may stop and start again, while ZooKeeper still has the session of its life before.
+  // The broker may exit and restart while ZooKeeper still holds its previous session.
   expect([...seen].slice(0, 2)).toEqual(['killed', 'starting']);
   expect([...seen].at(-1)).toBe('running');
 });
 
-test('replicas of a log dir that failed stay in view, as failed; those of a stopped broker are found in every log dir', () => {
+test('shows the replicas of a failed log directory, and reads every log directory of a stopped broker', () => {
   const player = newPlayer(oneDiskOfTwo);
   const rolesAt = (atMs: number): unknown => {
     playUntil(player, atMs);
@@ -56,7 +56,7 @@ test('replicas of a log dir that failed stay in view, as failed; those of a stop
   ]);
 });
 
-test('segments begin where the files of the log say, also when the broker is dead', () => {
+test('reports segment base offsets that match the log files, also after the broker is killed', () => {
   const topics = firstLook.cluster.topics.map((topic) => ({ ...topic, configs: { 'segment.bytes': '500' } }));
   const player = newPlayer({
     ...firstLook,

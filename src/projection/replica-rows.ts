@@ -27,7 +27,7 @@ import { holesOf, NEWEST_OFFSETS, NO_HOLES, type LogPart } from './log-holes.ts'
 import { remember } from './remember.ts';
 import type { DiskView, EpochSpan, FollowerView, PartitionView, ReplicaView } from './view.ts';
 
-/** What the replicas of a broker are read from. */
+/** The files and codecs from which a broker's replicas are read. */
 export interface ReplicaSource {
   readonly cache: FileTree;
   readonly device: FileTree;
@@ -35,8 +35,8 @@ export interface ReplicaSource {
 }
 
 /**
- * A broker's replicas as it knows them. Of one that no controller has told it about since it started it has the files,
- * and they stand for it: what is on the disk is not gone.
+ * Returns the replicas of a running broker. Replicas that the controller has not announced since the broker started are
+ * read from its files, so that the disk never appears empty.
  */
 export function replicasOfRunning(
   broker: BrokerState,
@@ -60,7 +60,10 @@ export function replicasOfRunning(
   return rows;
 }
 
-/** Those that are assigned to a broker, where it knows of nothing else on its disk; else all. */
+/**
+ * Returns the partitions that may have a replica on the broker: the assigned ones, or all if it may have other logs on
+ * disk.
+ */
 function mayBeOn(broker: BrokerState, order: readonly PartitionView[]): readonly PartitionView[] {
   if (broker.idleLogs.size > 0 || broker.logDirs.offline.length > 0) return order;
   const assigned = assignedTo(broker.identity, order);
@@ -88,7 +91,7 @@ function replicaOf(broker: BrokerState, partition: Partition, { device, codecs }
 
 const NOBODY: readonly number[] = [];
 
-/** Most partitions of a broker that is at work have no news in a frame. */
+/** Memoized because most partitions do not change in a given frame. */
 const replicaRow = remember(
   (
     partition: Partition,
@@ -155,7 +158,7 @@ function emptyReplica(key: string): ReplicaView {
   };
 }
 
-/** The end of the last batch that is whole on the device; segments before the last written one are, too. */
+/** Returns the end offset of the last batch that is fully on the device, with no unflushed batch before it. */
 const flushedOffset = remember((log: LogState, device: FileTree): number => {
   let flushed = log.logStartOffset;
   for (const segment of segmentList(log)) {
@@ -174,7 +177,7 @@ const flushedOffset = remember((log: LogState, device: FileTree): number => {
   return flushed;
 });
 
-/** What the files of a broker that does not run say. Partial batches at a torn end do not count. */
+/** Reads the replicas of a stopped broker from its files. A partial batch at the end of a log is ignored. */
 export function replicasOfFiles(
   source: ReplicaSource,
   logDirs: readonly LogDir[],
@@ -184,7 +187,7 @@ export function replicasOfFiles(
   return order.flatMap((truth) => readFiles(truth) ?? []);
 }
 
-/** What one directory of logs says: high watermarks by `topic-partition`, read when the first replica is looked for there. */
+/** A log directory with its checkpointed high watermarks by `topic-partition`, which are read on first use. */
 interface ReadDir {
   readonly prefix: string;
   readonly highWatermarks: () => ReadonlyMap<string, Offset>;
@@ -265,7 +268,7 @@ function endOf(parts: readonly LogPart[], logStartOffset: number): number {
 
 const NO_FILE: LogPart = { batches: emptyBatches(), damaged: NO_DAMAGE };
 
-/** A file's image is never changed: what was read of it once is so for as long as it is there. */
+/** Caches parsed log files by their immutable `FileImage`. */
 const READ_FILES = new WeakMap<FileImage, LogPart>();
 
 function readLog(files: FileTree, path: string): LogPart {
@@ -287,7 +290,7 @@ const bytesOnDevice = remember((device: FileTree): number =>
   mapValues(device).reduce((sum, file) => sum + file.dataEnd, 0),
 );
 
-/** What a machine's disk has, what only its page cache has, what it did and what is wrong with it. */
+/** Returns a disk's flushed and dirty byte counts, I/O counters and active faults. */
 export function diskOf(disk: DiskState): DiskView {
   const flushedBytes = bytesOnDevice(disk.device);
   const { faults, counters, dirtyBytes } = disk;
@@ -298,12 +301,15 @@ export function diskOf(disk: DiskState): DiskView {
   return { flushedBytes, dirtyBytes, counters, faults: wrong };
 }
 
-/** The first offset at which a replica's epochs part from the leader's; null when one is a prefix of the other. */
+/**
+ * Returns the first offset at which a replica's leader epochs diverge from the leader's, or null if one log is a prefix
+ * of the other.
+ */
 export function divergence(replica: ReplicaView, leader: ReplicaView): number | null {
   const from = Math.max(replica.logStartOffset, leader.logStartOffset);
   const end = Math.min(replica.logEndOffset, leader.logEndOffset);
   let first = Infinity;
-  // Epochs change only where a span begins: between these offsets two logs that agree go on agreeing.
+  // Epochs change only at the start of a span, so only those offsets need to be compared.
   for (const offset of [from, ...startsOf(replica), ...startsOf(leader)]) {
     if (
       offset >= from &&

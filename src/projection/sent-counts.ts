@@ -3,10 +3,10 @@ import type { Packet } from '../engine/machine/contract.ts';
 import { shownMessageOf } from './messages.ts';
 import { SENT_STRETCH_US, type Grown } from './view.ts';
 
-/** How many messages a line of commands sent in each stretch of `SENT_STRETCH_US` since virtual zero; of those that the stage would show. */
+/** Counts the drawn messages that a branch sent in each `SENT_BUCKET_US` interval since time zero. */
 export class SentCounts {
   private readonly counts: number[];
-  /** Nothing before this stretch has changed since it was told. */
+  /** The buckets before this index have not changed since the last delta. */
   private toldUntil = 0;
 
   constructor(counts: number[] = []) {
@@ -24,19 +24,19 @@ export class SentCounts {
     }
   }
 
-  /** For a line that parts from this one: the stretches that were over by then. */
+  /** Returns the counts for a new branch, keeping the buckets that were complete at `atUs`. */
   fork(atUs: InstantUs): SentCounts {
     return new SentCounts(this.counts.slice(0, Math.floor(atUs / SENT_STRETCH_US)));
   }
 
-  /** What has changed since the last call. */
+  /** Returns the changes since the last call. */
   news(): Grown<number> {
     const keep = this.toldUntil;
     this.toldUntil = this.counts.length;
     return { keep, added: this.counts.slice(keep) };
   }
 
-  /** The next news are all there is. */
+  /** Makes the next delta include all buckets. */
   tellAnew(): void {
     this.toldUntil = 0;
   }

@@ -1,6 +1,7 @@
 /**
- * `next` with every part that equals the one in `previous` replaced by the one in `previous`: what did not change keeps its
- * identity, also when it was copied on its way here. Where there is nothing to take over, `next` itself comes back. Plain data only.
+ * Structural sharing for plain data. Returns `next` with every part that is deeply equal to its counterpart in
+ * `previous` replaced by that counterpart, so that unchanged parts keep their identity even after a structured clone.
+ * Returns `next` itself if nothing can be shared.
  */
 export function share<T>(previous: T | undefined, next: T): T {
   if (Object.is(previous, next) || typeof next !== 'object' || previous === undefined) return next;
@@ -15,7 +16,7 @@ function shareLists(previous: readonly unknown[], next: readonly unknown[]): rea
   let known: ReadonlySet<unknown> | null = null;
   for (let i = 0; i < next.length; i++) {
     if (Object.is(previous[i], next[i])) continue;
-    // One that only moved up, as others went before it, is what it was.
+    // An item that only moved to another index keeps its identity.
     known ??= new Set(previous);
     const kept = known.has(next[i]) ? next[i] : share(previous[i], next[i]);
     if (!Object.is(kept, previous[i])) same = false;
@@ -41,7 +42,7 @@ function shareRecords(previous: PlainRecord, next: PlainRecord): PlainRecord {
   return same && keys.length === Object.keys(previous).length ? previous : (shared ?? next);
 }
 
-/** An object that is no list. */
+/** Returns whether a value is an object other than an array. */
 export function isRecord(value: unknown): value is PlainRecord {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -16,7 +16,7 @@ import { EMPTY_VIEW, type PartitionView, type ProcessView, type View } from './v
 const VIEW = fixtureView('failover', 0);
 const ORDERS = VIEW.partitions[0] as PartitionView;
 
-/** Three brokers of which some do not run, and `orders-0` on all of them. */
+/** Builds a three-broker cluster with `orders-0` on every broker, some of which may be down. */
 function cluster(given: {
   readonly down?: Readonly<Record<number, ProcessView>>;
   readonly partition?: Partial<PartitionView>;
@@ -44,8 +44,8 @@ function cluster(given: {
   };
 }
 
-describe('how the cluster stands', () => {
-  test('copies that are in sync again do not hide that acknowledged records are gone', () => {
+describe('cluster health', () => {
+  test('reports lost records even after all replicas are back in sync', () => {
     const player = newPlayer(beforeLeaderEpochs);
     playUntil(player, beforeLeaderEpochs.untilMs);
     const { lostRecordCount } = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
@@ -56,7 +56,7 @@ describe('how the cluster stands', () => {
     });
   });
 
-  test('a record that was acknowledged with acks=1 is lost once a leader lacks it, and is counted once', () => {
+  test('counts an acks=1 record as lost exactly once, as soon as a leader lacks it', () => {
     const player = newPlayer(acks1LosesData);
     const counts = [40_000, 47_000, acks1LosesData.untilMs].map((atMs) => {
       playUntil(player, atMs);
@@ -65,7 +65,7 @@ describe('how the cluster stands', () => {
     expect(counts).toEqual([0, 1, 1]);
   });
 
-  test('what an older rule cut is lost to a bug, and what acks=1 lost is not', () => {
+  test('attributes losses from legacy truncation to a bug, but not acks=1 losses', () => {
     const toBug = [beforeLeaderEpochs, acks1LosesData].map((scenario) => {
       const player = newPlayer(scenario);
       playUntil(player, scenario.untilMs);
@@ -75,7 +75,7 @@ describe('how the cluster stands', () => {
     expect(toBug).toEqual([true, false]);
   });
 
-  test('a lost record has its partition and its offset, until the topic is deleted', () => {
+  test("lists a lost record's partition and offset until the topic is deleted", () => {
     const player = newPlayer(acks1LosesData);
     playUntil(player, 47_000);
     const input = { world: player.world, ghosts: player.checker.ghosts };
@@ -86,7 +86,7 @@ describe('how the cluster stands', () => {
     expect(projectView({ ...input, events: [{ id: 1, atUs: 47_000_000, host: 'b3', event }] }).losses).toEqual([]);
   });
 
-  test('whole, while every copy is in sync; a copy that is still being made is not missed', () => {
+  test('is healthy when all replicas are in sync, ignoring replicas that a reassignment is adding', () => {
     expect(standingOf(cluster({}), null)).toEqual({ kind: 'whole' });
     expect(standingOf(cluster({ partition: { replicas: [1, 2, 3, 4], adding: [4] } }), null)).toEqual({
       kind: 'whole',
@@ -94,19 +94,22 @@ describe('how the cluster stands', () => {
     expect(standingOf({ ...cluster({}), partitions: [] }, null)).toEqual({ kind: 'empty' });
   });
 
-  test.each(['killed', 'paused'] as const)('a leader that is %s leads nobody, whatever ZooKeeper says', (process) => {
-    expect(standingOf(cluster({ down: { 1: process } }), 'orders-1')).toEqual({
-      kind: 'leaderless',
-      keys: ['orders-1', 'orders-0'],
-      isDecidable: true,
-    });
-    expect(standingOf(cluster({ down: { 1: process }, servers: 1 }), null)).toMatchObject({
-      kind: 'leaderless',
-      isDecidable: false,
-    });
-  });
+  test.each(['killed', 'paused'] as const)(
+    'reports a partition as leaderless when its leader is %s, although ZooKeeper still names it',
+    (process) => {
+      expect(standingOf(cluster({ down: { 1: process } }), 'orders-1')).toEqual({
+        kind: 'leaderless',
+        keys: ['orders-1', 'orders-0'],
+        isDecidable: true,
+      });
+      expect(standingOf(cluster({ down: { 1: process }, servers: 1 }), null)).toMatchObject({
+        kind: 'leaderless',
+        isDecidable: false,
+      });
+    },
+  );
 
-  test('the worst is told: no majority before too few in sync, and that before a missing copy', () => {
+  test('ranks a lost quorum above too few in-sync replicas, and that above under-replication', () => {
     const alone = { partition: { isr: [1] } };
     expect(standingOf(cluster({ ...alone, servers: 1 }), null)).toEqual({ kind: 'undecidable' });
     expect(standingOf(cluster(alone), null)).toMatchObject({ kind: 'belowMinIsr', inSync: 1, wanted: 2 });
@@ -128,7 +131,7 @@ describe('how the cluster stands', () => {
       [2, 3],
     ],
     [[{ type: 'cutLink', from: 'b2', to: 'b3' }], []],
-  ])('after %j commits wait for %j of the ISR', (commands, brokerIds) => {
+  ])('after %j, reports that commits are waiting for ISR members %j', (commands, brokerIds) => {
     const run = askedRun({
       ...firstLook,
       cluster: { ...firstLook.cluster, topics: [ordersTopic(1)] },
@@ -142,7 +145,7 @@ describe('how the cluster stands', () => {
     );
   });
 
-  test('commits that wait are told before a missing copy, and after too few in sync', () => {
+  test('ranks stalled commits above under-replication and below too few in-sync replicas', () => {
     const given = { down: { 2: 'killed' }, partition: { isr: [1, 2] } } as const;
     expect(standingOf(cluster(given), 'orders-1')).toEqual({
       kind: 'waiting',
@@ -152,7 +155,7 @@ describe('how the cluster stands', () => {
     expect(standingOf(cluster({ ...given, minIsr: '3' }), null)).toMatchObject({ kind: 'belowMinIsr' });
   });
 
-  test('copies are counted for each partition, or for all where they differ', () => {
+  test('reports replica counts per partition if they are equal, and as totals otherwise', () => {
     const { partitions, ...rest } = cluster({ partition: { isr: [1, 2] } });
     expect(standingOf({ ...rest, partitions }, null)).toMatchObject({
       keys: ['orders-0', 'orders-1'],

@@ -1,29 +1,39 @@
 import { minIsrOf } from './min-isr.ts';
 import type { BrokerOutline, PartitionView, ProcessView, View } from './view.ts';
 
-/** How the cluster stands, by the worst that is so now. `keys`: of the partitions that it concerns; the one in focus comes first. */
+/**
+ * The most severe current condition of the cluster. `keys` lists the affected partitions, with the focused one first.
+ */
 export type Standing =
-  /** Nobody who could answer leads them. `isDecidable`: ZooKeeper has its majority, so a leader can be chosen. */
+  /**
+   * The partitions have no working leader. `hasQuorum` is true if ZooKeeper has a quorum, so that one can be elected.
+   */
   | { readonly kind: 'leaderless'; readonly keys: readonly string[]; readonly isDecidable: boolean }
   | { readonly kind: 'undecidable' }
-  /** Fewer in sync than `min.insync.replicas`. Those that lack as many as the first. */
+  /** The ISR is smaller than `min.insync.replicas`. Lists only the partitions with the same counts as the first. */
   | { readonly kind: 'belowMinIsr'; readonly keys: readonly string[]; readonly inSync: number; readonly wanted: number }
-  /** The ISR has followers that cannot fetch, as they do not work or are cut off from the leader. Those that wait for the same as the first. */
+  /**
+   * Commits are stalled by ISR members that are down or cut off from the leader. Lists only the partitions that wait
+   * for the same brokers as the first.
+   */
   | { readonly kind: 'waiting'; readonly keys: readonly string[]; readonly brokerIds: readonly number[] }
-  /** In sync and wanted: copies of each partition, or of all together where they differ. */
+  /** `inSync` and `wanted` are replica counts per partition, or totals if the partitions differ. */
   | {
       readonly kind: 'underReplicated';
       readonly keys: readonly string[];
       readonly inSync: number;
       readonly wanted: number;
     }
-  /** Whole again, but not with all that was promised. */
+  /** All replicas are in sync, but acknowledged records were lost. */
   | { readonly kind: 'lost'; readonly recordCount: number }
   | { readonly kind: 'whole' }
-  /** There is no partition yet. */
+  /** There are no partitions yet. */
   | { readonly kind: 'empty' };
 
-/** It leads and follows. One that was told to stop still does, until it has handed over what it leads. */
+/**
+ * Returns whether a broker process is serving. It keeps serving during a graceful shutdown, until its leadership has
+ * moved.
+ */
 export function isAtWork(process: ProcessView): boolean {
   return process === 'running' || process === 'stopping';
 }
@@ -48,7 +58,7 @@ export function standingOf(cluster: Cluster, focus: string | null): Standing {
   const leaderless = thoseThat(({ leader }) => leader === null || !serving.has(leader));
   if (leaderless.length > 0) return { kind: 'leaderless', keys: keysOf(leaderless), isDecidable };
   if (!isDecidable) return { kind: 'undecidable' };
-  // Since 3.7 no more are needed than there are replicas (Partition.effectiveMinIsr).
+  // Since Kafka 3.7, the minimum is capped at the number of replicas (Partition.effectiveMinIsr).
   const mostOf = ({ replicas }: PartitionView): number =>
     run.features.holdsBelowMinIsr === false ? Infinity : replicas.length;
   const neededBy = (row: PartitionView): number => Math.min(minIsrOf(cluster, row), mostOf(row));
@@ -78,7 +88,10 @@ export function standingOf(cluster: Cluster, focus: string | null): Standing {
   return lostRecordCount > 0 ? { kind: 'lost', recordCount: lostRecordCount } : { kind: 'whole' };
 }
 
-/** Tells who of a partition's ISR cannot fetch from its leader. A fetch needs both directions of the cable. */
+/**
+ * Returns a function that lists the ISR members of a partition that cannot fetch from the leader. A link cut in either
+ * direction blocks a fetch.
+ */
 function awaitedIn(
   { brokers, links }: Cluster,
   serving: ReadonlySet<number>,

@@ -17,7 +17,7 @@ type FieldKind<T> = [T] extends [boolean]
           : 'structure';
 type FieldsOf<Event> = { readonly [Name in keyof Fields<Event>]-?: FieldKind<Fields<Event>[Name]> };
 
-/** What a field of an event holds; a list of texts is all that it may be. */
+/** The type of an event field. An array lists the allowed string values. */
 export type TraceField = 'flag' | 'number' | 'text' | 'numbers' | 'texts' | 'structure' | readonly string[];
 
 const replica = { brokerId: 'number', topic: 'text', partition: 'number' } as const;
@@ -35,8 +35,8 @@ const commitTimes = ['auto', 'beforeProcessing', 'afterProcessing'] as const;
 const byMember = { client: 'text', group: 'text', memberId: 'text', generation: 'number' } as const;
 
 /**
- * Every trace event with its fields, for what names events from outside (a claim about an event that does not exist would
- * hold for ever). The compiler holds it against the union: nothing is missing, nothing is made up.
+ * The schema of every trace event, used to validate event names in external input. Without it, a claim about a
+ * misspelled event could hold forever. The compiler checks it against the `TraceEvent` union.
  */
 export const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<TraceEvent, { type: Type }>> } = {
   ProcessStarting: { incarnation: 'number' },
@@ -375,7 +375,7 @@ export const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Ext
   CommandRefused: { client: 'text', commandId: 'number', error: 'text', message: 'text' },
 };
 
-/** The fields of an event by name, `host` (where it happened) among them; null for a name that no event has. */
+/** Returns an event's fields, including `host`, or null for an unknown event name. */
 export function traceFieldsOf(event: string): Readonly<Record<string, TraceField>> | null {
   return Object.hasOwn(TRACE_FIELDS, event) ? { host: 'text', ...TRACE_FIELDS[event as TraceEvent['type']] } : null;
 }

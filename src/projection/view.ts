@@ -20,76 +20,82 @@ import type { GroupView } from './groups/groups-view.ts';
 import type { Patch } from './patch.ts';
 
 /**
- * All that the page may know of a run, as plain data. It is projected from engine state by whoever holds a whole world,
- * crosses as a `ViewDelta`, and is the only thing that components read. Parts that did not change keep their identity
- * (see `applyDelta`). Lists are in an order that never depends on state: ids ascending, partitions by topic of creation.
+ * The state of a run as the page sees it, in plain data. It is projected from a complete world, sent as a `ViewDelta`,
+ * and is the only engine data that components read. Unchanged parts keep their identity (see `applyDelta`). Lists have
+ * a stable order: by ascending id, and partitions by topic creation.
  */
 export interface View {
   readonly nowUs: InstantUs;
   readonly run: RunView;
   readonly ensemble: EnsembleView;
-  /** What ZooKeeper's committed tree says: the one place where truth stands. */
+  /** The committed metadata in ZooKeeper, which is authoritative. Individual brokers may have a stale copy. */
   readonly truth: TruthView;
   readonly topics: readonly TopicView[];
-  /** Each with the cluster's truth about it. */
+  /** Each partition's committed metadata. */
   readonly partitions: readonly PartitionView[];
   readonly brokers: readonly BrokerView[];
   readonly producers: readonly ProducerView[];
   readonly consumers: readonly ConsumerView[];
-  /** By id. */
+  /** Sorted by id. */
   readonly groups: readonly GroupView[];
   /** Other machines that send requests, such as the admin client. */
   readonly admins: readonly AdminView[];
-  /** Links that somebody changed; all others are as the timing profile has them. */
+  /** Links that are cut or slowed. All others follow the timing profile. */
   readonly links: readonly LinkView[];
-  /** At most 500 besides those of admin clients, and those alone where the page does without the others; the rest is only counted. */
+  /**
+   * Up to 500 in-flight messages, plus all those of admin clients. With the `ofAdmins` watch it has only the latter.
+   * The rest are counted in `unseenMessageCount`.
+   */
   readonly messages: readonly MessageView[];
   readonly unseenMessageCount: number;
-  /** Events worth a word, oldest first: narrator, log and timeline read them. */
+  /** The events shown by the narrator, the event log and the timeline, oldest first. */
   readonly events: readonly EventView[];
   readonly invariants: readonly InvariantView[];
-  /** Records that were acknowledged and are gone: with acks=all as faults voided the promise, with acks=1 as it promises no more. */
+  /**
+   * The number of acknowledged records that were lost, either with acks=1 or with acks=all after faults that exceed its
+   * guarantee.
+   */
   readonly lostRecordCount: number;
-  /** Some of them were cut by a rule that Kafka has since mended: that was a bug, and nothing that it allows. */
+  /** Whether any records were lost to legacy truncation, a bug that Kafka has since fixed. */
   readonly hasLostToOldBug: boolean;
-  /** Where they were: one row for each partition that has lost any. */
+  /** One row for each partition that has lost records. */
   readonly losses: readonly LossView[];
   readonly configs: ConfigsView;
 }
 
-/** What this run is, in so far as it does not change while it plays. */
+/** General information about the run. */
 export interface RunView {
   readonly scenario: string;
   readonly title: Readonly<Record<'en' | 'ko', string>>;
-  /** One line under the title, in Kafka's words: `acks=all, min.insync.replicas=2`. */
+  /** The subtitle, such as `acks=all, min.insync.replicas=2`. */
   readonly facts: string;
   readonly mode: 'zookeeper';
   readonly timing: 'classroom' | 'kafka';
-  /** What is as in older versions of Kafka; empty where all is as in 3.9. */
+  /** The legacy behaviours that are enabled. Empty if the run behaves like Kafka 3.9. */
   readonly features: FeatureSwitches;
   readonly seed: number;
-  /** Lesson text by language; empty when there is none. Paragraphs are parted by an empty line. */
+  /** The lesson text by language, or empty strings if there is none. Blank lines separate paragraphs. */
   readonly text: Readonly<Record<'en' | 'ko', string>>;
 }
 
-/** A machine's process, as the operating system sees it. */
+/** The state of a machine's process. */
 export type ProcessView =
   | 'starting'
   | 'running'
-  /** SIGSTOP. */
+  /** Paused by SIGSTOP. */
   | 'paused'
-  /** SIGTERM was given; it is still shutting down. */
+  /** Received SIGTERM and is shutting down. */
   | 'stopping'
-  /** It ended by itself, in order or not. */
+  /** Exited by itself, cleanly or not. */
   | 'stopped'
-  /** SIGKILL. */
+  /** Killed by SIGKILL. */
   | 'killed'
-  /** The machine has no power. */
+  /** The machine is powered off. */
   | 'off';
 
 export interface EnsembleView {
   readonly servers: readonly ZooKeeperServerView[];
-  /** Servers that follow or lead in the present epoch, the leader included; 0 while nobody leads. */
+  /** The number of servers in the current quorum, including the leader, or 0 if there is no leader. */
   readonly inQuorumCount: number;
 }
 
@@ -103,9 +109,9 @@ export interface ZooKeeperServerView {
 }
 
 export interface TruthView {
-  /** False while no committed tree can be read: before the first election, or with every server down. */
+  /** False if no committed tree is available: before the first election, or while all servers are down. */
   readonly known: boolean;
-  /** The content of `/controller`; null when the node is absent. */
+  /** The broker named in `/controller`, or null if that znode does not exist. */
   readonly controller: BrokerId | null;
   readonly controllerEpoch: ControllerEpoch;
   /** Children of `/brokers/ids`, ascending. */
@@ -116,42 +122,45 @@ export interface TopicView {
   readonly topic: string;
   readonly partitionCount: number;
   readonly internal: boolean;
-  /** Topic configs that were set, by name. */
+  /** The topic's config overrides. */
   readonly configs: Readonly<Record<string, string>>;
-  /** Null unless `/admin/delete_topics` names it. */
+  /** Null unless the topic is listed in `/admin/delete_topics`. */
   readonly deletion: DeletionView | null;
 }
 
-/** What keeps a topic from being gone yet; neither: its replicas delete their logs. */
+/** What is blocking a topic's deletion. If nothing is, its replicas are deleting their logs. */
 export interface DeletionView {
-  /** Brokers that have replicas of it and are not alive. */
+  /** Offline brokers that host replicas of the topic. */
   readonly waitsFor: readonly BrokerId[];
   readonly waitsForReassignment: boolean;
 }
 
-/** `orders-0`. */
+/** A topic and partition number, such as `orders-0`. */
 export type PartitionKey = string;
 
 export interface PartitionView {
   readonly key: PartitionKey;
   readonly topic: string;
   readonly partition: PartitionId;
-  /** In the order of the assignment: the first is the preferred leader. */
+  /** In assignment order. The first is the preferred leader. */
   readonly replicas: readonly BrokerId[];
-  /** While a reassignment lasts: those of `replicas` that come, and those that go. */
+  /** `adding` and `removing` are the members of `replicas` that an ongoing reassignment adds and removes. */
   readonly adding: readonly BrokerId[];
   readonly removing: readonly BrokerId[];
-  /** From `/brokers/topics/<topic>/partitions/<n>/state`; -1: nobody leads. Null: the node does not exist yet. */
+  /**
+   * The leader in `/brokers/topics/<topic>/partitions/<n>/state`. It is -1 if there is no leader, and null if the znode
+   * does not exist yet.
+   */
   readonly leader: BrokerId | null;
   readonly leaderEpoch: LeaderEpoch;
   readonly isr: readonly BrokerId[];
-  /** The node's version. */
+  /** The version of the state znode. */
   readonly partitionEpoch: PartitionEpoch;
 }
 
 export interface LossView {
   readonly key: PartitionKey;
-  /** The least offset that one of them had; another record may have it now. */
+  /** The lowest offset of a lost record. A different record may have that offset now. */
   readonly fromOffset: Offset;
   readonly recordCount: number;
 }
@@ -161,32 +170,34 @@ export interface BrokerView {
   readonly brokerId: BrokerId;
   readonly rack: string | null;
   readonly process: ProcessView;
-  /** When the process came to be so. */
+  /** When the process entered its current state. */
   readonly processSinceUs: InstantUs;
-  /** Logs are being recovered after an unclean end. */
+  /** Whether the broker is recovering its logs after an unclean shutdown. */
   readonly recovering: boolean;
-  /** In its own belief. */
+  /** Whether the broker considers itself the controller. */
   readonly isController: boolean;
-  /** `none`: no session now, as its process is not running. `expired` stays until there is a new one. */
+  /**
+   * The ZooKeeper session status. It is `none` while the process is not running, and stays `expired` until there is a
+   * new session.
+   */
   readonly session: 'connected' | 'connecting' | 'expired' | 'none';
-  /** Bytes of its logs and checkpoints that the device has, and that only the page cache has. */
   readonly disk: DiskView;
-  /** Its `log.dirs`, as the configuration names them; one is the usual number. */
+  /** The configured `log.dirs`, usually just one. */
   readonly logDirs: readonly string[];
-  /** Those of them that its process has given up; a disk that is healed is not looked at again before the next start. */
+  /** The log directories that the broker has taken offline. A repaired disk is not used again until the next start. */
   readonly offlineLogDirs: readonly string[];
-  /** One for each partition it has a log of, or has been told to have; in the order of `View.partitions`. */
+  /** One for each partition that the broker has a log of or is assigned, in the order of `View.partitions`. */
   readonly replicas: readonly ReplicaView[];
 }
 
-/** A broker without what changes with every record. */
+/** The broker fields that do not change with every record. */
 export type BrokerOutline = Pick<BrokerView, 'host' | 'brokerId' | 'rack' | 'process'>;
 
 export interface DiskView {
   readonly flushedBytes: number;
   readonly dirtyBytes: number;
   readonly counters: DiskCounters;
-  /** What is wrong with it; null when nothing is. */
+  /** The active disk faults, or null if there are none. */
   readonly faults: {
     readonly freeBytes: number | null;
     readonly failedDirs: readonly string[];
@@ -194,44 +205,53 @@ export interface DiskView {
   } | null;
 }
 
-/** One replica as its broker believes it to be. For a broker that does not run: what its files say. */
+/** A replica as its broker sees it. For a stopped broker, it is read from the files. */
 export interface ReplicaView {
   readonly key: PartitionKey;
-  /** `offline`: has a log and knows no leader. `failed`: its log dir is offline. `none`: not told of it yet. */
+  /**
+   * `offline`: has a log but no known leader. `failed`: its log directory is offline. `none`: has not received
+   * LeaderAndIsr yet.
+   */
   readonly role: 'leader' | 'follower' | 'offline' | 'failed' | 'none';
   readonly leaderEpoch: LeaderEpoch;
-  /** Who leads, in this broker's belief; -1: nobody or unknown. */
+  /** The leader according to this broker, or -1 if there is none or it is unknown. */
   readonly leader: BrokerId;
-  /** In this broker's belief; only a leader has a fresh one. */
+  /** The ISR according to this broker. Only the leader's is up to date. */
   readonly isr: readonly BrokerId[];
   readonly logStartOffset: Offset;
   readonly highWatermark: Offset;
-  /** Where the oldest open transaction begins, else the high watermark: `read_committed` consumers get what is below. */
+  /**
+   * The first offset of the oldest open transaction, or else the high watermark. `read_committed` consumers read only
+   * below it.
+   */
   readonly lastStableOffset: Offset;
   readonly logEndOffset: Offset;
   readonly holes: HolesView;
-  /** The base offset of each segment but the first, ascending, among the last offsets of the log (as many as any picture shows). */
+  /**
+   * The base offsets of the segments that start within `NEWEST_OFFSETS` of the log end, ascending. The log's first
+   * segment is omitted.
+   */
   readonly rolledAt: readonly Offset[];
-  /** Records below this are on the device; from here on only in the page cache. */
+  /** Records below this offset are on the device. The rest are only in the page cache. */
   readonly flushedOffset: Offset;
   /** The leader epoch cache: each epoch with the offset of its first record, ascending. */
   readonly epochs: readonly EpochSpan[];
-  /** The first offset at which this log differs from the log of the cluster's leader; null: nowhere. */
+  /** The first offset at which this log diverges from the leader's, or null if it does not. */
   readonly divergedFrom: Offset | null;
-  /** What a leader knows of its followers; empty for others. */
+  /** The follower state that a leader tracks. Empty for other roles. */
   readonly followers: readonly FollowerView[];
 }
 
-/** Offsets between log start and log end whose records the cleaner has taken away. */
+/** The offsets in a log whose records were removed by compaction. */
 export interface HolesView {
   readonly count: number;
-  /** Which they are among the last offsets of the log (as many as any picture shows), ascending. */
+  /** The holes within `NEWEST_OFFSETS` of the log end, ascending. */
   readonly newest: readonly OffsetRange[];
 }
 
 export interface OffsetRange {
   readonly from: Offset;
-  /** One past the last one. */
+  /** Exclusive. */
   readonly end: Offset;
 }
 
@@ -242,7 +262,7 @@ export interface EpochSpan {
 
 export interface FollowerView {
   readonly brokerId: BrokerId;
-  /** Its log end as its last fetch told it; null: it has not fetched in this epoch. */
+  /** The offset of the follower's last fetch, or null if it has not fetched in this epoch. */
   readonly logEndOffset: Offset | null;
 }
 
@@ -252,18 +272,18 @@ export interface AdminView {
   readonly process: ProcessView;
 }
 
-/** Both directions of one cable; `a` is the machine of the lower rank. */
+/** Both directions of a network link. `a` is the machine with the lower rank. */
 export interface LinkView {
   readonly a: HostName;
   readonly b: HostName;
   readonly cut: 'no' | 'both' | 'aToB' | 'bToA';
-  /** Set when the link is slower than the timing profile has it. */
+  /** Whether the link has more latency than the timing profile specifies. */
   readonly slow: boolean;
 }
 
 export type MessageKind = 'produce' | 'fetch' | 'data' | 'control' | 'zk';
 
-/** A request or answer under way between two machines. */
+/** A request or response in flight between two machines. */
 export interface MessageView {
   readonly id: number;
   readonly kind: MessageKind;
@@ -271,25 +291,28 @@ export interface MessageView {
   readonly to: HostName;
   readonly sentUs: InstantUs;
   readonly arrivesUs: InstantUs;
-  /** In Kafka's words, short enough for a tag: `Fetch 16`, `12–15`, `LeaderAndIsr epoch 4`. */
+  /** A short label, such as `Fetch 16`, `12–15` or `LeaderAndIsr epoch 4`. */
   readonly label: string;
   readonly api: string;
   readonly answer: boolean;
-  /** Sent into a cut: it waits for the cable, and `arrivesUs` means nothing. */
+  /** Whether the message is queued on a cut link. If so, `arrivesUs` has no meaning. */
   readonly held: boolean;
   readonly sizeBytes: number;
 }
 
 export type TraceEvent = MachineTrace | ProcessTrace;
 
-/** The power of every machine went at once, as the tab was reloaded, and came back: told once, and not for each machine. */
+/** A tab reload, which power-cycles all machines. It replaces their individual events. */
 export interface SiteReloaded {
   readonly type: 'SiteReloaded';
-  /** What was in page caches only, on all machines together. */
+  /** The total bytes lost from the page caches of all machines. */
   readonly lostBytes: number;
 }
 
-/** Several cables of one machine (the `host` of the event) were cut or healed by one press: told once, and not for each end of each. */
+/**
+ * Several links of one machine (the event's `host`) were cut by one action. This replaces the events of the individual
+ * links, as does `LinksHealed`.
+ */
 export interface LinksCut {
   readonly type: 'LinksCut';
   readonly peers: readonly HostName[];
@@ -300,15 +323,18 @@ export interface LinksHealed {
   readonly peers: readonly HostName[];
 }
 
-/** An election; `removalEpoch` is the one in which the old leader was removed, where that was over before anybody could read of it. */
+/**
+ * A leader election. `removalEpoch` is the epoch in which the old leader was removed, if that happened too recently for
+ * the user to have noticed.
+ */
 export type Elected = Extract<TraceEvent, { readonly type: 'LeaderElected' }> & { readonly removalEpoch?: number };
 
-/** What a reader is told of: what machines trace, and what concerns several of them. */
+/** An event shown to the user: a trace event, or a summary of several. */
 export type ToldEvent =
   Exclude<TraceEvent, { readonly type: 'LeaderElected' }> | Elected | SiteReloaded | LinksCut | LinksHealed;
 
 export interface EventView {
-  /** Ascending in the one order of events; never used again within a run. */
+  /** Ascending in event order, and never reused within a run. */
   readonly id: number;
   readonly atUs: InstantUs;
   readonly host: HostName;
@@ -318,35 +344,38 @@ export interface EventView {
 export interface InvariantView {
   readonly id: InvariantId;
   readonly holds: boolean;
-  /** What broke it; empty while it holds. */
+  /** A description of the violation, or an empty string while the invariant holds. */
   readonly detail: string;
-  /** The event that showed it. */
+  /** When the violation was detected. */
   readonly brokenAtUs: InstantUs | null;
 }
 
-/** What every program goes by, as texts by Kafka's names; what they mean and what stands in for them is Kafka's table of configs. Topics have theirs in `topics`. */
+/**
+ * The configs of brokers and clients, as strings under their Kafka names. Types and defaults come from the config
+ * definitions. Topic configs are in `View.topics`.
+ */
 export interface ConfigsView {
-  /** By id ascending. For a broker that does not run: what it will go by. */
+  /** Sorted by id. For a stopped broker, these are the configs that it will start with. */
   readonly brokers: readonly { readonly brokerId: BrokerId; readonly sources: BrokerConfigSources }[];
   readonly clients: readonly {
     readonly name: string;
     readonly kind: 'producer' | 'consumer';
     readonly configs: ConfigTexts;
   }[];
-  /** What of it the timing profile gave. */
+  /** The configs that come from the timing profile. */
   readonly timing: { readonly broker: ConfigTexts; readonly producer: ConfigTexts; readonly consumer: ConfigTexts };
 }
 
-/** A list that only grows at its end, or is cut and grows again (a seek backwards). */
+/** A change to an append-only list, which may first be truncated (after seeking backwards). */
 export interface Grown<T> {
-  /** How many of the items known before stay. */
+  /** The number of existing items to keep. */
   readonly keep: number;
   readonly added: readonly T[];
 }
 
 export type RowKey = string | number;
 
-/** What tells the rows of each table apart. */
+/** The row key function of each table. */
 export const ROW_KEYS = {
   partitions: (row: PartitionView): RowKey => row.key,
   machines: (row: { readonly host: HostName }): RowKey => row.host,
@@ -354,15 +383,15 @@ export const ROW_KEYS = {
   messages: (row: MessageView): RowKey => row.id,
 } as const;
 
-/** Tables whose rows change one by one: a row crosses once, and from then on what changed in it. */
+/** A change to a keyed table. A row is sent in full once, and as patches after that. */
 export interface Rows<Row> {
-  /** Keys in order, when rows came or went; absent: the same as before. */
+  /** The new key order. It is omitted unless rows were added, removed or reordered. */
   readonly order?: readonly RowKey[];
   readonly whole: readonly Row[];
   readonly patches: readonly (readonly [RowKey, Patch])[];
 }
 
-/** What changed since the view before. Everything that is absent is as it was. */
+/** The changes since the previous view. Omitted fields are unchanged. */
 export interface ViewDelta {
   readonly nowUs: InstantUs;
   readonly run?: RunView;
@@ -386,18 +415,18 @@ export interface ViewDelta {
   readonly configs?: ConfigsView;
 }
 
-/** Messages are counted for the swell over the timeline in stretches of this length. */
+/** The bucket size of the message histogram on the timeline. */
 export const SENT_STRETCH_US = 250_000;
 
-/** Which of the messages under way a view has. */
+/** Selects which in-flight messages a view lists. */
 export type MessagesWatch = 'all' | 'ofAdmins';
 
-/** How many messages are under way, whether the view has them or not. */
+/** Returns the number of in-flight messages, including those that the view omits. */
 export function messageCountOf({ messages, unseenMessageCount }: View): number {
   return messages.length + unseenMessageCount;
 }
 
-/** Before anything is known. */
+/** The view before the first delta. */
 export const EMPTY_VIEW: View = {
   nowUs: 0,
   run: {

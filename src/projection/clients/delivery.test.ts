@@ -7,7 +7,7 @@ import { deliveryOf, newDeliveries, noteDelivery } from './delivery.ts';
 import { newClientsMemory, rememberTrace } from './memory.ts';
 import { projectClients } from './project-clients.ts';
 
-/** A consumer is killed in the midst of its work, and started again at once. */
+/** Kills a consumer while it is processing, restarts it at once, and returns the delivery counts. */
 function afterACrash(commit: 'beforeProcessing' | 'afterProcessing'): DeliveryView | null {
   const memory = newClientsMemory();
   const config = {
@@ -30,7 +30,7 @@ function afterACrash(commit: 'beforeProcessing' | 'afterProcessing'): DeliveryVi
   return projectClients(player.world, memory, { producer: null, group: 'readers', record: null }, null).view.delivery;
 }
 
-/** What these events come to; `a` had the partition, and `b` takes it over. */
+/** Returns the delivery counts for a partition that moves from consumer `a` to consumer `b`. */
 function afterHandover(
   works: boolean,
   byA: readonly TraceRecord['event'][],
@@ -66,8 +66,8 @@ function processed(client: string, offset: number): TraceRecord['event'] {
   return { type: 'RecordProcessed', client, topic: 'orders', partition: 0, offset, value: '', commit: 'auto' };
 }
 
-describe('what a group did with its records', () => {
-  test('markers of transactions are no records: who takes over behind one has skipped nothing', () => {
+describe('delivery counts of a group', () => {
+  test('does not count a transaction marker as skipped when a partition moves after it', () => {
     const quick = afterHandover(
       false,
       [polled('a', 0, 2, ['x', 'y']), polled('a', 2, 3, [])],
@@ -88,7 +88,7 @@ describe('what a group did with its records', () => {
     expect(crashed).toEqual({ processed: 2, repeated: 0, skipped: 2 });
   });
 
-  test('who commits after the work repeats some after a crash; who commits before it skips some', () => {
+  test('counts repeats after a crash when committing after processing, and skips when committing before', () => {
     const after = afterACrash('afterProcessing');
     expect(after?.repeated).toBeGreaterThan(0);
     expect(after?.skipped).toBe(0);
@@ -97,7 +97,7 @@ describe('what a group did with its records', () => {
     expect(before?.skipped).toBeGreaterThan(0);
   });
 
-  test('a member that needs no time for a record has worked on it, too: who takes over after it has neither skipped nor repeated anything', () => {
+  test('counts no skips or repeats when taking over from a consumer with no processing time', () => {
     const memory = newClientsMemory();
     const config = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'readers' };
     const commands = [

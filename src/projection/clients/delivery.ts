@@ -3,8 +3,9 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { DeliveryView } from './panel-view.ts';
 
 /**
- * What the applications of a group did with its records: worked on once, again after a crash, or never. One that needs no time for a record is done with it when it is
- * given it. Gaps count where a partition changes hands; within one life of a consumer they are control records, or what a cleaner took.
+ * Tracks whether a group's applications processed each record once, repeatedly or never. A consumer with no processing
+ * time has processed a record as soon as it is polled. Offset gaps count as skipped only when a partition is
+ * reassigned; otherwise they are control records or compacted records.
  */
 export interface Deliveries {
   readonly members: Map<HostName, { readonly group: string; readonly works: boolean }>;
@@ -13,11 +14,11 @@ export interface Deliveries {
 }
 
 interface PartitionDelivery {
-  /** One past the last record that anybody has worked on. */
+  /** The offset after the last record that any member processed. */
   next: Offset | null;
-  /** Somebody has just taken it over. */
+  /** Whether the partition was just assigned to a member. */
   isFresh: boolean;
-  /** What its present owner was given last ends here, and so many records of that are not worked on yet. */
+  /** The end offset of the current owner's last poll, and how many of its records are still unprocessed. */
   polled: { readonly end: Offset; readonly left: number };
   processed: number;
   repeated: number;
@@ -52,7 +53,10 @@ export function noteDelivery(deliveries: Deliveries, { event }: TraceRecord): vo
   }
 }
 
-/** Who has worked on all that it was given is done with markers and aborted records behind it, too: they are nobody's work. */
+/**
+ * Records a poll. Once all its records are processed, the position also moves past trailing markers and aborted
+ * records.
+ */
 function notePolled(partition: PartitionDelivery, polled: PartitionDelivery['polled']): void {
   partition.polled = polled;
   if (polled.left === 0 && partition.next !== null && !partition.isFresh)
@@ -74,7 +78,9 @@ function partitionOf({ byGroup }: Deliveries, group: string, key: string): Parti
   return known;
 }
 
-/** So many records in [from, to): fewer than offsets where some are control records, or were cleaned away. */
+/**
+ * Records `count` processed records in [from, to). The range may also contain control records and compacted offsets.
+ */
 function noteDone(
   partition: PartitionDelivery,
   { from, to, count }: { readonly from: Offset; readonly to: Offset; readonly count: number },
@@ -87,7 +93,7 @@ function noteDone(
   partition.isFresh = false;
 }
 
-/** Null before anybody has told of any work. */
+/** Returns a group's delivery counts, or null if it has not processed any records. */
 export function deliveryOf({ byGroup }: Deliveries, groupId: string): DeliveryView | null {
   const sum = { processed: 0, repeated: 0, skipped: 0 };
   for (const { processed, repeated, skipped } of byGroup.get(groupId)?.values() ?? []) {

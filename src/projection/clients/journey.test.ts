@@ -31,7 +31,7 @@ function watched(scenario: Scenario = { ...firstLook, commands: [] }): Watched {
 const typesOf = ({ steps }: JourneyView): string[] => steps.map((step) => step.type);
 
 describe('the journey of a record', () => {
-  test('one sent by hand is followed from the accumulator through all logs to who reads it', () => {
+  test('follows a manually sent record from the accumulator through each log to its consumer', () => {
     const { player, journey } = watched();
     playUntil(player, 25_000);
     const atUs = player.world.nowUs;
@@ -61,7 +61,7 @@ describe('the journey of a record', () => {
       'follower',
       'follower',
     ]);
-    // It grew step by step, and no step was ever taken back but the wait in a batch.
+    // Steps are only ever appended, except that the `batched` step may be removed.
     for (const [i, now] of seen.entries())
       expect(typesOf(last).join(' ').startsWith(now.replace(' batched', ''))).toBe(i >= 0);
     expect(journey({ kind: 'offset', key: 'orders-0', offset: last.offset ?? -1 }).steps.slice(1)).toEqual(
@@ -69,7 +69,7 @@ describe('the journey of a record', () => {
     );
   });
 
-  test('a record of an aborted transaction is read by read_uncommitted alone; read_committed passes over it', () => {
+  test('shows an aborted record as read by read_uncommitted and skipped by read_committed', () => {
     const { player, journey } = watched(transactions);
     playUntil(player, 44_000);
     expect(journey({ kind: 'offset', key: 'credits-0', offset: 0 }).transaction).toBe('open');
@@ -78,7 +78,7 @@ describe('the journey of a record', () => {
       null,
       'aborted',
     ]);
-    // transfer-1 and its marker stand before it.
+    // transfer-1 and its marker come before it.
     const readers = (offset: number): unknown =>
       journey({ kind: 'offset', key: 'credits-0', offset }).steps.flatMap((step) =>
         step.type === 'read' || step.type === 'passedOver' ? [`${step.client} ${step.type}`] : [],
@@ -87,7 +87,7 @@ describe('the journey of a record', () => {
     expect(readers(0)).toEqual(['uncommitted read', 'committed read']);
   });
 
-  test('what is older than the memory is forgotten, and says so', () => {
+  test('flags a record that is not in the retained history', () => {
     const { player, journey } = watched();
     playUntil(player, 25_000);
     expect(journey({ kind: 'offset', key: 'orders-0', offset: 900 })).toEqual({

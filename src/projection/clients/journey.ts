@@ -13,7 +13,7 @@ import type { ClientsMemory, SentBatch } from './memory.ts';
 
 const US_PER_MS = 1000;
 
-/** What happened so far to one record. */
+/** Returns what has happened to one record so far. */
 export function journeyOf(memory: ClientsMemory, world: World, watch: RecordWatch): JourneyView {
   return watch.kind === 'offset' ? journeyOfOffset(memory, world, watch) : journeyOfSent(memory, world, watch);
 }
@@ -38,14 +38,14 @@ function journeyOfOffset(memory: ClientsMemory, world: World, { key, offset }: O
   };
 }
 
-/** A record that a person sent: in a queue, under way, or in a log, where it has an offset. */
+/** Returns the journey of a manually sent record, which may be queued, in flight or in a log. */
 function journeyOfSent(memory: ClientsMemory, world: World, watch: SentWatch): JourneyView {
   const { client, value, atUs } = watch;
   const begun: JourneyStep = { type: 'handedOver', client, atUs };
   const place = placeInLog(memory, watch);
   if (place !== null) {
     const journey = journeyOfOffset(memory, world, place);
-    // Its own beginning is known better than that of its batch.
+    // The time of the send() call is more precise than the start of its batch.
     return {
       ...journey,
       steps: [begun, ...journey.steps.filter((step) => step.type !== 'batched')],
@@ -100,7 +100,7 @@ function journeyOfSent(memory: ClientsMemory, world: World, watch: SentWatch): J
   };
 }
 
-/** Where the acknowledgement said that it is. */
+/** Returns the record's partition and offset from its acknowledgment. */
 function placeInLog({ steps }: ClientsMemory, { client, value, atUs }: SentWatch): OffsetWatch | null {
   for (const { id, event } of steps.items) {
     if (event.type !== 'RecordsAcknowledged' || event.client !== client || id.atUs < atUs || event.baseOffset < 0)
@@ -164,7 +164,10 @@ interface PlaceRead extends Place {
   readonly isAborted: boolean;
 }
 
-/** How the transaction of a record stands, as the leader's log has it; null for a record outside of any, and for a committed one. */
+/**
+ * Returns the state of a record's transaction in the leader's log, or null if the record is committed or not
+ * transactional.
+ */
 function transactionOf(world: World, { key, offset }: Place): 'open' | 'aborted' | null {
   const log = leaderOf(runningBrokers(world), key)?.log;
   const batch = log === undefined ? undefined : batchesBetween(log, offset, offset + 1)[0];
@@ -179,7 +182,9 @@ function transactionOf(world: World, { key, offset }: Place): 'open' | 'aborted'
     : null;
 }
 
-/** From the first log that has it to whoever has read it; each broker, client and group tells of it once. */
+/**
+ * Returns the steps from the first append to the last read, with at most one of each type per broker, client or group.
+ */
 function stepsInLogs({ steps }: ClientsMemory, place: PlaceRead): JourneyStep[] {
   const found = new Map<string, JourneyStep>();
   for (const told of steps.items) {
@@ -246,7 +251,7 @@ const ORDER: readonly JourneyStep['type'][] = [
   'offsetCommitted',
 ];
 
-/** By time; what happened at one instant in the order in which one causes the other. */
+/** Sorts steps by time, and simultaneous steps in causal order. */
 function inOrder(steps: readonly JourneyStep[]): readonly JourneyStep[] {
   const when = (step: JourneyStep): InstantUs => step.atUs;
   return steps.toSorted((a, b) => when(a) - when(b) || ORDER.indexOf(a.type) - ORDER.indexOf(b.type));

@@ -4,7 +4,7 @@ import type { TransactionManagerState } from '../../engine/client/producer/trans
 import type { BrokerId, HostName, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { PartitionKey, ProcessView } from '../view.ts';
 
-/** What the page may know of producers and consumers. */
+/** A producer as the page sees it. */
 export interface ProducerView {
   readonly host: HostName;
   readonly name: string;
@@ -14,27 +14,30 @@ export interface ProducerView {
   readonly topic: string;
   readonly inFlightCount: number;
   readonly maxInFlightPerConnection: number;
-  /** What it compresses by, and what that brought and cost so far; null without compression. */
+  /** The codec and its statistics so far, or null without compression. */
   readonly compression: CompressionView | null;
-  /** Records in the accumulator that were not sent yet. */
+  /** The number of unsent records in the accumulator. */
   readonly waitingRecordCount: number;
-  /** Killed brokers for which it has records: in flight, waiting, or about to be made. Of the others that would change with every record. */
+  /**
+   * The killed brokers for which the producer has records in flight, queued or upcoming. Running brokers are omitted
+   * because the list would change with every record.
+   */
   readonly waitsFor: readonly BrokerId[];
   readonly leaders: readonly BelievedLeader[];
   readonly acknowledgedCount: number;
   readonly failedCount: number;
-  /** Kafka's name of the error that an idempotent or transactional producer is in: it aborts, or is done (fenced). */
+  /** The Kafka error that put an idempotent or transactional producer into an abortable or fatal state. */
   readonly lastError: string | null;
-  /** Null without a transactional id, and while its process does not run. */
+  /** Null if the producer is not transactional or is not running. */
   readonly transactionState: TransactionManagerState | null;
 }
 
 export interface CompressionView {
   readonly codec: string;
-  /** Bytes of the records before and after. */
+  /** The size before compression. */
   readonly recordBytes: number;
   readonly compressedBytes: number;
-  /** Processor time that it takes on a server, by a table. */
+  /** The CPU time that compression would take on a real server, estimated from a table. */
   readonly cpuUs: number;
 }
 
@@ -48,9 +51,9 @@ export interface ConsumerView {
   readonly host: HostName;
   readonly name: string;
   readonly process: ProcessView;
-  /** Null: partitions were assigned by hand. */
+  /** Null if partitions are assigned manually. */
   readonly group: string | null;
-  /** What it believes of its membership; null without a group, or while its process does not run. */
+  /** The consumer's own view of its membership. Null if it has no group or is not running. */
   readonly member: MemberView | null;
   readonly application: ApplicationView;
   readonly isolation: ConsumerSettings['isolation'];
@@ -58,35 +61,35 @@ export interface ConsumerView {
   readonly consumedCount: number;
 }
 
-/** A consumer as a member of its group, in its own belief (AbstractCoordinator). */
+/** A consumer's own view of its group membership (AbstractCoordinator). */
 export interface MemberView {
-  /** Empty until the coordinator has given one. */
+  /** Empty until the coordinator assigns one. */
   readonly memberId: string;
   /** `group.instance.id` of a static member. */
   readonly instanceId: string | null;
   readonly state: MemberState;
-  /** -1: in none. */
+  /** -1 if the consumer is not in a generation. */
   readonly generation: number;
-  /** The assignor that the group agreed on; null before. */
+  /** The group's assignor, or null until one is chosen. */
   readonly assignor: string | null;
   readonly isLeader: boolean;
-  /** -1: unknown. */
+  /** -1 if unknown. */
   readonly coordinator: BrokerId;
-  /** Why it is about to join again; null: it is not. */
+  /** Why the consumer needs to rejoin, or null if it does not. */
   readonly rejoinReason: string | null;
 }
 
-/** The program around a consumer. */
+/** The simulated application that calls the consumer. */
 export interface ApplicationView {
   readonly status: 'polling' | 'processing' | 'committing' | 'closing';
   readonly isPaused: boolean;
-  /** Of what the last poll() returned: records still to be processed. */
+  /** The number of records from the last poll() that are not processed yet. */
   readonly waitingCount: number;
-  /** Its work for each record. */
+  /** The processing time per record. */
   readonly processingMs: number;
-  /** On average one in so many records fails, and is read again; 0: none. */
+  /** On average, one in this many records fails and is read again. Zero disables failures. */
   readonly failEvery: number;
-  /** When it commits what it has read; `never`: that is left to somebody else. */
+  /** When the application commits offsets. `never` means that it does not commit by itself. */
   readonly commit: 'auto' | 'beforeProcessing' | 'afterProcessing' | 'never';
   readonly processedCount: number;
   readonly failedCount: number;
@@ -94,15 +97,15 @@ export interface ApplicationView {
 
 export interface PositionView {
   readonly key: PartitionKey;
-  /** Null before the first one is known. */
+  /** Null until the initial position is known. */
   readonly position: Offset | null;
-  /** What this consumer last heard that its group has committed; null: nothing. */
+  /** The group's committed offset as last seen by this consumer, or null if there is none. */
   readonly committed: Offset | null;
-  /** Records that it could read and has not (high watermark, or last stable offset, less position); null before its first fetch. */
+  /** The high watermark (or last stable offset) minus the position. Null before the first fetch. */
   readonly lag: number | null;
   readonly isPaused: boolean;
-  /** As the last fetch told it. */
+  /** From the last fetch response. */
   readonly highWatermark: Offset | null;
-  /** The leader that it fetches from, in its belief; -1: unknown. */
+  /** The leader in the consumer's metadata, or -1 if unknown. */
   readonly leader: BrokerId;
 }

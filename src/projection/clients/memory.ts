@@ -9,26 +9,26 @@ const KEPT_STEPS = 8000;
 const KEPT_BATCHES = 2000;
 const KEPT_GROUP_EVENTS = 2000;
 
-/** What happened lately to records, batch by batch. */
+/** The recent record, batch and group events that the Clients panel needs. */
 export interface ClientsMemory {
   readonly steps: Ring<TraceRecord>;
   readonly batches: Ring<SentBatch>;
-  /** What members of groups and their coordinators told. */
+  /** Events from group members and coordinators. */
   readonly groups: Ring<TraceRecord>;
   readonly deliveries: Deliveries;
 }
 
-/** A batch as it left its producer; sent again it is another one with the same checksum. */
+/** One send attempt of a batch. A retry is a separate entry with the same CRC. */
 export interface SentBatch {
   readonly client: HostName;
   readonly broker: HostName;
-  /** `orders-0`. */
+  /** The partition key, such as `orders-0`. */
   readonly key: string;
   readonly recordCount: number;
   readonly sizeBytes: number;
-  /** Epoch time of its first record. */
+  /** The timestamp of the first record. */
   readonly baseTimestampMs: number;
-  /** What a log has of it, too: appending changes no byte that it covers. */
+  /** Identifies the batch in a log, since appending changes none of the bytes that the CRC covers. */
   readonly crc: number;
   readonly sentUs: InstantUs;
   readonly arrivesUs: InstantUs;
@@ -77,7 +77,7 @@ export function rememberBatch({ batches }: ClientsMemory, batch: SentBatch): voi
   remember(batches, batch);
 }
 
-/** The batches that producers send with these packets. */
+/** Returns the batches in the Produce requests among these packets. */
 export function sentBatches({ surroundings }: World, packets: readonly Packet[]): SentBatch[] {
   const sent: SentBatch[] = [];
   for (const { message, from, to, sentUs, arrivesUs } of packets) {

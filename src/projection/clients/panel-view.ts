@@ -4,81 +4,84 @@ import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { ProducerInsideView } from '../producer/producer-view.ts';
 import type { PartitionKey } from '../view.ts';
 
-/** What an open Clients panel looks at. */
+/** The selection in an open Clients panel. */
 export interface ClientsWatch {
   readonly producer: HostName | null;
   readonly group: string | null;
   readonly record: RecordWatch | null;
 }
 
-/** One record: by its offset, or by its value if a person sent it at that time. */
+/** Identifies a record by its offset, or by its value and send time if the user sent it. */
 export type RecordWatch =
   | { readonly kind: 'offset'; readonly key: PartitionKey; readonly offset: Offset }
   | { readonly kind: 'sent'; readonly client: HostName; readonly value: string; readonly atUs: InstantUs };
 
 export interface ClientsView {
-  /** Null: none is looked at, or its process does not run. */
+  /** Null if no producer is selected or it is not running. */
   readonly producer: ProducerInsideView | null;
-  /** What that producer's application sends. */
+  /** The selected producer's workload. */
   readonly workload: Workload | null;
-  /** The latest one of the group that is looked at. */
+  /** The selected group's latest rebalance. */
   readonly rebalance: RebalanceView | null;
-  /** What that group's applications did with its records; null while none tells of it. */
+  /** The selected group's delivery counts, or null if it has not processed any records. */
   readonly delivery: DeliveryView | null;
   readonly journey: JourneyView | null;
 }
 
-/** Counted in records, over all partitions. */
+/** Record counts across all partitions. */
 export interface DeliveryView {
   readonly processed: number;
-  /** Of those, worked on before already. */
+  /** Processed records that had already been processed before. */
   readonly repeated: number;
-  /** Committed, and never worked on. */
+  /** Records whose offsets were committed but that were never processed. */
   readonly skipped: number;
 }
 
-/** How a group came to agree the last time, as its coordinator and its members lived it. */
+/** The timeline of a group's latest rebalance, from the events of its coordinator and members. */
 export interface RebalanceView {
   readonly startedUs: InstantUs;
   readonly reason: RebalanceReason;
-  /** Because of whom: its client.id. */
+  /** The client.id of the member that triggered the rebalance. */
   readonly client: string;
-  /** When all had joined, and when the assignment was told; null: not yet. */
+  /** When the new generation started, and when the assignment was stored. Each is null until it happens. */
   readonly generationUs: InstantUs | null;
   readonly assignedUs: InstantUs | null;
-  /** By name. */
+  /** Sorted by name. */
   readonly members: readonly RebalanceMember[];
 }
 
 export interface RebalanceMember {
   readonly client: string;
-  /** When it sent JoinGroup, heard of the generation, and took over what it was assigned. */
+  /** When the member sent JoinGroup, received the generation, and applied its assignment. */
   readonly joiningUs: InstantUs | null;
   readonly joinedUs: InstantUs | null;
   readonly assignedUs: InstantUs | null;
-  /** It was the one that assigned. */
+  /** Whether this member computed the assignment. */
   readonly isLeader: boolean;
-  /** The coordinator has taken it out. */
+  /** Whether the coordinator has removed this member. */
   readonly isGone: boolean;
   readonly before: readonly PartitionKey[];
   readonly after: readonly PartitionKey[] | null;
 }
 
-/** The way of one record so far, in order of time. */
+/** What has happened to one record so far, in chronological order. */
 export interface JourneyView {
   readonly key: PartitionKey | null;
   /** Null until a leader has appended it. */
   readonly offset: Offset | null;
   readonly steps: readonly JourneyStep[];
-  /** Its beginning is older than what is remembered. */
+  /** Whether the first steps are older than the retained history. */
   readonly isForgotten: boolean;
-  /** Not decided yet, or aborted: `read_committed` does not get it. Null: it is in none, or in a committed one. */
+  /**
+   * The state of a transaction that hides the record from `read_committed`. Null if the record is committed or not
+   * transactional.
+   */
   readonly transaction: 'open' | 'aborted' | null;
 }
 
 export type JourneyStep = { readonly atUs: InstantUs } & (
   | { readonly type: 'handedOver'; readonly client: HostName }
-  /** In a batch that began then; so many records are in it. */
+  /** The record is in a batch of `recordCount` records that was created at this time. */
   | { readonly type: 'batched'; readonly client: HostName; readonly recordCount: number }
   | {
       readonly type: 'sent';
@@ -92,7 +95,7 @@ export type JourneyStep = { readonly atUs: InstantUs } & (
   | { readonly type: 'acknowledged'; readonly client: HostName; readonly acks: -1 | 0 | 1 }
   | { readonly type: 'failed'; readonly client: HostName; readonly error: string }
   | { readonly type: 'read'; readonly client: HostName }
-  /** Its transaction was aborted, and the reader has `read_committed`. */
+  /** A `read_committed` consumer skipped the record because its transaction was aborted. */
   | { readonly type: 'passedOver'; readonly client: HostName }
   | { readonly type: 'offsetCommitted'; readonly group: string; readonly offset: Offset }
 );

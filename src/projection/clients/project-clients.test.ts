@@ -6,7 +6,7 @@ import { askedRun } from '../../testing/asked-run.ts';
 import { newClientsMemory, rememberTrace } from './memory.ts';
 import { projectClients, type ClientsImage } from './project-clients.ts';
 
-test('what did not change keeps its identity from one look to the next, whatever else did', () => {
+test('keeps the identity of unchanged parts between projections', () => {
   const memory = newClientsMemory();
   const reader = {
     type: 'addConsumer',
@@ -31,7 +31,7 @@ test('what did not change keeps its identity from one look to the next, whatever
   expect(second.view.rebalance).toBe(first.view.rebalance);
 });
 
-test('every page knows how the transaction of a producer stands, as its panel does', () => {
+test('reports the same transaction state in the main view as in the Clients panel', () => {
   const run = askedRun(transactions);
   const seen = new Set<string | null>();
   for (let ms = 20_000; ms <= 46_000; ms += 1000) {

@@ -7,13 +7,13 @@ import { journeyOf } from './journey.ts';
 import type { ClientsMemory } from './memory.ts';
 import { rebalanceOf } from './rebalance.ts';
 
-/** What was told so far, and the state that parts of it were made of. */
+/** The last projected view and the state that it was computed from. */
 export interface ClientsImage {
   readonly view: ClientsView;
   readonly producer: ProducerImage | null;
 }
 
-/** What a Clients panel shows; the view is the very same object as before when it would look the same. */
+/** Projects the Clients panel. The view keeps its identity if nothing in it changed. */
 export function projectClients(
   world: World,
   memory: ClientsMemory,

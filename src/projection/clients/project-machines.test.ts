@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { NOT_TOLD } from '../../engine/client/consumer/consumer-state.ts';
 import { lagOf } from './project-machines.ts';
 
-test('a consumer lags behind what it may read: with read_committed nothing of an open transaction counts', () => {
+test('excludes open transactions from the lag of a read_committed consumer', () => {
   const part = { position: 3, highWatermark: 10, lastStableOffset: 5 };
   expect(lagOf({ isolation: 'read_uncommitted' }, part)).toBe(7);
   expect(lagOf({ isolation: 'read_committed' }, part)).toBe(2);
   expect(lagOf({ isolation: 'read_uncommitted' }, { ...part, position: null })).toBeNull();
   expect(lagOf({ isolation: 'read_uncommitted' }, { ...part, highWatermark: NOT_TOLD })).toBeNull();
-  // A reset has moved it behind what the last fetch told.
+  // An offset reset moved the position past the last fetched high watermark.
   expect(lagOf({ isolation: 'read_uncommitted' }, { ...part, position: 12 })).toBe(0);
 });

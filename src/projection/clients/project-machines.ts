@@ -23,7 +23,7 @@ import type {
 } from './machines-view.ts';
 import type { ProcessView } from '../view.ts';
 
-/** A producer's machine as the page shows it; of any other machine nothing. */
+/** Returns the view of a producer machine, or an empty array for any other machine. */
 export function producerOf(runner: Runner, process: ProcessView, killed: readonly BrokerId[] = []): ProducerView[] {
   const { spec } = runner.environment;
   const program = programOf(runner);
@@ -66,7 +66,10 @@ export function producerOf(runner: Runner, process: ProcessView, killed: readonl
   ];
 }
 
-/** Keys come round again: while the application goes on making them, a partition that had a batch (and so has a queue) is about to get the next. */
+/**
+ * Returns whether the producer has records for a broker. Keys repeat, so while a keyed workload runs, any partition
+ * that has had a batch (and so has a queue) will soon get another.
+ */
 function hasRecordsFor(
   { queues, requests, grid, config }: ProducerState,
   leaders: readonly BelievedLeader[],
@@ -86,7 +89,7 @@ function compressionOf(state: ProducerState | null): CompressionView | null {
   return { codec: state.settings.compression.codec, recordBytes, compressedBytes, cpuUs };
 }
 
-/** A consumer's machine as the page shows it; of any other machine nothing. */
+/** Returns the view of a consumer machine, or an empty array for any other machine. */
 export function consumerOf(runner: Runner, process: ProcessView): ConsumerView[] {
   const { spec } = runner.environment;
   const program = programOf(runner);
@@ -157,8 +160,9 @@ function positionOf(state: ConsumerState, key: string, part: ConsumedPartition):
 }
 
 /**
- * Records that a consumer could read and has not, as its last fetch told it (SubscriptionState.partitionLag): with `read_committed` none behind the last stable
- * offset. Null without a position, and before a fetch has told where the log ends. The page shows `unreadOf`, which adds what came since; a group's lag is another thing (`groups/`).
+ * Returns a consumer's lag as of its last fetch (SubscriptionState.partitionLag), or null if the position or end offset
+ * is unknown. With `read_committed`, it counts up to the last stable offset. The page shows `consumerLagOf`, which
+ * includes newer records. Group lag, based on committed offsets, is in `groups/`.
  */
 export function lagOf(
   { isolation }: Pick<ConsumerSettings, 'isolation'>,
@@ -169,6 +173,6 @@ export function lagOf(
   }: Pick<ConsumedPartition, 'position' | 'highWatermark' | 'lastStableOffset'>,
 ): number | null {
   const end = isolation === 'read_committed' ? lastStableOffset : highWatermark;
-  // A position behind what the last fetch told is that of a reset since.
+  // After an offset reset, the position can be past the last fetched end offset.
   return position === null || end === NOT_TOLD ? null : Math.max(0, end - position);
 }

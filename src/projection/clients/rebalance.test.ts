@@ -15,7 +15,7 @@ function addReader(name: string): Command {
 }
 
 describe('the latest rebalance of a group', () => {
-  test('tells who came, in which order they joined and what everybody had before and after', () => {
+  test("reports the triggering member, the join order and each member's partitions before and after", () => {
     const memory = newClientsMemory();
     const commands = [
       { atMs: 23_000, command: addReader('consumer-2') },

@@ -5,7 +5,7 @@ import type { ClientsMemory } from './memory.ts';
 
 type Told<Type extends TraceRecord['event']['type']> = Extract<TraceRecord['event'], { type: Type }>;
 
-/** The latest rebalance of a group, as its coordinator and its members lived it; null when none is remembered. */
+/** Returns a group's latest rebalance, or null if the retained history has none. */
 export function rebalanceOf({ groups }: ClientsMemory, groupId: string): RebalanceView | null {
   const own = groups.items.filter(
     ({ event }) => ('groupId' in event && event.groupId === groupId) || ('group' in event && event.group === groupId),
@@ -37,7 +37,7 @@ function assignmentOf(record: TraceRecord | undefined): Partitions {
   return new Map((event?.assignment ?? []).map((member) => [member.clientId, member.partitions]));
 }
 
-/** When a member joined whose JoinGroup was there before the rebalance began, or began it. */
+/** Returns when a member sent a JoinGroup that was already pending when the rebalance started, or that triggered it. */
 function alreadyJoining(earlier: readonly TraceRecord[], client: string): InstantUs | null {
   const latest = earlier.findLast(
     ({ event }) => (event.type === 'GroupJoining' || event.type === 'GenerationJoined') && event.client === client,
@@ -50,7 +50,7 @@ interface Around {
   readonly after: Partitions | null;
 }
 
-/** By name: all that were there before, and all that have joined since. */
+/** Returns the previous members and those that have joined since, sorted by name. */
 function membersOf(
   earlier: readonly TraceRecord[],
   later: readonly TraceRecord[],

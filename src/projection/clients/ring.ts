@@ -1,4 +1,7 @@
-/** The newest items, oldest first; some more than `kept` for a while, so that old ones go many at a time. */
+/**
+ * A bounded list of the newest items, oldest first. It may exceed `capacity` by a quarter, so that old items are
+ * removed in bulk.
+ */
 export interface Ring<T> {
   readonly kept: number;
   readonly items: T[];

@@ -6,12 +6,12 @@ import { differencesOf, hostsThatDiffer } from './differences.ts';
 
 const here = fixtureView('failover', 0);
 
-describe('two futures', () => {
-  test('that are the same have no difference', () => {
+describe('differences between two branches', () => {
+  test('are empty for equal views', () => {
     expect(differencesOf(here, structuredClone(here))).toEqual([]);
   });
 
-  test('tell who runs and leads, who is in sync, what is committed and what was lost', () => {
+  test('cover processes, leaders, ISRs, high watermarks and lost records', () => {
     const part = here.partitions.find((one) => one.key === 'orders-0');
     if (part === undefined) throw new Error('a partition expected');
     const there = {
@@ -33,7 +33,7 @@ describe('two futures', () => {
     expect(hostsThatDiffer(found)).toEqual(new Set(['b2', 'b3']));
   });
 
-  test('what acks=1 has lost in one of them is a difference; a loss that both have is none', () => {
+  test('include an acks=1 loss in one branch, but not a loss in both', () => {
     const [lossy, calm] = [askedRun(acks1LosesData), askedRun({ ...acks1LosesData, commands: [] })].map((run) => {
       run.playTo(47_000);
       return run.view();

@@ -1,7 +1,7 @@
 import type { BrokerId, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { LossView, PartitionKey, PartitionView, ProcessView, View } from '../view.ts';
 
-/** What is otherwise in another future; `here` is the open branch. */
+/** A difference between the current branch (`here`) and the compared branch (`there`). */
 export type Difference =
   | {
       readonly type: 'process';
@@ -18,7 +18,7 @@ export type Difference =
       readonly there: readonly BrokerId[];
     }
   | { readonly type: 'highWatermark'; readonly key: PartitionKey; readonly here: Offset; readonly there: Offset }
-  /** Acknowledged records from that offset on are gone in that future, and not the same ones in the other. */
+  /** Acknowledged records from this offset on were lost in only one of the branches. */
   | {
       readonly type: 'lost';
       readonly key: PartitionKey;
@@ -27,12 +27,12 @@ export type Difference =
     };
 
 export interface Led {
-  /** -1 or null: nobody. */
+  /** -1 or null if there is no leader. */
   readonly leader: BrokerId | null;
   readonly leaderEpoch: LeaderEpoch;
 }
 
-/** What differs between two futures at one virtual time, the weightiest first. */
+/** Returns the differences between two branches at the same simulated time, most important first. */
 export function differencesOf(here: View, there: View): Difference[] {
   return [
     ...processes(here, there),
@@ -42,7 +42,7 @@ export function differencesOf(here: View, there: View): Difference[] {
   ];
 }
 
-/** Brokers that a difference is about, to be marked on the stage. */
+/** Returns the hosts to highlight on the stage for these differences. */
 export function hostsThatDiffer(differences: readonly Difference[]): ReadonlySet<string> {
   const hosts = new Set<string>();
   for (const one of differences) {

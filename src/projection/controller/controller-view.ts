@@ -7,28 +7,31 @@ import {
 import type { ControllerEvent } from '../../engine/control-plane/zookeeper/controller/state.ts';
 import type { BrokerId, ControllerEpoch, HostName } from '../../engine/kernel/units.ts';
 
-/** The engine's own charts, for those who draw them. */
+/** The engine's statecharts, re-exported for the components that draw them. */
 export { PARTITION_CHART, REPLICA_CHART };
 export type { PartitionState, ReplicaState };
 export type { Chart } from '../../engine/kernel/chart.ts';
 
-/** Every broker that believes to be the controller, by broker id: one as a rule, two while a zombie has not heard of its end. */
+/**
+ * The brokers that consider themselves the controller, by broker id. There is normally one, and two while a deposed
+ * controller has not noticed.
+ */
 export type ControllersView = readonly ControllerView[];
 
 export interface ControllerView {
   readonly host: HostName;
   readonly brokerId: BrokerId;
   readonly epoch: ControllerEpoch;
-  /** `/controller` names it too. */
+  /** Whether `/controller` names this broker. */
   readonly isElected: boolean;
-  /** The event under way; null while there is nothing to do. */
+  /** The event being processed, or null if the controller is idle. */
   readonly current: CurrentEventView | null;
-  /** Events that wait for it, the next first; at most `GREATEST_LISTED`. */
+  /** The first `MAX_LISTED` queued events. */
   readonly queue: readonly EventRow[];
   readonly queuedCount: number;
   readonly partitionCounts: Readonly<Record<PartitionState, number>>;
   readonly replicaCounts: Readonly<Record<ReplicaState, number>>;
-  /** The partition in focus; null when the controller has no such partition. */
+  /** The states of the focused partition, or null if the controller does not know it. */
   readonly focus: FocusStates | null;
   readonly channels: readonly ChannelView[];
 }
@@ -37,24 +40,24 @@ export const GREATEST_LISTED = 8;
 
 export interface EventRow {
   readonly type: ControllerEvent['type'];
-  /** What it is about, in Kafka's words: a topic, a partition, a request with its sender. */
+  /** The event's subject: a topic, a partition, or a request and its sender. */
   readonly about: string;
 }
 
 export interface CurrentEventView extends EventRow {
-  /** What is still to be done, in order; at most `GREATEST_LISTED`. */
+  /** The first `MAX_LISTED` remaining steps. */
   readonly steps: readonly string[];
   readonly stepCount: number;
-  /** What ZooKeeper was asked and has not answered yet; null while it waits for nothing. */
+  /** The pending ZooKeeper call, or null if there is none. */
   readonly awaits: AwaitedAnswers | null;
 }
 
 export interface AwaitedAnswers {
-  /** The next answer that is missing: `getData /brokers/topics/orders`. */
+  /** The next operation without a response, such as `getData /brokers/topics/orders`. */
   readonly operation: string;
   readonly answeredCount: number;
   readonly askedCount: number;
-  /** False: the session has no connection, and asks again when it has. */
+  /** If false, the call is resent when the session reconnects. */
   readonly isConnected: boolean;
 }
 
@@ -64,10 +67,10 @@ export interface FocusStates {
   readonly replicas: readonly { readonly brokerId: BrokerId; readonly state: ReplicaState }[];
 }
 
-/** What goes to one broker, one request after another. */
+/** The controller's request queue for one broker. Requests are sent one at a time. */
 export interface ChannelView {
   readonly brokerId: BrokerId;
-  /** Under way, and repeated until the broker answers. */
+  /** The request in flight. It is retried until the broker responds. */
   readonly sending: ChannelRequestRow | null;
   readonly waiting: readonly ChannelRequestRow[];
   readonly waitingCount: number;
@@ -78,8 +81,8 @@ export interface ChannelRequestRow {
   readonly partitionCount: number;
 }
 
-/** What an open Controller panel looks at beside the controller itself. */
+/** The selection in an open Controller panel. */
 export interface ControllersWatch {
-  /** The partition whose states are told by themselves. */
+  /** The partition whose partition and replica states are shown individually. */
   readonly focus: string | null;
 }

@@ -26,7 +26,7 @@ function aboutOf(event: ControllerEvent): string {
   }
 }
 
-/** A step of an event, by the names that Kafka's code has for it. */
+/** Describes a step of a controller event, using the names in Kafka's source code. */
 export function stepText(task: Task): string {
   switch (task.type) {
     case 'brokersGone':

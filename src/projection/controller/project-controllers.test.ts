@@ -4,8 +4,8 @@ import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectControllers, type ControllersImage } from './project-controllers.ts';
 import { PARTITION_CHART, REPLICA_CHART } from './controller-view.ts';
 
-describe('what a controller does', () => {
-  test('is told as it stands: the event with what it waits for, those behind it, requests to brokers; counts kept are counts made anew', () => {
+describe('the controller view', () => {
+  test('shows the current event, the queue and the requests in flight, with incremental counts equal to a full recount', () => {
     const player = newPlayer({
       ...firstLook,
       commands: [
@@ -52,7 +52,7 @@ describe('what a controller does', () => {
     expect(again.view).toBe(image?.view);
   });
 
-  test('a controller that was cut off still believes to be it, beside the one that ZooKeeper names', () => {
+  test('shows an isolated former controller next to the one that ZooKeeper names', () => {
     const player = newPlayer(firstLook);
     playUntil(player, 22_000);
     const first = projectControllers(player.world, null, null).view[0]?.brokerId ?? 0;

@@ -22,7 +22,7 @@ import {
 } from './controller-view.ts';
 import { eventRow, stepText } from './event-rows.ts';
 
-/** What was told so far, and the states that its numbers were counted from. */
+/** The last projected view and the states that its counts were computed from. */
 export interface ControllersImage {
   readonly view: ControllersView;
   readonly counted: ReadonlyMap<string, CountedStates>;
@@ -35,8 +35,8 @@ interface CountedStates {
 }
 
 /**
- * All brokers that believe to be the controller. `focus` is the partition whose states are told by themselves. Parts of the view that are as they
- * were in `before` are the same objects, and so is the view when nothing changed.
+ * Projects every broker that considers itself the controller, with individual states for the `focus` partition. Parts
+ * that are unchanged since `before` keep their identity.
  */
 export function projectControllers(
   world: World,
@@ -87,7 +87,7 @@ const NO_REPLICAS: CountedStates['replicas'] = {
   ReplicaDeletionIneligible: 0,
 };
 
-/** How many are in each state. Only those that changed since are counted anew. */
+/** Counts partitions and replicas by state, updating only the entries that changed since `before`. */
 function countStates(active: ActiveController, before: CountedStates | null): CountedStates {
   if (before?.active === active) return before;
   const partitions = { ...(before?.partitions ?? NO_PARTITIONS) };
@@ -123,7 +123,7 @@ function queueOf(server: KafkaServerState): Pick<ControllerView, 'current' | 'qu
   };
 }
 
-/** The answers that the event waits for are those that the session still owes to its call. */
+/** Returns the progress of the ZooKeeper call that the current event is waiting for. */
 function awaitedOf(
   { session }: KafkaServerState,
   { awaiting }: NonNullable<ControllerState['current']>,

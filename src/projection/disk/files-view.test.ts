@@ -38,8 +38,8 @@ function partsOf(path: string, whole: Uint8Array): { readonly starts: number[]; 
   return { starts, joined };
 }
 
-describe('parts of a file', () => {
-  test('of a .log begin at batches and join to the file, also behind garbage and with batches larger than a part', () => {
+describe('splitting a file into parts', () => {
+  test('splits a .log at batch boundaries without losing bytes, even with a torn tail or oversized batches', () => {
     const whole = log(40, 5000);
     const { starts, joined } = partsOf('orders-0/00000000000000000000.log', whole);
     expect(joined).toEqual([...whole]);
@@ -53,7 +53,7 @@ describe('parts of a file', () => {
     expect(partsOf('x.log', new Uint8Array(PART_BYTES * 2 + 5)).starts.length).toBe(3);
   });
 
-  test('of indexes begin at entries; what is only right as a whole is not cut', () => {
+  test('splits indexes at entry boundaries and does not split snapshots or checkpoints', () => {
     const whole = new Uint8Array(PART_BYTES * 2 + 1).fill(1);
     for (const [name, entryBytes] of [['x.timeindex', 12] as const, ['x.txnindex', 34] as const]) {
       const { starts, joined } = partsOf(name, whole);
@@ -64,7 +64,7 @@ describe('parts of a file', () => {
       expect(partsOf(name, whole).starts).toEqual([0]);
   });
 
-  test('of other files are pieces of one size; past the end comes the last', () => {
+  test('splits other files into equal parts, and returns the last part for a position past the end', () => {
     const whole = new Uint8Array(PART_BYTES * 2 + 1);
     expect(partsOf('x.index', whole).starts).toEqual([0, PART_BYTES, PART_BYTES * 2]);
     expect(cutPart('x.index', whole, 1e9).from).toBe(PART_BYTES * 2);
@@ -77,8 +77,8 @@ describe('parts of a file', () => {
   });
 });
 
-describe('where the bytes of a file are', () => {
-  test('what the device has is told byte for byte; a new name, a new size and other content wait for it', () => {
+describe('file status', () => {
+  test('reports exactly how many bytes are on the device, and which changes are not flushed', () => {
     const first = appendToFile(emptyTree(), 'a', new Uint8Array(5000));
     const disk = emptyDisk(first);
     expect(fileStatus(disk, 'a')).toMatchObject({
@@ -111,7 +111,7 @@ describe('where the bytes of a file are', () => {
     expect(fileStatus(disk, 'b')).toBeNull();
   });
 
-  test('the signature tells every difference that is shown', () => {
+  test('changes the signature for every visible difference', () => {
     const file = {
       path: 'a',
       sizeBytes: 1,

@@ -6,28 +6,28 @@ import { allFileStatuses, fileStatus, type FileStatus } from '../../engine/machi
 import type { World } from '../../engine/world/world-state.ts';
 import { fileKindOf } from '../files/decode-file.ts';
 
-/** What an open Files panel looks at: a machine, and of one file the part that holds `from`. */
+/** The selection in an open Files panel: a machine, a file, and a byte position that selects a part of it. */
 export interface FilesWatch {
   readonly host: HostName;
   readonly path: string | null;
   readonly from: number;
 }
 
-/** The disk of a machine as its page cache shows it. */
+/** A machine's files as seen through its page cache. */
 export interface FilesView {
   readonly host: HostName;
   readonly files: readonly FileStatus[];
-  /** How long bytes wait in the page cache before write-back takes them: `dirty_expire_centisecs`. */
+  /** How long dirty pages wait before write-back (`dirty_expire_centisecs`). */
   readonly dirtyExpireMs: number;
   readonly chosen: FilePart | null;
 }
 
-/** A part of a file: for a `.log` whole batches, else an aligned piece. */
+/** A part of a file that can be decoded on its own. */
 export interface FilePart {
   readonly path: string;
   readonly from: number;
   readonly bytes: Uint8Array;
-  /** Where the parts before and after begin; null at the ends. */
+  /** The start positions of the adjacent parts, or null at either end of the file. */
   readonly previous: number | null;
   readonly next: number | null;
   readonly version: string;
@@ -35,14 +35,14 @@ export interface FilePart {
 
 export interface FileContent {
   readonly path: string;
-  /** The whole file, with its preallocated zeros left out. */
+  /** The file's content without its preallocated zeros. */
   readonly bytes: Uint8Array;
 }
 
-/** A part has about this size; one large batch may exceed it. */
+/** The target size of a part. A single large batch may exceed it. */
 export const PART_BYTES = 65_536;
 
-/** What is on the machine's disk now; null for a machine that there is not. */
+/** Returns the files on a machine's disk, or null for an unknown machine. */
 export function projectFiles(world: World, watch: FilesWatch): FilesView | null {
   const runner = world.runners.find((one) => one.environment.spec.host === watch.host);
   if (runner === undefined) return null;
@@ -56,7 +56,7 @@ export function projectFiles(world: World, watch: FilesWatch): FilesView | null 
   };
 }
 
-/** All files whose path starts with `prefix`, whole: for a download. */
+/** Returns the content of the file or directory at `prefix`, for download. */
 export function readFilesOf(world: World, host: HostName, prefix: string): readonly FileContent[] {
   const runner = world.runners.find((one) => one.environment.spec.host === host);
   if (runner === undefined) return [];
@@ -75,7 +75,7 @@ function partOf(cache: FileTree, status: FileStatus, from: number): FilePart {
   return { path: status.path, version: status.version, ...cutPart(status.path, whole, from) };
 }
 
-/** The part of a file that holds `from`, copied; past the end it is the last part. */
+/** Returns a copy of the part that contains position `from`, or of the last part if `from` is past the end. */
 export function cutPart(
   path: string,
   whole: Uint8Array,
@@ -94,7 +94,10 @@ export function cutPart(
   };
 }
 
-/** Each part must make sense by itself: it begins at a batch or at an entry. What has a checksum or a count over all of it stays whole. */
+/**
+ * Returns where the parts start. Each must be decodable on its own, so it starts at a batch or an index entry. Files
+ * with an overall checksum or count are not split.
+ */
 function startsOfParts(path: string, whole: Uint8Array): number[] {
   const kind = fileKindOf(path);
   switch (kind) {
@@ -111,7 +114,10 @@ function startsOfParts(path: string, whole: Uint8Array): number[] {
   }
 }
 
-/** No broker writes larger files of these kinds; of what somebody drops under such a name not all is read at once. */
+/**
+ * The size above which even unsplittable files are split. Brokers never write such files, but a user can drop one on
+ * the page.
+ */
 const MOST_WHOLE_BYTES = 4 * 1024 * 1024;
 const ENTRY_BYTES = { index: 8, timeindex: 12, txnindex: 34 } as const;
 
@@ -122,7 +128,7 @@ function alignedParts(sizeBytes: number, entryBytes: number): number[] {
   return starts;
 }
 
-/** Parts begin at batches; what comes after garbage is cut by size alone. */
+/** Splits a log at batch boundaries. Bytes after an invalid batch are split by size. */
 function batchParts(whole: Uint8Array): number[] {
   const starts = [0];
   let position = 0;
@@ -147,7 +153,7 @@ function coldText({ coldPages }: FileStatus): string {
   return coldPages.map(({ from, to }) => `${from}-${to}`).join(' ');
 }
 
-/** Changes whenever the view would look different; cheap to compare. */
+/** Returns a string that changes whenever the view does, for cheap comparison. */
 export function filesSignature(view: FilesView | null): string {
   if (view === null) return '';
   const files = view.files.map(

@@ -1,7 +1,7 @@
 import { utf8Decode } from '../../engine/kernel/bytes.ts';
 import type { Time } from './fields.ts';
 
-/** Bytes of a key, value or header for a reader: as text, or as hexadecimal numbers where they are no text. */
+/** A key, value or header prepared for display, as text or as hex if it is not printable. */
 export type Content =
   | { readonly is: 'null' }
   | { readonly is: 'text' | 'hex'; readonly shown: string; readonly sizeBytes: number; readonly isCut: boolean };
@@ -23,7 +23,7 @@ export function contentOf(bytes: Uint8Array | null): Content {
   return { is: 'hex', shown, sizeBytes, isCut: sizeBytes > SHOWN_BYTES };
 }
 
-/** A control character other than tab and line ends, or what stands for bytes that are no text. */
+/** Returns whether a character is the Unicode replacement character or a control character other than tab, LF or CR. */
 function isUnprintable(character: string): boolean {
   const code = character.charCodeAt(0);
   return code === 0xfffd || code === 0x7f || (code < 0x20 && code !== 9 && code !== 10 && code !== 13);
@@ -31,7 +31,10 @@ function isUnprintable(character: string): boolean {
 
 const LAST_TIME_MS = 8_640_000_000_000_000n;
 
-/** `1700000000000 (2023-11-14 22:13:20.000 UTC)`; -1 is no time. */
+/**
+ * Formats a timestamp as `1700000000000 (2023-11-14 22:13:20.000 UTC)`. Values outside the date range, such as -1, are
+ * shown as plain numbers.
+ */
 export function timeText({ epochMs }: Time): string {
   if (epochMs < 0n || epochMs > LAST_TIME_MS) return String(epochMs);
   return `${epochMs} (${new Date(Number(epochMs)).toISOString().replace('T', ' ').replace('Z', ' UTC')})`;

@@ -7,7 +7,7 @@ import { decodeFile } from './decode-file.ts';
 import type { DecodedFile, FileSpan } from './span.ts';
 
 const SEGMENTS = fileURLToPath(new URL('../../testing/goldens/segments/', import.meta.url));
-/** No codec: compressed areas count as corrupt here. */
+/** Without codecs, compressed records are reported as corrupt. */
 const NO_CODECS: Codecs = { compress: () => new Uint8Array(), decompress: () => null };
 
 interface Golden {
@@ -25,7 +25,7 @@ const GOLDENS: readonly Golden[] = readdirSync(SEGMENTS)
   );
 const PLAIN = GOLDENS.filter(({ path }) => !/gzip|snappy|lz4|zstd/.test(path));
 
-/** Every byte has its place, once. */
+/** Returns whether the spans cover every byte exactly once. */
 function coversAll(spans: readonly FileSpan[], from: number, to: number): boolean {
   let at = from;
   for (const span of spans) {
@@ -39,7 +39,7 @@ function coversAll(spans: readonly FileSpan[], from: number, to: number): boolea
 
 interface SeenRecord {
   readonly offset: bigint;
-  /** Key and value, or what a control record says, as one text to compare. */
+  /** The key and value, or the control record type, as a comparable string. */
   readonly content: string;
 }
 
@@ -51,8 +51,8 @@ function recordsOf(decoded: DecodedFile): SeenRecord[] {
     );
 }
 
-describe('files of a real broker', () => {
-  test('are read whole and without a problem', () => {
+describe('files written by a real broker', () => {
+  test('decode completely and without errors', () => {
     expect(PLAIN.length).toBeGreaterThan(30);
     for (const { path, bytes } of PLAIN) {
       const decoded = decodeFile(path, bytes, NO_CODECS);
@@ -64,7 +64,7 @@ describe('files of a real broker', () => {
     }
   });
 
-  test('say what a broker wrote: records, aborted transactions, producers, epochs', () => {
+  test('decode to the records, aborted transactions, producers and epochs that the broker wrote', () => {
     const read = (path: string): DecodedFile =>
       decodeFile(path, GOLDENS.find((golden) => golden.path === path)?.bytes ?? new Uint8Array(), NO_CODECS);
     const txn = read('g-txn-0/00000000000000000004.log');
@@ -92,7 +92,7 @@ describe('files of a real broker', () => {
   });
 });
 
-test('an index of a running broker: its entries, then zeros to its full size', () => {
+test('decode an active index as its entries followed by preallocated zeros', () => {
   for (const name of ['00000000000000000000.index', '00000000000000000000.timeindex']) {
     const entries = GOLDENS.find(({ path }) => path === `g-none-0/${name}`)?.bytes ?? new Uint8Array();
     const bytes = new Uint8Array(name.endsWith('.index') ? 10_485_760 : 10_485_756);
@@ -106,7 +106,7 @@ test('an index of a running broker: its entries, then zeros to its full size', (
   }
 });
 
-test('what a cut left behind the entries of a running broker is told as such, not as a corrupt index', () => {
+test('report stale entries in a truncated active index as leftovers, not as corruption', () => {
   const bytes = new Uint8Array(80);
   const offsets = new DataView(bytes.buffer);
   for (const [i, offset] of [5, 9, 7, 11].entries()) offsets.setInt32(i * 8, offset);
@@ -118,8 +118,8 @@ test('what a cut left behind the entries of a running broker is told as such, no
   expect(coversAll(spans, 0, bytes.length)).toBe(true);
 });
 
-describe('bad bytes', () => {
-  test('any flipped byte and any cut of a golden file is told or harmless, never a throw and never a wrong record', () => {
+describe('corrupt files', () => {
+  test('never throw or yield a wrong record when a golden file has a flipped bit or is truncated', () => {
     const faults: string[] = [];
     for (const { path, bytes } of PLAIN.filter((golden) => golden.bytes.length > 0)) {
       const sound = new Set(recordsOf(decodeFile(path, bytes, NO_CODECS)).map(({ content }) => content));
@@ -130,7 +130,8 @@ describe('bad bytes', () => {
         for (const bad of [flipped, bytes.slice(0, at)]) {
           const decoded = decodeFile(path, bad, NO_CODECS);
           if (!coversAll(decoded.spans, 0, bad.length)) faults.push(`${path}: a gap after a change at ${at}`);
-          // A wrong base offset, epoch or magic lies outside the CRC, so the records' offsets may differ, never their content.
+          // The base offset, epoch and magic are outside the CRC, so record offsets may change but record content may
+          // not.
           for (const { content } of recordsOf(decoded))
             if (!sound.has(content)) faults.push(`${path}: ${content} after a change at ${at}`);
         }
@@ -139,7 +140,7 @@ describe('bad bytes', () => {
     expect(faults).toEqual([]);
   });
 
-  test('10,000 random files of every kind', () => {
+  test('are fully covered by spans for 10,000 random inputs of every file kind', () => {
     const names = [
       '1.log',
       '1.index',
@@ -160,7 +161,7 @@ describe('bad bytes', () => {
     expect(names).toHaveLength(9);
   });
 
-  test("the problem has Kafka's error and its place", () => {
+  test("report Kafka's error and its byte position", () => {
     const golden = PLAIN.find(({ path }) => path === 'g-none-0/00000000000000000000.log');
     if (golden === undefined) throw new Error('a golden log expected');
     const flipped = golden.bytes.slice();

@@ -12,7 +12,7 @@ import {
   propertySpans,
 } from './text-spans.ts';
 
-/** What a file of a log dir is, by its name; a file that waits to be deleted or swapped in is what it was. */
+/** Returns the kind of a file in a log directory from its name, ignoring suffixes such as `.deleted` and `.swap`. */
 export function fileKindOf(path: string): FileKind {
   const name = nameOf(path);
   if (name.endsWith('.log')) return 'log';
@@ -27,20 +27,21 @@ export function fileKindOf(path: string): FileKind {
   return name === '.kafka_cleanshutdown' ? 'json' : 'unknown';
 }
 
-/** Without its folder, and without what is put behind a name while a file comes or goes. */
+/** Returns the file name without its directory or temporary suffixes. */
 function nameOf(path: string): string {
   return (path.split('/').pop() ?? '').replace(/(\.(deleted|cleaned|swap|tmp))+$/, '');
 }
 
-/** The offset that a segment's files are named after; 0 for other names. */
+/** Returns the base offset in a segment file's name, or 0 for other names. */
 export function baseOffsetOf(path: string): bigint {
   const digits = /(\d{1,20})\.[a-z.]+$/.exec(path)?.[1];
   return digits === undefined ? 0n : BigInt(digits);
 }
 
 /**
- * The meaning of each byte of a file, or of a part of one that begins at `from` (at a batch, for a `.log`). Never throws: what cannot
- * be read is a span of kind `broken`, and `problem` names the first one in Kafka's words. Spans cover all bytes, in order.
+ * Decodes a file, or a part that starts at `from` (a batch boundary for a `.log`), into spans that cover every byte in
+ * order. It never throws: undecodable bytes become a `broken` span, and the first error is reported with Kafka's name
+ * for it.
  */
 export function decodeFile(path: string, bytes: Uint8Array, codecs: Codecs, from = 0): DecodedFile {
   const kind = fileKindOf(path);

@@ -1,6 +1,6 @@
 import type { Content } from './content.ts';
 
-/** What a stretch of bytes is, for its colour. */
+/** The category of a span, which determines its colour. */
 export type SpanKind =
   | 'batch'
   | 'record'
@@ -20,7 +20,7 @@ export type SpanKind =
   | 'text'
   | 'broken';
 
-/** Milliseconds since 1970; -1 is no time. */
+/** Milliseconds since the Unix epoch, or -1 for no timestamp. */
 export interface Time {
   readonly epochMs: bigint;
 }
@@ -30,7 +30,7 @@ interface Checksum {
   readonly computed: number;
 }
 
-/** A number that counts from somewhere, and the offset that it comes to. */
+/** A relative offset and the absolute offset that it resolves to. */
 interface Relative {
   readonly delta: number;
   readonly offset: bigint;
@@ -42,7 +42,7 @@ interface PartitionOffset {
 }
 
 export interface Attributes {
-  /** Null: a number that no codec has. */
+  /** Null for an unknown codec id. */
   readonly codec: string | null;
   readonly appendTime: boolean;
   readonly transactional: boolean;
@@ -50,12 +50,12 @@ export interface Attributes {
   readonly deleteHorizon: boolean;
 }
 
-/** What a record says in short: its key and value, or the type of a control record. */
+/** A record's summary: its key and value, or its control record type. */
 export type RecordText = { readonly key: Content; readonly value: Content } | { readonly control: string };
 
-/** Everything that bytes of a log dir can mean, each with the type of its value. Words for them are the page's, in each language. */
+/** Every field that a span can represent, with the type of its value. The page has the translated descriptions. */
 export interface FieldValues {
-  // Record batches, as in Kafka's description of the format.
+  // Record batches, named as in Kafka's format documentation.
   readonly batch: {
     readonly first: bigint;
     readonly last: bigint;
@@ -110,7 +110,7 @@ export interface FieldValues {
   readonly lastStableOffset: bigint;
   readonly preallocated: { readonly sizeBytes: number };
   readonly leftover: { readonly sizeBytes: number };
-  // Producer snapshots, named as ProducerStateManager names them.
+  // Producer snapshots, named as in ProducerStateManager.
   readonly snapshotVersion: number;
   readonly snapshotCrc: Checksum;
   readonly producerCount: number;
@@ -123,7 +123,7 @@ export interface FieldValues {
   readonly lastTimestamp: Time;
   readonly snapshotCoordinatorEpoch: number;
   readonly currentTxnFirstOffset: bigint;
-  // Checkpoints and other files of text: one line is one span.
+  // Checkpoints and other text files, with one span per line.
   readonly checkpointVersion: string;
   readonly checkpointCount: string;
   readonly highWatermark: PartitionOffset;
@@ -139,17 +139,17 @@ export interface FieldValues {
   readonly property: { readonly name: string; readonly text: string };
   readonly comment: string;
   readonly cleanShutdown: string;
-  // Requests and answers: their fields have names of their own (`flow/bytes`).
+  // Fields of requests and responses, which carry their own names (see `flow/bytes`).
   readonly messageField: { readonly name: string; readonly text: string };
   readonly messagePart: { readonly name: string; readonly count: number | null };
-  // What cannot be read, and why.
+  // Undecodable bytes, with the reason.
   readonly broken: Reason;
   readonly foreign: { readonly sizeBytes: number };
 }
 
 export type FieldId = keyof FieldValues;
 
-/** Why bytes cannot be read, with the numbers that show it. */
+/** The reasons why decoding can fail, each with the values for its message. */
 export interface ReasonValues {
   readonly tooFewForBatch: { readonly leftBytes: number };
   readonly batchTooShort: { readonly batchLength: number };
@@ -175,7 +175,7 @@ export interface ReasonValues {
 
 export type ReasonId = keyof ReasonValues;
 
-/** One reason with its values. */
+/** A decoding failure with its values. */
 export type Reason<R extends ReasonId = ReasonId> = {
   readonly [K in R]: { readonly reason: K; readonly values: ReasonValues[K] };
 }[R];
@@ -185,7 +185,10 @@ const named = <Name extends string | null>(
   kind: SpanKind,
 ): { readonly name: Name; readonly kind: SpanKind } => ({ name, kind });
 
-/** Kafka's name of each field, which is the same in every language, and its colour. Null: Kafka has no name for it, so that each language has a word. */
+/**
+ * Each field's Kafka name, which is not translated, and its colour. If Kafka has no name for a field, the name is null
+ * and each language provides one.
+ */
 export const FIELDS = {
   batch: named(null, 'batch'),
   baseOffset: named('baseOffset', 'offset'),
@@ -268,5 +271,5 @@ export const FIELDS = {
   foreign: named(null, 'text'),
 } as const satisfies Readonly<Record<FieldId, { readonly name: string | null; readonly kind: SpanKind }>>;
 
-/** Fields for which each language has a word of its own. */
+/** The fields whose names are translated. */
 export type NamelessField = { [F in FieldId]: (typeof FIELDS)[F]['name'] extends string ? never : F }[FieldId];

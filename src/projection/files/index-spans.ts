@@ -2,7 +2,7 @@ import { brokenSpan, FieldReader, span, type Decoded, type FileProblem, type Fil
 
 interface Row {
   readonly span: FileSpan;
-  /** Entries must ascend by this; one that does not is a sign of a corrupt index. */
+  /** Entries must be in ascending order of this value, or the index is corrupt. */
   readonly order: bigint;
 }
 
@@ -10,12 +10,12 @@ interface Table {
   readonly bytes: Uint8Array;
   readonly origin: number;
   readonly entryBytes: number;
-  /** The file is made at its full size, so that zeros after the last entry are none. */
+  /** The file is preallocated, so trailing zeros are not entries. */
   readonly isPreallocated?: true;
   readonly readRow: (reader: FieldReader, place: { readonly from: number; readonly to: number }) => Row;
 }
 
-/** `.index`: relative offset and position of every now and then a batch. `baseOffset` is the file's name. */
+/** Decodes an `.index` file, whose entries map relative offsets to positions. `baseOffset` comes from the file name. */
 export function offsetIndexSpans(bytes: Uint8Array, origin: number, baseOffset: bigint): Decoded {
   return tableSpans({
     bytes,
@@ -30,7 +30,7 @@ export function offsetIndexSpans(bytes: Uint8Array, origin: number, baseOffset: 
   });
 }
 
-/** `.timeindex`: largest timestamp so far and the offset that holds it. */
+/** Decodes a `.timeindex` file, whose entries hold the largest timestamp so far and its offset. */
 export function timeIndexSpans(bytes: Uint8Array, origin: number, baseOffset: bigint): Decoded {
   return tableSpans({
     bytes,
@@ -49,7 +49,7 @@ function relative(delta: number, baseOffset: bigint): { readonly delta: number; 
   return { delta, offset: baseOffset + BigInt(delta) };
 }
 
-/** `.txnindex`: one aborted transaction an entry (AbortedTxn). */
+/** Decodes a `.txnindex` file, which has one entry per aborted transaction (AbortedTxn). */
 export function txnIndexSpans(bytes: Uint8Array, origin: number): Decoded {
   return tableSpans({
     bytes,
@@ -77,7 +77,7 @@ function tableSpans({ bytes, origin, entryBytes, isPreallocated, readRow }: Tabl
     const from = origin + at;
     const row = readRow(new FieldReader(bytes, at, origin), { from, to: from + entryBytes });
     const isBack = before !== null && row.order <= before;
-    // A cut leaves its entries in the file of a running broker, and new ones are written over them one by one.
+    // Truncation leaves stale entries in an active index until new ones overwrite them.
     if (isBack && usedBytes + entryBytes <= wholeBytes) {
       const end = Math.ceil(usedBytes / entryBytes) * entryBytes;
       spans.push(span({ from, to: origin + end }, 'leftover', { sizeBytes: end - at }));
@@ -105,7 +105,7 @@ function corrupt(reason: FileProblem['reason'], at: number, kafkaSays: string | 
   return { error: 'CorruptIndexException', reason, at, kafkaSays };
 }
 
-/** One past the last byte that is not zero. */
+/** Returns the position after the last nonzero byte. */
 function lastNonZero(bytes: Uint8Array): number {
   let end = bytes.length;
   while (end > 0 && bytes[end - 1] === 0) end -= 1;

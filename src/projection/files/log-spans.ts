@@ -15,12 +15,12 @@ import { brokenSpan, FieldReader, span, type Decoded, type FileProblem, type Fil
 
 const CODEC_NAMES = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const SMALLEST_BATCH_BYTES = BATCH_OVERHEAD_BYTES;
-/** No sound batch opens to more than this; what claims to is not opened. */
+/** The decompression limit. No valid batch is larger. */
 const MOST_DECOMPRESSED_BYTES = 64 * 1024 * 1024;
 const MAGIC_AT = 16;
 const CRC_FROM = 21;
 
-/** The batches of a `.log`, or of a part of one that begins at a batch; `origin` is the part's place in the file. */
+/** Decodes a `.log` file, or a part that starts at a batch boundary. `origin` is the part's position in the file. */
 export function logSpans(bytes: Uint8Array, origin: number, codecs: Codecs): Decoded {
   const spans: FileSpan[] = [];
   let problem: FileProblem | null = null;
@@ -127,7 +127,7 @@ function brokenRecords(batch: Uint8Array, origin: number, reason: Reason): reado
   return [brokenSpan({ from: origin + BATCH_OVERHEAD_BYTES, to: origin + batch.length }, reason)];
 }
 
-/** What comes after the header: records, or one compressed stretch with the records in it. */
+/** Decodes what follows the batch header: plain records, or one compressed span that contains them. */
 function contentSpans(batch: Uint8Array, origin: number, codecs: Codecs): Decoded {
   const codec = codecOf(batch);
   const place = { from: origin + BATCH_OVERHEAD_BYTES, to: origin + batch.length };

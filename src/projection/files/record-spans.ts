@@ -17,13 +17,16 @@ const CONTROL_TYPES = [
 const CONTROL_KEY_BYTES = 4;
 const MARKER_BYTES = 6;
 
-/** Where records are: their bytes begin at `origin` of the file, or all have the place of the compressed stretch that they came from. */
+/**
+ * How to position record spans: relative to `origin` in the file, or all at the range of the compressed data that they
+ * came from.
+ */
 export type RecordsPlace = { readonly origin: number } | { readonly place: Place };
 
 export type RecordSpans =
   { readonly ok: true; readonly spans: readonly FileSpan[] } | { readonly ok: false; readonly reason: Reason };
 
-/** The records of a batch from `cursor` to the end of its bytes. */
+/** Decodes a batch's records from `cursor` to the end of its bytes. */
 export function recordSpans(batch: Uint8Array, cursor: Cursor, where: RecordsPlace): RecordSpans {
   const reader = new RecordReader(cursor, where, factsOf(batch));
   const spans: FileSpan[] = [];
@@ -40,7 +43,7 @@ export function recordSpans(batch: Uint8Array, cursor: Cursor, where: RecordsPla
     : { ok: false, reason: { reason: 'bytesAfterLast', values: { leftBytes } } };
 }
 
-/** Thrown and caught in this file alone. */
+/** Used only for control flow within this file. */
 class BrokenRecord extends Error {
   readonly reason: Reason;
 
@@ -72,7 +75,7 @@ class RecordReader {
   private readonly cursor: Cursor;
   private readonly where: RecordsPlace;
   private readonly facts: BatchFacts;
-  /** Of the record that is being read. */
+  /** The spans of the current record. */
   private parts: FileSpan[] = [];
 
   constructor(cursor: Cursor, where: RecordsPlace, facts: BatchFacts) {
@@ -115,7 +118,7 @@ class RecordReader {
     return { key: contentOf(key), value: contentOf(value) };
   }
 
-  /** Key and value of a control record have fields of their own. */
+  /** Decodes the fields inside the key and value of a control record. */
   private controlContent(): RecordText {
     const key = this.bytes('keyLength', null);
     const keyAt = this.cursor.at - (key?.length ?? 0);
@@ -148,7 +151,10 @@ class RecordReader {
     }
   }
 
-  /** A length and so many bytes, -1 for null. Without a field for the content, its spans are the caller's. */
+  /**
+   * Reads length-prefixed bytes, where a length of -1 means null. If `field` is null, the caller adds the content's
+   * spans.
+   */
   private bytes(lengthField: LengthField, field: ContentField | null): Uint8Array | null {
     const { cursor } = this;
     const at = cursor.at;

@@ -7,7 +7,7 @@ const ENTRY_BYTES = 46;
 const CRC_FROM = 6;
 const VERSION = 1;
 
-/** `.snapshot`: the producers at an offset, each with its last batch (ProducerStateManager). */
+/** Decodes a `.snapshot` file, which lists each producer's last batch as of an offset (ProducerStateManager). */
 export function snapshotSpans(bytes: Uint8Array, origin: number): Decoded {
   if (bytes.length < HEADER_BYTES) {
     const reason: Reason = { reason: 'snapshotTooShort', values: { sizeBytes: bytes.length } };

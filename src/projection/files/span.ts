@@ -1,6 +1,6 @@
 import { FIELDS, type FieldId, type FieldValues, type Reason, type SpanKind } from './fields.ts';
 
-/** A field with its value: what a stretch of bytes says. */
+/** A field id paired with a value of the matching type. */
 export type Told<F extends FieldId = FieldId> = {
   readonly [K in F]: { readonly field: K; readonly value: FieldValues[K] };
 }[F];
@@ -10,27 +10,29 @@ export interface Place {
   readonly to: number;
 }
 
-/** A stretch [from, to) of a file with its meaning. Siblings follow one another without gap or overlap; children lie within. */
+/**
+ * A decoded byte range [from, to). Siblings are contiguous and do not overlap, and children lie within their parent.
+ */
 export type FileSpan = Place &
   Told & {
     readonly kind: SpanKind;
     readonly children: readonly FileSpan[];
-    /** Its children were decompressed: each has the whole stretch as its place. */
+    /** Set if the children were decompressed. Each then has the same range as this span. */
     readonly decompressed?: true;
   };
 
-/** What is wrong with a file, with Kafka's name for it and the byte where it begins. */
+/** A decoding error, with Kafka's error name and the byte position where it starts. */
 export interface FileProblem {
   readonly error: string;
   readonly reason: Reason;
   readonly at: number;
-  /** What Kafka writes into its log about it, word for word; null where it has no such sentence. */
+  /** The exact message that Kafka logs for this error, or null if it has none. */
   readonly kafkaSays: string | null;
 }
 
 export interface Decoded {
   readonly spans: readonly FileSpan[];
-  /** The first one; the rest of the file is shown as far as it makes sense. */
+  /** The first error. The rest of the file is decoded as far as possible. */
   readonly problem: FileProblem | null;
 }
 
@@ -59,7 +61,7 @@ export function span<F extends FieldId>(
   value: FieldValues[F],
   children = NO_CHILDREN,
 ): FileSpan {
-  // The compiler cannot see that a field and its own value make one of the union.
+  // TypeScript cannot correlate a generic field with its value type.
   return { from: place.from, to: place.to, field, value, kind: FIELDS[field].kind, children } as unknown as FileSpan;
 }
 
@@ -67,7 +69,7 @@ export function brokenSpan(place: Place, reason: Reason): FileSpan {
   return span(place, 'broken', reason);
 }
 
-/** Reads big-endian numbers one after the other; `field` makes a span of what was read since the last one. Int64 are exact. */
+/** Reads consecutive big-endian numbers and records their spans. 64-bit values are read as bigint. */
 export class FieldReader {
   readonly spans: FileSpan[] = [];
   private readonly view: DataView;
@@ -98,7 +100,7 @@ export class FieldReader {
     return this.view.getBigInt64(this.take(8));
   }
 
-  /** `field('magic', reader.int8())`. */
+  /** Adds a span for the bytes read since the last field, as in `field('magic', reader.int8())`. */
   field<F extends FieldId>(field: F, value: FieldValues[F]): FieldValues[F] {
     this.spans.push(span({ from: this.origin + this.fieldStart, to: this.origin + this.at }, field, value));
     this.fieldStart = this.at;

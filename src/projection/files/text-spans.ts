@@ -2,7 +2,7 @@ import { utf8Decode } from '../../engine/kernel/bytes.ts';
 import { decodeEpochCheckpoint, decodeOffsetCheckpoint } from '../../engine/log/checkpoint-files.ts';
 import { span, type Decoded, type FileProblem, type FileSpan, type Place } from './span.ts';
 
-/** What the lines of each of the four `*-offset-checkpoint` files tell of a partition. */
+/** The field that each `*-offset-checkpoint` file stores per partition. */
 const CHECKPOINTS = {
   'replication-offset-checkpoint': 'highWatermark',
   'recovery-point-offset-checkpoint': 'recoveryPoint',
@@ -18,7 +18,7 @@ export function isOffsetCheckpoint(name: string): name is OffsetCheckpointName {
 
 type Naming = (place: Place, text: string, index: number) => FileSpan;
 
-/** A span for each line, its newline included. */
+/** Returns one span per line, including its newline. */
 function lineSpans(bytes: Uint8Array, origin: number, name: Naming): FileSpan[] {
   const spans: FileSpan[] = [];
   let from = 0;
@@ -32,7 +32,7 @@ function lineSpans(bytes: Uint8Array, origin: number, name: Naming): FileSpan[] 
   return spans;
 }
 
-/** Version, count, then topic, partition and offset. */
+/** Decodes an offset checkpoint: a version, a count, then lines of topic, partition and offset. */
 export function offsetCheckpointSpans(
   bytes: Uint8Array,
   origin: number,
@@ -47,7 +47,7 @@ export function offsetCheckpointSpans(
   return { spans, problem: problemOf(decodeOffsetCheckpoint(utf8Decode(bytes), file.path), origin) };
 }
 
-/** `leader-epoch-checkpoint`: version, count, then epoch and start offset. */
+/** Decodes `leader-epoch-checkpoint`: a version, a count, then lines of epoch and start offset. */
 export function epochCheckpointSpans(bytes: Uint8Array, origin: number, path: string): Decoded {
   const spans = lineSpans(bytes, origin, (place, text, index) => {
     const [epoch = '', startOffset = ''] = text.split(' ');
@@ -74,7 +74,7 @@ const PROPERTIES = {
   properties: { version: 'metaVersion', 'broker.id': 'brokerId', 'cluster.id': 'clusterId' },
 } as const;
 
-/** `name=value` and `name: value` a line, comments with `#`. */
+/** Decodes lines of `name=value` or `name: value`, and `#` comments. */
 export function propertySpans(bytes: Uint8Array, origin: number, kind: keyof typeof PROPERTIES): Decoded {
   const known = new Map(Object.entries(PROPERTIES[kind]));
   const spans = lineSpans(bytes, origin, (place, text) => {
@@ -86,7 +86,7 @@ export function propertySpans(bytes: Uint8Array, origin: number, kind: keyof typ
   return { spans, problem: null };
 }
 
-/** `.kafka_cleanshutdown`: one line of JSON. */
+/** Decodes `.kafka_cleanshutdown`, which is one line of JSON. */
 export function jsonSpans(bytes: Uint8Array, origin: number): Decoded {
   return { spans: lineSpans(bytes, origin, (place, text) => span(place, 'cleanShutdown', text)), problem: null };
 }

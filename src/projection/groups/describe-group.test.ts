@@ -6,7 +6,7 @@ import type { GroupMemberView, GroupOffsetView, GroupView } from './groups-view.
 const RECORDED = readFileSync(new URL('../../testing/goldens/cli/groups.txt', import.meta.url), 'utf8');
 const UUIDS = ['11111111-1111-4111-8111-111111111111', '22222222-2222-4222-8222-222222222222'];
 
-/** What the recorded tool printed after the command that contains `command`. */
+/** Returns the real tool's recorded output for the command line that ends with `command`. */
 function recorded(command: string): readonly string[] {
   const lines = RECORDED.split('\n');
   const start = lines.findIndex((line) => line.startsWith('$ ') && line.endsWith(command));
@@ -65,14 +65,14 @@ function printed(group: GroupView, report: GroupReport): readonly string[] {
   );
 }
 
-describe('a group as kafka-consumer-groups prints it', () => {
-  it('its offsets, members and state', () => {
+describe('kafka-consumer-groups --describe output', () => {
+  it('matches the real tool for offsets, members and state', () => {
     expect(printed(BILLING, 'offsets')).toEqual(recorded('--describe --group billing'));
     expect(printed(BILLING, 'members')).toEqual(recorded('--members --verbose'));
     expect(printed(BILLING, 'state')).toEqual(recorded('--state'));
   });
 
-  it('without members, and a group that there is not', () => {
+  it('matches the real tool for an empty group and an unknown group', () => {
     expect(printed(LEFT, 'offsets')).toEqual(recorded('(no member left)'));
     expect(describeGroup('nobody', null, 'offsets', '')).toEqual(recorded('--group nobody'));
   });

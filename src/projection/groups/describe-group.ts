@@ -3,14 +3,14 @@ import { javaHashCode } from '../../engine/protocol/murmur2.ts';
 import { hashOrderBy } from '../../engine/protocol/znode-texts.ts';
 import type { GroupMemberView, GroupOffsetView, GroupView } from './groups-view.ts';
 
-/** What `kafka-consumer-groups --describe` can print: offsets (its default), members, state. */
+/** The reports of `kafka-consumer-groups --describe`. The default is offsets. */
 export type GroupReport = 'offsets' | 'members' | 'state';
 
 const MISSING = '-';
 
 /**
- * A group as `kafka-consumer-groups --describe` prints it (ConsumerGroupCommand), line by line, an empty line before each part. `group` null: there is none.
- * `coordinator`: its address, as the tool shows it.
+ * Returns the lines that `kafka-consumer-groups --describe` prints (ConsumerGroupCommand), with a blank line before
+ * each section. `group` is null for an unknown group, and `coordinator` is the address to display.
  */
 export function describeGroup(
   groupId: string,
@@ -27,7 +27,7 @@ export function describeGroup(
   return [...head, ...rows];
 }
 
-/** While a classic group rebalances its coordinator tells nobody what its members own. */
+/** Removes the assignments, which the coordinator does not report while a classic group is rebalancing. */
 function withoutAssignment(group: GroupView): GroupView {
   const members = group.members.map((member) => ({ ...member, assignment: [] }));
   const offsets = group.offsets
@@ -61,7 +61,10 @@ function offsetLines(group: GroupView): readonly string[] {
   return ['', ...[head, ...rows].map((row) => columns(row, widths))];
 }
 
-/** First what members own, those with most before the others; then what is committed and nobody's. */
+/**
+ * Lists assigned partitions first, starting with the members that have the most, then unassigned partitions with
+ * committed offsets.
+ */
 function offsetRows(group: GroupView): readonly (readonly string[])[] {
   const owners = group.members
     .filter((member) => member.assignment.length > 0)
@@ -89,7 +92,7 @@ function offsetRow(groupId: string, offset: GroupOffsetView, owner: readonly str
   ];
 }
 
-/** The tool hands them through a hash map of partitions (TopicPartition.hashCode). */
+/** Sorts partitions as the real tool does, which iterates over a hash map (TopicPartition.hashCode). */
 export function inPrintedOrder<Place extends { readonly topic: string; readonly partition: PartitionId }>(
   offsets: readonly Place[],
 ): readonly Place[] {
@@ -129,7 +132,7 @@ function memberLines(group: GroupView): readonly string[] {
   return ['', ...[head, ...rows].map((row) => columns(row, widths))];
 }
 
-/** Partitions without their topics, topic by topic, as texts in order: `(0,1)`, `(0), (2,3)`. */
+/** Formats partition numbers grouped by topic and sorted as strings, such as `(0,1)` or `(0), (2,3)`. */
 function assignmentText({ assignment }: GroupMemberView): string {
   if (assignment.length === 0) return MISSING;
   const topics = new Map<string, string[]>();
@@ -148,7 +151,7 @@ function byText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** All columns but the last two have 25 characters, or as many as the coordinator needs for the first. */
+/** Formats the state report. Like the real tool, it sizes the first column by the length of the coordinator address. */
 function stateLines(group: GroupView, address: string): readonly string[] {
   const coordinator = `${address}  (${group.coordinator ?? -1})`;
   const widths = [Math.max(25, coordinator.length), 25, 20, 15];
@@ -167,7 +170,7 @@ function widest(rows: readonly (readonly string[])[], column: number, least = 15
   return rows.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), least);
 }
 
-/** The last column has no width of its own. */
+/** Pads each column except the last. */
 function columns(row: readonly string[], widths: readonly number[]): string {
   return row.map((text, i) => (widths[i] === undefined ? text : text.padEnd(widths[i]))).join(' ');
 }

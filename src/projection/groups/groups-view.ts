@@ -9,37 +9,43 @@ export {
   type ConsumerGroupState,
 } from '../../engine/broker/group-coordinator/modern/consumer-group.ts';
 
-/** One group of consumers: its members and how far it has read. */
+/** A consumer group with its members and offsets. */
 export interface GroupView {
   readonly groupId: string;
-  /** The broker that answers for it; null while nobody does, and the rest is what its log says. */
+  /**
+   * The coordinator, or null if there is none. In that case the other fields are read from the `__consumer_offsets`
+   * log.
+   */
   readonly coordinator: BrokerId | null;
-  /** Of `__consumer_offsets`, where it is kept. */
+  /** The `__consumer_offsets` partition that stores the group. */
   readonly partition: PartitionId;
-  /** `consumer`: the next generation protocol (KIP-848), where the coordinator assigns. */
+  /** `consumer` is the KIP-848 protocol, in which the coordinator computes assignments. */
   readonly protocol: 'classic' | 'consumer';
   readonly state: GroupState | ConsumerGroupState;
-  /** Of a group of the next generation protocol its epoch. */
+  /** For the consumer protocol, this is the group epoch. */
   readonly generationId: number;
-  /** The assignor that the members agreed upon; null without members, and for a group that only keeps offsets. */
+  /** The group's assignor. Null if the group has no members or only stores offsets. */
   readonly protocolName: string | null;
-  /** In order of their ids. */
+  /** Sorted by member id. */
   readonly members: readonly GroupMemberView[];
-  /** Partitions that a member owns or that have a committed offset, by topic, then partition. */
+  /** The partitions that are assigned or have a committed offset, sorted by topic and partition. */
   readonly offsets: readonly GroupOffsetView[];
-  /** Records that are committed to the logs and not read yet, over all partitions with a committed offset. */
+  /** The total lag of all partitions that have a committed offset. */
   readonly lag: number;
 }
 
 export interface GroupMemberView {
-  /** `consumer-1-<uuid>`. */
+  /** For example, `consumer-1-<uuid>`. */
   readonly memberId: string;
   readonly clientId: string;
   readonly host: HostName;
   readonly groupInstanceId: string | null;
-  /** It assigns. */
+  /** Whether this member computes the assignment. */
   readonly isLeader: boolean;
-  /** Its request that the coordinator has not answered yet; with the next generation protocol, partitions that others have yet to give up. */
+  /**
+   * The response that the member is waiting for. With the consumer protocol, `assignment` means that other members have
+   * not released its partitions yet.
+   */
   readonly waitsFor: 'generation' | 'assignment' | null;
   readonly assignment: readonly PartitionKey[];
 }
@@ -48,12 +54,12 @@ export interface GroupOffsetView {
   readonly key: PartitionKey;
   readonly topic: string;
   readonly partition: PartitionId;
-  /** The next one to read; null before the first commit. */
+  /** The next offset to read, or null before the first commit. */
   readonly committedOffset: Offset | null;
-  /** As Kafka's tools count it: the high watermark. Null while nobody leads the partition. */
+  /** The high watermark, which Kafka's tools call the log end offset. Null if the partition has no leader. */
   readonly logEndOffset: Offset | null;
-  /** The difference; null where one of them is. */
+  /** `logEndOffset` minus `committedOffset`, or null if either is null. */
   readonly lag: number | null;
-  /** Who owns it; null for nobody. */
+  /** The member that the partition is assigned to, or null. */
   readonly memberId: string | null;
 }

@@ -21,8 +21,8 @@ function readers(player: Player): GroupView {
   return group;
 }
 
-describe('groups as their coordinators have them', () => {
-  test('a coordinator that is killed has a successor; in between the log tells who is in the group', () => {
+describe('group views', () => {
+  test('reads the members from the log until a killed coordinator is replaced', () => {
     const player = played(45_000);
     const before = readers(player);
     expect(before).toMatchObject({ state: 'Stable', members: [{ clientId: 'consumer-2' }] });
@@ -37,17 +37,17 @@ describe('groups as their coordinators have them', () => {
     expect(second).not.toBe(before.coordinator);
   });
 
-  test('of two brokers that believe to be the coordinator the one elected later is', () => {
+  test('uses the most recently elected coordinator when two brokers claim the role', () => {
     const player = played(45_000);
     const { coordinator } = readers(player);
     expect(give(player, { type: 'pauseProcess', machine: `b${coordinator}` })).toBeNull();
     playUntil(player, 80_000);
-    // The one that stands still has heard of nothing.
+    // The paused broker still considers itself the coordinator.
     expect(readers(player).coordinator).not.toBe(coordinator);
     expect(readers(player).coordinator).not.toBeNull();
   });
 
-  test('what a group has not committed is its lag; a partition without a commit has none', () => {
+  test('computes lag from committed offsets, with none for a partition that has no commit', () => {
     const player = played(45_000);
     const rate = firstLook.cluster.producers[0]?.config.recordsPerSecond ?? 0;
     const before = readers(player).lag;

@@ -19,13 +19,19 @@ import { leaderOf, runningBrokers } from '../leaders.ts';
 import type { PartitionKey } from '../view.ts';
 import type { GroupMemberView, GroupOffsetView, GroupView } from './groups-view.ts';
 
-/** The groups of one partition of `__consumer_offsets`. Those of the next generation protocol have their offsets among the classic ones. */
+/**
+ * The groups in one `__consumer_offsets` partition. Consumer protocol groups store their offsets in a classic group
+ * with the same id.
+ */
 interface KeptGroups {
   readonly classic: readonly Group[];
   readonly modern: readonly ConsumerGroup[];
 }
 
-/** All groups of a cluster, by id, as their coordinators have them; where there is none, as the fullest log of a running broker has them. */
+/**
+ * Returns all groups, sorted by id. Each is read from its coordinator, or from the most up-to-date log of a running
+ * broker if it has none.
+ */
 export function groupsOf(world: World): readonly GroupView[] {
   const brokers = runningBrokers(world);
   const views: GroupView[] = [];
@@ -52,7 +58,7 @@ function groupsOfCoordinator({ groupCoordinator }: BrokerState, partition: Parti
   };
 }
 
-/** Partitions of `__consumer_offsets` with the brokers that have a replica. */
+/** Maps each `__consumer_offsets` partition to the brokers that host it. */
 function keptPartitions(brokers: readonly BrokerState[]): ReadonlyMap<PartitionId, readonly BrokerState[]> {
   const holders = new Map<PartitionId, BrokerState[]>();
   for (const broker of brokers) {
@@ -67,7 +73,7 @@ function keptPartitions(brokers: readonly BrokerState[]): ReadonlyMap<PartitionI
   return holders;
 }
 
-/** Of two that believe it the later elected one. */
+/** Returns the coordinator with the highest epoch, since a deposed one may not have noticed yet. */
 function coordinatorOf(holders: readonly BrokerState[], partition: PartitionId): BrokerState | null {
   let latest: { readonly broker: BrokerState; readonly epoch: number } | null = null;
   for (const broker of holders) {
@@ -78,7 +84,7 @@ function coordinatorOf(holders: readonly BrokerState[], partition: PartitionId):
   return latest?.broker ?? null;
 }
 
-/** A log that nobody writes to keeps its identity: it is read once. */
+/** Caches parsed groups by log state, so that an unchanged log is read only once. */
 const READ = new WeakMap<LogState, KeptGroups>();
 const NONE: KeptGroups = { classic: [], modern: [] };
 
@@ -158,7 +164,7 @@ function modernView(group: ConsumerGroup, offsets: Group['offsets'], { coordinat
   };
 }
 
-/** Java shows an address without a name as `/10.0.0.1`. */
+/** Strips the slash from Java's address format, `/10.0.0.1`. */
 function hostOf(clientHost: string): string {
   return clientHost.replace(/^\//, '');
 }

@@ -6,15 +6,18 @@ import { joinedNames } from './joined-names.ts';
 import { count, countsOf, type Counts, type Tally } from './tally.ts';
 
 const US_PER_MS = 1000;
-/** Requests without an answer (their connection ended) are forgotten when there are so many. */
+/**
+ * The limit on tracked requests. Requests whose connection closed never get a response, so the map is cleared at this
+ * size.
+ */
 const GREATEST_OPEN = 20_000;
 
 const ofApi = joinedNames((counter, api) => `${counter}.${api}`);
 
-/** Requests under way or being handled, by client, socket and correlation id. */
+/** Requests that are awaiting a response, keyed by client, socket and correlation id. */
 export type OpenRequests = Map<string, { readonly sentUs: number; readonly arrivesUs: number }>;
 
-/** Counts a request or answer as it is sent: for who sends it, and for the broker that serves it. */
+/** Counts a request or response when it is sent, for both the client and the broker. */
 export function countPacket(tally: Tally, open: OpenRequests, world: World, packet: Packet): void {
   const { message, from, to } = packet;
   if (message === null || from === to) return;
@@ -88,7 +91,7 @@ function countResponse(
   if (!toBroker) count(client, 'bytesFetched', bytes);
 }
 
-/** RequestMetrics tells fetches of consumers from those of followers. */
+/** Returns the RequestMetrics name, which distinguishes consumer fetches from follower fetches. */
 function requestName(api: string, byBroker: boolean): string {
   return api === 'Fetch' ? (byBroker ? 'FetchFollower' : 'FetchConsumer') : api;
 }

@@ -2,8 +2,8 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { count, countsOf, type Tally } from './tally.ts';
 
 /**
- * Appends that failed in a way that ReplicaManager does not expect. A leader that moved, a batch that is too large and their like are none; neither is what was
- * refused before the log was asked, or written and not copied in time.
+ * The errors that ReplicaManager counts as failed produce requests. It excludes expected errors such as a moved leader
+ * or an oversized batch, rejections before the append, and replication timeouts after it.
  */
 const FAILED_APPENDS: readonly string[] = [
   'NOT_ENOUGH_REPLICAS',
@@ -22,7 +22,7 @@ function isUnexpected({ api, error }: { readonly api: string; readonly error: st
   return (api === 'Produce' ? FAILED_APPENDS : FAILED_READS).includes(error);
 }
 
-/** Counts what a domain event says, for the machine that it happened on. */
+/** Updates the counters of the machine on which a trace event occurred. */
 export function countTrace(tally: Tally, { host, event }: TraceRecord): void {
   const add = (name: string, by = 1): void => count(countsOf(tally, host), name, by);
   switch (event.type) {

@@ -1,27 +1,27 @@
 import { assert } from '../../engine/kernel/assert.ts';
 import { PackedList } from '../packed-list.ts';
 
-/** How many samples are kept: a virtual hour and some. */
+/** The number of retained samples, a little over one simulated hour. */
 export const KEPT_SAMPLES = 7400;
-/** Old ones go so many at a time. */
+/** Old samples are dropped in groups of this size. */
 const DROPPED_AT_ONCE = 200;
-/** Four virtual minutes of a series are packed together. */
+/** The samples per compressed block, four simulated minutes. */
 const BLOCK_SAMPLES = 480;
-/** A crowd has thousands of series, which fill their blocks at the same moment. */
+/** The limit on series to compress per call. A large cluster has thousands, whose blocks all fill at the same time. */
 const PACKED_AT_ONCE = 16;
 
-/** Null: no value then. */
+/** Null marks a sample with no value. */
 type Series = PackedList<number | null>;
 
-/** Series over the same samples. They are read by `valuesOf`. */
+/** Time series that share their sample times. Read them with `valuesOf`. */
 export interface MetricsHistory {
-  /** Number of the first sample that is kept, counted from the beginning of the run. */
+  /** The index of the first retained sample, counted from the start of the run. */
   first: number;
   readonly timesUs: number[];
   readonly series: Map<string, Series>;
 }
 
-/** `first`: the number of the sample with which it will begin. */
+/** Creates an empty history whose first sample will have the index `first`. */
 export function newHistory(first = 0): MetricsHistory {
   return { first, timesUs: [], series: new Map() };
 }
@@ -30,7 +30,7 @@ export function sampleCount({ first, timesUs }: MetricsHistory): number {
   return first + timesUs.length;
 }
 
-/** Adds a sample; `write` may name a series once. */
+/** Adds a sample. `fill` may write each series at most once. */
 export function addSample(
   history: MetricsHistory,
   atUs: number,
@@ -51,7 +51,7 @@ export function addSample(
   if (history.timesUs.length >= KEPT_SAMPLES + DROPPED_AT_ONCE) dropOldest(history);
 }
 
-/** A series from one index of `timesUs` up to another. NaN where it had not begun, or has a gap. */
+/** Returns a series' values for the `timesUs` indexes [from, to), with NaN where it has none. */
 export function valuesOf(
   { series }: MetricsHistory,
   name: string,
@@ -61,7 +61,7 @@ export function valuesOf(
   return Array.from({ length: to - from }, (_, i) => values[i] ?? Number.NaN);
 }
 
-/** Packs the older samples of a few series. */
+/** Compresses the older samples of a few series. */
 export function packHistory({ series }: MetricsHistory): void {
   let packed = 0;
   for (const values of series.values()) if (values.pack() && ++packed === PACKED_AT_ONCE) return;
@@ -76,7 +76,7 @@ function dropOldest(history: MetricsHistory): void {
   }
 }
 
-/** Puts the samples that end where a history begins in front of it. */
+/** Prepends a history that ends where this one starts. */
 export function prependHistory(history: MetricsHistory, before: MetricsHistory): void {
   for (const name of new Set([...before.series.keys(), ...history.series.keys()])) {
     const [earlier = [], later = []] = [before.series.get(name)?.slice(), history.series.get(name)?.slice()];
@@ -87,7 +87,7 @@ export function prependHistory(history: MetricsHistory, before: MetricsHistory):
   history.first = before.first;
 }
 
-/** The same up to a moment, for a run that goes another way from there. */
+/** Returns a copy of the history up to `untilUs`, for a new branch. */
 export function historyUntil({ first, timesUs, series }: MetricsHistory, untilUs: number): MetricsHistory {
   const count = timesUs.findLastIndex((atUs) => atUs <= untilUs) + 1;
   const until = new Map<string, Series>();

@@ -1,13 +1,12 @@
 import { joinedNames } from './joined-names.ts';
 
-/** Who has a metric. */
 export type MetricOwner = 'broker' | 'producer' | 'consumer';
 
 export type MetricUnit = 'count' | 'perSecond' | 'bytesPerSecond' | 'bytes' | 'ms' | 'ratio';
 
-/** One attribute of one MBean; `{client}` stands for the client.id. */
+/** One attribute of an MBean. `{client}` is a placeholder for the client.id. */
 export interface Metric {
-  /** Names its series. */
+  /** The id used in series names. */
   readonly id: string;
   readonly owner: MetricOwner;
   readonly mbean: string;
@@ -17,7 +16,7 @@ export interface Metric {
 }
 
 export type MetricSource =
-  /** Read from state, under the metric's id. */
+  /** Read from engine state under the metric's id. */
   | { readonly kind: 'gauge' }
   | { readonly kind: 'rate'; readonly counter: string }
   | { readonly kind: 'average'; readonly sum: string; readonly counter: string };
@@ -37,7 +36,7 @@ const topicMetric = (name: string): string => `kafka.server:type=BrokerTopicMetr
 const replicaManager = (name: string): string => `kafka.server:type=ReplicaManager,name=${name}`;
 const requestMetric = (name: string, request: string): string =>
   `kafka.network:type=RequestMetrics,name=${name},request=${request}`;
-/** Counted by the version of the request: that which clients and brokers of 3.9 speak. */
+/** Kafka tags request rates with the API version. These are the versions that Kafka 3.9 uses. */
 const requestRate = (request: 'Produce' | 'FetchConsumer' | 'FetchFollower'): string =>
   `${requestMetric('RequestsPerSec', request)},version=${request === 'Produce' ? 11 : 17}`;
 const purgatory = (operation: string): string =>
@@ -45,7 +44,7 @@ const purgatory = (operation: string): string =>
 
 const groupManager = (name: string): string => `kafka.coordinator.group:type=GroupMetadataManager,name=${name}`;
 
-/** Attributes of one MBean of Kafka's own metrics library, which clients have as well. */
+/** Defines a group coordinator metric. These use Kafka's own metrics library, like the clients, instead of Yammer. */
 function groupCoordinator(attribute: string, counter: string): Metric {
   return {
     id: attribute,
@@ -152,14 +151,14 @@ const CONSUMER: readonly Metric[] = [
   coordinator('sync-rate', 'perSecond', rate('requests.SyncGroup')),
 ];
 
-/** Everything that is measured, in the order in which it is shown. */
+/** All metrics, in display order. */
 export const METRICS: Readonly<Record<MetricOwner, readonly Metric[]>> = {
   broker: BROKER,
   producer: PRODUCER,
   consumer: CONSUMER,
 };
 
-/** What a consumer says of each partition that it has. */
+/** Returns a consumer's per-partition metrics. */
 export function partitionMetrics(partition: string): readonly Metric[] {
   const at = partition.lastIndexOf('-');
   const mbean = `kafka.consumer:type=consumer-fetch-manager-metrics,client-id={client},topic=${partition.slice(0, at)},partition=${partition.slice(at + 1)}`;
@@ -173,10 +172,10 @@ export function partitionMetrics(partition: string): readonly Metric[] {
   }));
 }
 
-/** The series of a metric of a machine. */
+/** Returns the series name of a machine's metric. */
 export const seriesOf = joinedNames((host, id) => `${host} ${id}`);
 
-/** Where a partition stands: of its leader, and by whoever reads it. */
+/** The offsets that are sampled from a partition's leader. */
 export type OffsetSeries = 'logEnd' | 'highWatermark' | 'lastStable';
 
 export function offsetSeries(partition: string, what: OffsetSeries): string {
@@ -185,10 +184,10 @@ export function offsetSeries(partition: string, what: OffsetSeries): string {
 
 export const positionSeries = joinedNames((partition, consumer) => `${partition} position ${consumer}`);
 
-/** `records-lag` of one partition, as its consumer has it. */
+/** Returns the series name of a consumer's `records-lag` for one partition. */
 export const lagSeries = joinedNames((partition, consumer) => seriesOf(consumer, `records-lag ${partition}`));
 
-/** `records-lead`: how far it is from the log's start. */
+/** Returns the series name of `records-lead`, the distance from the log start offset. */
 export const leadSeries = joinedNames((partition, consumer) => seriesOf(consumer, `records-lead ${partition}`));
 
 export const committedSeries = joinedNames((partition, group) => `${partition} committed ${group}`);

@@ -1,6 +1,6 @@
 /**
- * Joins two names, each pair once. The same few are asked for with every packet and sample, and a text that was just joined has to be copied and
- * hashed before a map can look it up.
+ * Memoizes a function that joins two names. The same few names are built for every packet and sample, and each new
+ * string would have to be flattened and hashed for its map lookup.
  */
 export function joinedNames(
   join: (first: string, second: string) => string,

@@ -5,17 +5,23 @@ import type { RunAgain } from '../flow/recording.ts';
 import { historyUntil, newHistory, packHistory, prependHistory, sampleCount, type MetricsHistory } from './history.ts';
 import { newMetricsRecorder, SAMPLE_US, WINDOW_US, type MetricsRecorder } from './recorder.ts';
 
-/** Counting begins so long before the first sample: its window, and the longest that a request may wait for its answer. */
+/**
+ * How long before the first sample counting starts: the rate window plus the longest that a request can wait for its
+ * response.
+ */
 const LEAD_US = WINDOW_US + 60_000_000;
 
-/** The metrics of a run that is opened in its middle. What came before is counted only if somebody asks, by playing it again. */
+/**
+ * Records the metrics of a run that is opened partway through. Earlier samples are backfilled by replay, and only on
+ * request.
+ */
 export class LateRecorder {
   private readonly past: RunAgain;
   private readonly recorder: MetricsRecorder;
   private readonly countsFromUs: InstantUs;
-  /** How many samples of the beginning were never taken. */
+  /** The number of initial samples that have not been taken. */
   private missing: number;
-  /** Takes them, a stretch at a time; null until somebody has asked for them. */
+  /** The backfill in progress, or null if none is running. */
   private filling: Generator<void, MetricsHistory> | null = null;
 
   private constructor(
@@ -29,19 +35,19 @@ export class LateRecorder {
     this.countsFromUs = countsFromUs;
   }
 
-  /** To be fed from virtual zero on, by a run that is first looked at when it is at `shownUs`. */
+  /** Creates a recorder that is fed from time zero, for a run that is first displayed at `shownUs`. */
   static fromZero(past: RunAgain, shownUs: InstantUs): LateRecorder {
     const missing = shownUs > LEAD_US ? samplesUntil(shownUs) : 0;
     return new LateRecorder(past, newHistory(missing), { missing, countsFromUs: Math.max(0, shownUs - LEAD_US) });
   }
 
-  /** For a run that goes another way from `atUs` on, and is fed from there. */
+  /** Creates the recorder of a branch that forks at `atUs` and is fed from there. */
   fork(past: RunAgain, atUs: InstantUs): LateRecorder {
     const isKept = samplesUntil(atUs) >= this.recorder.history.first;
     const missing = isKept ? this.missing : samplesUntil(atUs);
     const history = isKept ? historyUntil(this.recorder.history, atUs) : newHistory(missing);
     const fork = new LateRecorder(past, history, { missing, countsFromUs: 0 });
-    // Rates and averages are of the last seconds.
+    // Replay the last window, which rates and averages depend on.
     Array.from(
       playInto(fork.recorder, past, { fromUs: Math.max(0, samplesUntil(atUs - WINDOW_US) * SAMPLE_US), untilUs: atUs }),
     );
@@ -56,36 +62,38 @@ export class LateRecorder {
     if (world.nowUs >= this.countsFromUs) this.recorder.sent(world, packets);
   }
 
-  /** To be called every `SAMPLE_US`, on a world that stands at that instant. */
+  /** Takes a sample. Call it every `SAMPLE_US`, with the world at exactly that time. */
   sample(world: World): void {
     takeSample(this.recorder, world);
   }
 
-  /** The samples that have been taken. Those before them come with `catchUp`, once somebody has asked for these. */
+  /** Returns the samples taken so far, and schedules the backfill that `catchUp` performs. */
   soFar(): MetricsHistory {
     if (this.missing > 0)
       this.filling ??= playInto(newMetricsRecorder(), this.past, { fromUs: 0, untilUs: this.missing * SAMPLE_US });
     return this.recorder.history;
   }
 
-  /** Every sample that is kept. The first call may take as long as it took to open the run. */
+  /**
+   * Returns all retained samples, finishing the backfill first. The first call can take as long as opening the run did.
+   */
   whole(): MetricsHistory {
     const history = this.soFar();
     while (!this.hasCaughtUp()) this.catchUp();
     return history;
   }
 
-  /** Counts on in the past. True when that has just become part of the history. */
+  /** Advances the backfill. Returns true if this call completed it. */
   catchUp(): boolean {
     const counted = this.filling?.next();
     if (counted?.done !== true) return false;
-    // Where samples have been let go since, those before them would have been too.
+    // If old samples have been dropped in the meantime, the backfilled ones would have been dropped too.
     if (this.recorder.history.first === this.missing) prependHistory(this.recorder.history, counted.value);
     [this.missing, this.filling] = [0, null];
     return true;
   }
 
-  /** Packs some of the older samples. */
+  /** Compresses some of the older samples. */
   pack(): void {
     packHistory(this.recorder.history);
   }
@@ -99,16 +107,18 @@ function samplesUntil(atUs: InstantUs): number {
   return Math.floor(atUs / SAMPLE_US);
 }
 
-/** One that the recorder's history begins after, or has already, only moves the window. */
+/** Takes a sample, or only advances the window if the sample already exists or precedes the history. */
 function takeSample(recorder: MetricsRecorder, world: World): void {
   if (samplesUntil(world.nowUs) > sampleCount(recorder.history)) recorder.sample(world);
   else recorder.pass(world.nowUs);
 }
 
-/** About as much as a frame has time for. */
+/** Roughly the number of simulation steps that fit in one frame. */
 const STEPS_AT_ONCE = 1500;
 
-/** `fromUs` is the instant of a sample. Pauses now and then, and ends with what the recorder has. */
+/**
+ * Replays a time range into a recorder, yielding periodically, and returns its history. `fromUs` must be a sample time.
+ */
 function* playInto(
   recorder: MetricsRecorder,
   past: RunAgain,

@@ -2,10 +2,10 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import { valuesOf, type MetricsHistory } from './history.ts';
 import type { MetricsDelta } from './metrics-view.ts';
 
-/** Charts show ten virtual minutes at most. */
+/** Charts show at most ten simulated minutes. */
 const SHOWN_SAMPLES = 1200;
 
-/** Samples of these series from number `known` on, up to a moment; null when there is none. */
+/** Returns the samples of the named series from index `known` up to `untilUs`, or null if there are none. */
 export function metricsSince(
   history: MetricsHistory,
   names: readonly string[],

@@ -1,14 +1,14 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 
-/** Series that a page looks at, over the samples that are kept. NaN: no value then. */
+/** The series that the page is displaying. NaN marks a sample with no value. */
 export interface MetricsView {
-  /** Number of the first sample, counted from the beginning of the run. */
+  /** The index of the first sample, counted from the start of the run. */
   readonly first: number;
   readonly timesUs: readonly InstantUs[];
   readonly series: Readonly<Record<string, readonly number[]>>;
 }
 
-/** What is new: samples from number `from` on, and where the kept ones begin now. */
+/** The new samples from index `from` on. `first` is the index of the oldest sample to keep. */
 export interface MetricsDelta {
   readonly first: number;
   readonly from: number;

@@ -14,7 +14,7 @@ import type { Tally } from './tally.ts';
 interface Measured {
   readonly player: Player;
   readonly recorder: MetricsRecorder;
-  /** Plays on, standing every `frameMs` as a page would, and at each sample. */
+  /** Advances the run, stopping every `frameMs` like the page does, and at each sample. */
   play(untilMs: number, frameMs?: number): void;
   at(atMs: number, series: string): number | undefined;
 }
@@ -46,7 +46,7 @@ function refusal(api: 'Produce' | 'Fetch', error: string): TraceRecord['event'] 
   return { type: 'RequestRefused', brokerId: 1, topic: 'orders', partition: 0, api, error, from: 'somebody' };
 }
 
-/** What these events come to, all told by one machine. */
+/** Returns a counter's total after these events occur on one machine. */
 function counted(events: readonly TraceRecord['event'][], name: string): number {
   const tally: Tally = new Map();
   for (const event of events) countTrace(tally, { id: { atUs: 0, machine: 0, step: 0 }, host: 'b1', event });
@@ -54,7 +54,7 @@ function counted(events: readonly TraceRecord['event'][], name: string): number 
 }
 
 describe('metrics', () => {
-  test('every MBean and attribute is one of a real Kafka', () => {
+  test('uses only MBean and attribute names recorded from a real Kafka', () => {
     const names = new Set(
       readFileSync(new URL('../../testing/goldens/metrics/names.txt', import.meta.url), 'utf8').split('\n'),
     );
@@ -62,13 +62,13 @@ describe('metrics', () => {
     const unknown = all
       .map(({ mbean, owner, attribute }) => `${mbean.replace('{client}', `${owner}-1`)} ${attribute}`)
       .filter((name) => !names.has(name));
-    // It comes with the first fetch of a follower, and the recorded broker was alone.
+    // This metric appears only after a follower's first fetch, and the recorded broker had no followers.
     expect(unknown).toEqual([
       'kafka.network:type=RequestMetrics,name=RequestsPerSec,request=FetchFollower,version=17 OneMinuteRate',
     ]);
   });
 
-  test('what a producer sends, its leader takes in, followers copy and a consumer reads; a dead broker says nothing', () => {
+  test('reports consistent rates for producer, leader, followers and consumer, and none for a killed broker', () => {
     const run = measured();
     run.play(45_000);
     const rate = firstLook.cluster.producers[0]?.config.recordsPerSecond ?? 0;
@@ -82,7 +82,7 @@ describe('metrics', () => {
       ['b1', 'b2', 'b3'].reduce((sum, host) => sum + (run.at(30_000, seriesOf(host, name)) ?? 0), 0);
     expect(bytes('ReplicationBytesInPerSec') / bytes('BytesInPerSec')).toBeCloseTo(2, 0);
     expect(run.at(30_000, seriesOf('consumer-1', 'records-consumed-rate'))).toBeCloseTo(rate, 0);
-    // There and back, and in between each follower has to fetch twice.
+    // Client latency adds the network round trip to the broker's time, which includes two fetches by each follower.
     expect(run.at(30_000, seriesOf('producer-1', 'request-latency-avg'))).toBeGreaterThan(
       run.at(30_000, seriesOf('b1', 'TotalTimeMs.Produce')) ?? Infinity,
     );
@@ -91,7 +91,7 @@ describe('metrics', () => {
     expect(run.at(45_000, seriesOf('b1', 'LeaderCount'))).toBeUndefined();
   });
 
-  test('frames may fall anywhere between samples; offsets never pass one another', () => {
+  test('records the same series for any frame length, with offsets in a consistent order', () => {
     const whole = measured();
     const cut = measured();
     whole.play(40_000);
@@ -107,7 +107,7 @@ describe('metrics', () => {
     }
   });
 
-  test('a broker’s failed requests are those that it did not expect to refuse: a leader that moved is none', () => {
+  test('counts only unexpected errors as failed requests, not a moved leader', () => {
     const failed = (api: 'Produce' | 'Fetch', ...errors: readonly string[]): number =>
       counted(
         errors.map((error) => refusal(api, error)),
@@ -123,7 +123,7 @@ describe('metrics', () => {
         'KAFKA_STORAGE_ERROR',
       ),
     ).toBe(0);
-    // Written, or never looked at: no append failed.
+    // These errors occur before or after the append, so the append itself did not fail.
     expect(failed('Produce', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND', 'REQUEST_TIMED_OUT', 'INVALID_REQUIRED_ACKS')).toBe(0);
     expect(failed('Produce', 'NOT_ENOUGH_REPLICAS', 'OUT_OF_ORDER_SEQUENCE_NUMBER', 'INVALID_PRODUCER_EPOCH')).toBe(3);
     expect(
@@ -139,7 +139,7 @@ describe('metrics', () => {
     expect(failed('Fetch', 'CORRUPT_MESSAGE')).toBe(1);
   });
 
-  test('a producer’s retries are counted in records, as its errors are', () => {
+  test('counts producer retries in records, like errors', () => {
     const retried = {
       type: 'ProduceRetried',
       client: 'p',
@@ -152,7 +152,7 @@ describe('metrics', () => {
     expect(counted([retried, { ...retried, recordCount: 2 }], 'retries')).toBe(9);
   });
 
-  test('a page that is told what is new has what is kept', () => {
+  test('rebuilds the retained samples from deltas', () => {
     const history = newHistory();
     let view: MetricsView | null = null;
     let known = 0;

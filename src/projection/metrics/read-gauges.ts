@@ -14,7 +14,7 @@ import { committedSeries, lagSeries, leadSeries, offsetSeries, positionSeries, s
 
 export type Write = (series: string, value: number) => void;
 
-/** Everything that engine state says at this moment, told to `write` by series. Machines that do not run say nothing. */
+/** Passes the current value of every gauge to `write`. Stopped machines report nothing. */
 export function readGauges(world: World, write: Write): void {
   const leaders = leadersOf(runningBrokers(world));
   for (const [key, { log, topic }] of leaders) {

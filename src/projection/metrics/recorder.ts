@@ -8,23 +8,23 @@ import { METRICS, seriesOf, type Metric } from './jmx.ts';
 import { readGauges, type Write } from './read-gauges.ts';
 import { countsOf, moveWindow, risen, WINDOW_SAMPLES, type Counts, type Tally } from './tally.ts';
 
-/** Virtual time from one sample to the next. */
+/** The simulated time between samples. */
 export const SAMPLE_US = 500_000;
 export const WINDOW_US = WINDOW_SAMPLES * SAMPLE_US;
 const WINDOW_S = (WINDOW_SAMPLES * SAMPLE_US) / 1_000_000;
 
-/** Fed by whoever runs a world; its series are read by whoever looks. */
+/** Collects metrics from the traces and packets of a running world. */
 export interface MetricsRecorder {
   readonly history: MetricsHistory;
   readonly traced: (record: TraceRecord) => void;
   readonly sent: (world: World, packets: readonly Packet[]) => void;
-  /** To be called every `SAMPLE_US`, on a world that stands at that instant. */
+  /** Takes a sample. Call it every `SAMPLE_US`, with the world at exactly that time. */
   readonly sample: (world: World) => void;
-  /** Instead of `sample`, for a stretch whose samples are there already: rates go on from it. */
+  /** Advances the rate window without taking a sample. Use it where the sample already exists. */
   readonly pass: (atUs: InstantUs) => void;
 }
 
-/** `history` is what was recorded before, if the run goes on from there. */
+/** Creates a recorder, optionally continuing an existing history. */
 export function newMetricsRecorder(history: MetricsHistory = newHistory()): MetricsRecorder {
   const tally: Tally = new Map();
   const open: OpenRequests = new Map();
@@ -63,7 +63,7 @@ function writeCounted(
   }
 }
 
-/** Null for what is read from state, and for an average of nothing. */
+/** Returns the value of a rate or an average. Returns null for a gauge, or for an average with no observations. */
 function countedValue(counts: Counts, { from }: Metric, sample: number): number | null {
   switch (from.kind) {
     case 'gauge':

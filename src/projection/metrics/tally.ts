@@ -1,16 +1,19 @@
-/** So many samples make up a rate or an average. */
+/**
+ * The number of samples that a rate or an average covers. `Simplified:` Kafka's meters cover a minute and its clients'
+ * sensors half a minute.
+ */
 export const WINDOW_SAMPLES = 8;
 
-/** Numbers that only rise, by machine and name, with what they were at the last samples. */
+/** Monotonic counters by machine and name, each with its recent totals. */
 export type Tally = Map<string, Counts>;
 
 interface Count {
   total: number;
-  /** Totals at the last samples; the one at `sample % WINDOW_SAMPLES` is the oldest. */
+  /** A ring buffer of the totals at recent samples. The oldest is at `sample % WINDOW_SAMPLES`. */
   readonly past: number[];
 }
 
-/** What one machine has counted. */
+/** The counters of one machine. */
 export type Counts = Map<string, Count>;
 
 export function countsOf(tally: Tally, host: string): Counts {
@@ -25,13 +28,13 @@ export function count(counts: Counts, name: string, by = 1): void {
   else known.total += by;
 }
 
-/** By how much a number rose in the window that ends with this sample. */
+/** Returns a counter's increase over the window that ends at this sample. */
 export function risen(counts: Counts, name: string, sample: number): number {
   const known = counts.get(name);
   return known === undefined ? 0 : known.total - (known.past[sample % WINDOW_SAMPLES] ?? 0);
 }
 
-/** Ends a sample: the window moves on. */
+/** Advances the window at the end of a sample. */
 export function moveWindow(tally: Tally, sample: number): void {
   for (const counts of tally.values())
     for (const known of counts.values()) known.past[sample % WINDOW_SAMPLES] = known.total;

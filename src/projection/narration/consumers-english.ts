@@ -7,7 +7,7 @@ const READ_REPLICA_REASONS = {
   unavailable: ', as the closer replica cannot serve it',
 } as const;
 
-/** What consumers trace, told in English. */
+/** English templates for consumer events. */
 export const consumersInEnglish = {
   RecordsConsumed: (event) =>
     say`${event.client} reads ${offsetRange(event.baseOffset, event.nextOffset)} of ${partitionName(event)}.`,

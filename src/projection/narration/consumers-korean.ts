@@ -7,7 +7,7 @@ const READ_REPLICA_REASONS = {
   unavailable: '가까운 복제본에서 읽을 수 없습니다',
 } as const;
 
-/** What consumers trace, told in Korean. */
+/** Korean templates for consumer events. */
 export const consumersInKorean = {
   RecordsConsumed: (event) =>
     malhae`${event.client}(이)가 ${partitionName(event)}의 ${offsetRange(event.baseOffset, event.nextOffset)}(을)를 읽었습니다.`,

@@ -38,12 +38,12 @@ function epoch(value: number): Span {
   return span('leader', `epoch ${value}`);
 }
 
-/** `broker 1`, `brokers 1, 2`. */
+/** Formats ids as `broker 1` or `brokers 1, 2`. */
 function brokers(ids: readonly number[]): string {
   return `${ids.length === 1 ? 'broker' : 'brokers'} ${idList(ids, '?')}`;
 }
 
-/** `zk1, broker 2 and producer-1`, `7 machines`. */
+/** Formats hosts as `zk1, broker 2 and producer-1`, or as `7 machines` if there are many. */
 function peers(hosts: readonly string[]): string {
   if (hosts.length > GREATEST_NAMED) return `${hosts.length} machines`;
   const names = hosts.map((host) => (zooKeeperIdOf(host) === null ? machine(host) : host));
@@ -271,7 +271,10 @@ function under(dir: string): string {
   return dir === '' ? '' : ` (${dir})`;
 }
 
-/** A log that is out of range may begin anew elsewhere: its two ends do not tell what went. */
+/**
+ * Names the truncated records. An out-of-range log may restart at another offset, so its two offsets do not describe
+ * what was removed.
+ */
 function discarded({
   from,
   to,

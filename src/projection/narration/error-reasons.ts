@@ -1,4 +1,7 @@
-/** What the errors that people meet most say, in a few words; others have Kafka's name alone. One that means something else in each API stands behind that API's name. */
+/**
+ * Short explanations of common errors. Others are shown by name only. If an error's meaning depends on the API, its key
+ * starts with the API name.
+ */
 const REASONS: Readonly<Record<string, { readonly en: string; readonly ko: string }>> = {
   NOT_ENOUGH_REPLICAS: { en: 'too few replicas are in sync', ko: '동기화된 복제본이 모자람' },
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: {
@@ -17,7 +20,7 @@ const REASONS: Readonly<Record<string, { readonly en: string; readonly ko: strin
   OFFSET_OUT_OF_RANGE: { en: 'the log has no such offset', ko: '로그에 없는 오프셋' },
 };
 
-/** ` (too few replicas are in sync)`, to stand behind the error's name; nothing where the name must do. */
+/** Returns a suffix for an error name, such as ` (too few replicas are in sync)`, or an empty string if it has none. */
 export function reasonOf(error: string, language: 'en' | 'ko', api = ''): string {
   const reason = (REASONS[`${api} ${error}`] ?? REASONS[error])?.[language];
   return reason === undefined ? '' : ` (${reason})`;

@@ -1,6 +1,6 @@
 import type { EventView, ToldEvent } from '../view.ts';
 
-/** What an event is about, for whoever looks for one. */
+/** The categories by which events can be filtered. */
 export const EVENT_SUBJECTS = [
   'machines',
   'network',
@@ -149,7 +149,7 @@ export function subjectOf({ event }: Pick<EventView, 'event'>): EventSubject {
   return SUBJECTS[event.type];
 }
 
-/** The partition that it is about; null: none, or several. */
+/** Returns the partition that an event concerns, or null if it does not concern exactly one. */
 export function partitionOf({ event }: Pick<EventView, 'event'>): string | null {
   return 'topic' in event && 'partition' in event ? `${event.topic}-${event.partition}` : null;
 }

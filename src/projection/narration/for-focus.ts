@@ -4,20 +4,20 @@ import { malhae } from './particles.ts';
 import { say, span, type Language, type Sentence } from './sentence.ts';
 import { brokerIdOf, isrChange } from './words.ts';
 
-/** What a broker's end means for a partition that it led. No event says so, as nobody in the cluster knows yet. */
+/** A partition whose leader just went down. No trace event reports this, because the cluster has not noticed yet. */
 export interface LostLeader {
   readonly key: string;
-  /** One that runs, writes to the topic and has records for that broker. */
+  /** A running producer of the topic that has records for that broker, if any. */
   readonly producer: string | null;
 }
 
-/** The kill or the power cut of a broker, for whoever watches a partition that it led. */
+/** Narrates a broker's kill or power loss, for a user who is focused on a partition that it led. */
 export function narrateLoss(language: Language, told: EventView, { key, producer }: LostLeader): Sentence {
   const isEnglish = language === 'en';
   const lost = isEnglish
     ? say`${key} has ${span('out', 'lost its leader')}.`
     : malhae`${key}(이)가 ${span('out', '리더를 잃었습니다')}.`;
-  // What a power cut took must be told, and leaves no room for the producer.
+  // The power loss sentence must report the lost bytes, which leaves no space for the producer.
   if (told.event.type !== 'ProcessKilled') return [...narrate(language, told), ...say` `, ...lost];
   const id = brokerIdOf(told.host) ?? '';
   const killed = isEnglish
@@ -35,7 +35,9 @@ export function narrateLoss(language: Language, told: EventView, { key, producer
 
 const MOST_NAMED = 2;
 
-/** To stand behind a change of an ISR: the same brokers left or joined those of other partitions, whoever else is in them. */
+/**
+ * Returns a sentence to append to an ISR change, listing other partitions whose ISR the same brokers left or joined.
+ */
 export function likewise(language: Language, { event }: EventView, keys: readonly string[]): Sentence {
   if (keys.length === 0 || event.type !== 'IsrChanged') return [];
   const { removed, added } = isrChange(event);

@@ -14,7 +14,7 @@ const REBALANCE_REASONS = {
   assignmentNotStored: 'assigned, but that could not be written down',
 } as const;
 
-/** `orders-0 at 12, orders-1 at 9` */
+/** Formats offsets as `orders-0 at 12, orders-1 at 9`. */
 export function offsetsInEnglish(offsets: readonly CommittedOffset[]): string {
   if (offsets.length > GREATEST_NAMED) return `offsets of ${many(offsets.length, 'partition')}`;
   return offsets.map(({ topic, partition, offset }) => `${topic}-${partition} at ${offset}`).join(', ');
@@ -24,7 +24,7 @@ function assignedTo({ clientId, partitions }: AssignedMember): string {
   return `${clientId} ${partitions.length === 0 ? 'none' : partitions.length > GREATEST_NAMED ? many(partitions.length, 'partition') : partitions.join(', ')}`;
 }
 
-/** What group coordinators trace, told in English. */
+/** English templates for group coordinator events. */
 export const groupsInEnglish = {
   GroupRebalanceStarted: (event) =>
     event.reason === 'overCapacity'

@@ -15,7 +15,7 @@ const REBALANCE_REASONS = {
   assignmentNotStored: '할당했지만 기록하지 못했습니다',
 } as const;
 
-/** `orders-0 12, orders-1 9` */
+/** Formats offsets as `orders-0 12, orders-1 9`. */
 export function offsetsInKorean(offsets: readonly CommittedOffset[]): string {
   if (offsets.length > GREATEST_NAMED) return `파티션 ${offsets.length}개`;
   return offsets.map(({ topic, partition, offset }) => `${topic}-${partition} ${offset}`).join(', ');
@@ -25,7 +25,7 @@ function assignedTo({ clientId, partitions }: AssignedMember): string {
   return `${clientId}: ${partitions.length === 0 ? '없음' : partitions.length > GREATEST_NAMED ? `파티션 ${partitions.length}개` : partitions.join(', ')}`;
 }
 
-/** What group coordinators trace, told in Korean. */
+/** Korean templates for group coordinator events. */
 export const groupsInKorean = {
   GroupRebalanceStarted: (event) =>
     event.reason === 'overCapacity'

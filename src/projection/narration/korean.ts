@@ -61,7 +61,7 @@ const TRUNCATION_REASONS = {
   highWatermark: '자기 하이워터마크까지만 남깁니다',
   outOfRange: '리더의 로그가 그 범위에 없기 때문입니다',
 } as const;
-/** Each stands before the one who was elected. */
+/** Each phrase is placed before the elected broker. */
 const STRATEGIES = {
   offline: 'ISR에서',
   reassign: '재할당에 따라',

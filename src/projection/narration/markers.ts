@@ -2,25 +2,28 @@ import type { EventView, ToldEvent } from '../view.ts';
 import type { Language } from './sentence.ts';
 import { brokerIdOf, idList, isrChange, partitionName, registeredBroker } from './words.ts';
 
-/** Shape first, colour second: a cross, a crown, minus, plus, a diamond for controllers, a dot for the rest. */
+/**
+ * Markers differ by shape as well as colour: a cross for faults, a crown for leaders, a diamond for controllers, minus,
+ * plus, and a dot for the rest.
+ */
 export type MarkerShape = 'cross' | 'crown' | 'minus' | 'plus' | 'diamond' | 'dot';
 export type MarkerTone = 'out' | 'isr' | 'leader' | 'control' | 'plain';
 
 export interface Marker {
   readonly shape: MarkerShape;
   readonly tone: MarkerTone;
-  /** A few words for the timeline. */
+  /** A short label for the timeline. */
   readonly label: string;
-  /** Of two markers in one place the greater is shown. */
+  /** When two markers overlap, the one with the higher weight is shown. */
   readonly weight: number;
 }
 
-/** Of what somebody did to the cluster: all that follows comes of it. */
+/** The weight of injected faults, which outrank the events that they cause. */
 export const FAULT_WEIGHT = 10;
 
 type Words = Readonly<Record<Language, string>>;
 
-/** The mark an event leaves on the timeline, or null for one that leaves none. */
+/** Returns an event's timeline marker, or null if it has none. */
 export function markerOf(language: Language, told: Pick<EventView, 'event' | 'host'>): Marker | null {
   const marker = markerWords(told.event, shortHost(told.host));
   return marker === null
@@ -257,7 +260,7 @@ function fault(words: Words): MarkerWords {
   return { shape: 'cross', tone: 'out', weight: FAULT_WEIGHT, words };
 }
 
-/** `2` for broker 2, else the host name. */
+/** Returns `2` for broker 2, and the host name for any other machine. */
 function shortHost(host: string): string {
   const brokerId = brokerIdOf(host);
   return brokerId === null ? host : String(brokerId);

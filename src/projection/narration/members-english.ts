@@ -2,12 +2,12 @@ import type { MemberTrace } from '../../engine/client/trace.ts';
 import { say, span } from './sentence.ts';
 import { brokerIdOf, many, type Templates } from './words.ts';
 
-/** `orders-0, orders-1`; of many only the number. */
+/** Formats partitions as `orders-0, orders-1`, or as a count if there are many. */
 function partitions(keys: readonly string[]): string {
   return keys.length > 6 ? many(keys.length, 'partition') : keys.join(', ');
 }
 
-/** What members of consumer groups trace, told in English. */
+/** English templates for group member events. */
 export const membersInEnglish: Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed'> = {
   CoordinatorFound: (event) =>
     say`${event.client} finds the coordinator of group ${event.group}: broker ${brokerIdOf(event.host) ?? event.host}.`,

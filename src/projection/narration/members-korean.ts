@@ -7,7 +7,7 @@ function partitions(keys: readonly string[]): string {
   return keys.length > 6 ? `파티션 ${keys.length}개` : keys.join(', ');
 }
 
-/** What members of consumer groups trace, told in Korean. */
+/** Korean templates for group member events. */
 export const membersInKorean: Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed'> = {
   CoordinatorFound: (event) =>
     malhae`${event.client}(이)가 그룹 ${event.group}의 코디네이터를 찾았습니다: 브로커 ${brokerIdOf(event.host) ?? event.host}.`,

@@ -7,15 +7,15 @@ import type { EventView, ToldEvent } from '../view.ts';
 
 const TEMPLATES: Readonly<Record<Language, Templates>> = { en: english, ko: korean };
 
-/** What happened, in one language. Pure: the page and the command line say the same. */
+/** Describes an event in the given language. The page and the command line share this function. */
 export function narrate(language: Language, told: Pick<EventView, 'event' | 'host'>): Sentence {
   const template = TEMPLATES[language][told.event.type] as (event: ToldEvent, host: string) => Sentence;
   return template(told.event, told.host);
 }
 
 /**
- * How much an event matters to the one who watches: `headline` is read out, `line` stands in the log, `quiet` is not told
- * unless asked for.
+ * How prominently an event is shown: a `headline` is narrated, a `line` appears in the event log, and a `quiet` event
+ * appears only on request.
  */
 export type Importance = 'headline' | 'line' | 'quiet';
 
@@ -151,9 +151,9 @@ const IMPORTANCE: Readonly<Record<ToldEvent['type'], Importance>> = {
 };
 
 export function importanceOf(event: ToldEvent): Importance {
-  // That a broker is counted out is what all that follows comes from.
+  // A broker's session expiry is the cause of the failover that follows.
   if (event.type === 'ZooKeeperSessionClosed' && event.expired && registeredBroker(event) !== null) return 'headline';
-  // The application aborted its transaction; that is the news.
+  // The abort has its own headline.
   if (event.type === 'RecordsFailed' && event.error === 'TransactionAbortedException') return 'line';
   if (event.type === 'ProcessExited' && isFailure(event.code)) return 'headline';
   return IMPORTANCE[event.type];

@@ -53,28 +53,28 @@ describe('Korean particles', () => {
     expect(withParticle(word, particle)).toBe(expected);
   });
 
-  test('trailing brackets and quotes are not heard', () => {
+  test('ignores trailing brackets and quotes', () => {
     expect(finalSound('(SIGKILL)')).toBe('rieul');
     expect(finalSound('“리더”')).toBe('vowel');
   });
 
-  test('the particle follows the piece, toned or not', () => {
+  test('matches the particle to the preceding value, whether or not it is a span', () => {
     expect(plainText(malhae`${span('leader', '브로커 2')}(을)를 ${7}(으)로`)).toBe('브로커 2를 7로');
   });
 });
 
 describe('sentences', () => {
-  test('spans keep the tone of what they name, and gold names leaders only', () => {
+  test('uses the leader tone only for leaders and their epochs', () => {
     const gold = narrate('en', { event: ELECTED, host: 'b2' }).filter((part) => part.tone === 'leader');
     expect(gold.map((part) => part.text)).toEqual(['broker 2', 'epoch 4']);
     expect(narrate('en', { event: TRUNCATED, host: 'b1' }).some((part) => part.tone === 'leader')).toBe(false);
   });
 
-  test('neighbours of one tone are one span', () => {
+  test('merges adjacent spans with the same tone', () => {
     expect(say`a${1}b`).toEqual([{ text: 'a1b', tone: 'plain' }]);
   });
 
-  test('one event, two languages', () => {
+  test('narrates an event in English and in Korean', () => {
     expect(plainText(narrate('en', { event: ELECTED, host: 'b2' }))).toBe(
       'The controller chose broker 2 to lead orders-0 in epoch 4, from the ISR.',
     );
@@ -89,7 +89,7 @@ describe('sentences', () => {
     );
   });
 
-  test('with acks=0 nobody says where a record is, so no offset is told', () => {
+  test('omits the offset for acks=0', () => {
     const acknowledged = {
       type: 'RecordsAcknowledged',
       client: 'p',
@@ -109,7 +109,7 @@ describe('sentences', () => {
     expect(tell('en', 1, 4)).toBe('p: 1 record for orders-0 acknowledged by the leader alone, from offset 4.');
   });
 
-  test('a machine is named by what it is', () => {
+  test('names each machine by its type', () => {
     const killed: TraceEvent = { type: 'ProcessKilled' };
     expect(plainText(narrate('en', { event: killed, host: 'b12' }))).toMatch(/^Broker 12 was killed/);
     expect(plainText(narrate('en', { event: killed, host: 'zk3' }))).toMatch(/^ZooKeeper server zk3 was killed/);
@@ -117,8 +117,8 @@ describe('sentences', () => {
   });
 });
 
-describe('what is told', () => {
-  test('elections are headlines, single appends are quiet', () => {
+describe('event importance and markers', () => {
+  test('makes elections headlines and appends quiet', () => {
     expect(importanceOf(ELECTED)).toBe('headline');
     expect(
       importanceOf({
@@ -138,7 +138,7 @@ describe('what is told', () => {
     ).toBe('quiet');
   });
 
-  test('an aborted transaction is the news, not the records that were never sent because of it', () => {
+  test('does not make a headline of records that failed because their transaction was aborted', () => {
     const failed = {
       type: 'RecordsFailed',
       client: 'producer-1',
@@ -155,11 +155,11 @@ describe('what is told', () => {
     ).toBeNull();
   });
 
-  test('records that are given up before they had a partition are told by their topic', () => {
+  test('names only the topic for records that failed before they had a partition', () => {
     expect([0, -1].map((partition) => partitionName({ topic: 'orders', partition }))).toEqual(['orders-0', 'orders']);
   });
 
-  test('a broker whose session expires is a headline with its name; a session of nobody is not', () => {
+  test('makes a session expiry a headline only if the session belonged to a broker', () => {
     const session = { type: 'ZooKeeperSessionClosed', server: 1, sessionId: '01', expired: true } as const;
     const registered = { ...session, ephemerals: ['/brokers/ids/1', '/controller'] };
     expect(importanceOf(registered)).toBe('headline');
@@ -171,7 +171,7 @@ describe('what is told', () => {
     expect(markerOf('en', { host: 'zk1', event: registered })?.label).toBe('session 1 expired');
   });
 
-  test('a change of the ISR is told once, as the cluster has it, and names who went or came', () => {
+  test('narrates an ISR change once and names the brokers that left or joined', () => {
     const changed = (isr: readonly number[], previousIsr: readonly number[]): TraceEvent => ({
       type: 'IsrChanged',
       topic: 'orders',
@@ -212,7 +212,7 @@ describe('what is told', () => {
     ).toBe('line');
   });
 
-  test('markers: a crown for a leader, a cross for a fault, none for the first leaders of a topic', () => {
+  test("marks elections with a crown and faults with a cross, but not a topic's first election", () => {
     expect(markerOf('en', { event: ELECTED, host: 'b2' })).toMatchObject({ shape: 'crown', label: '2 leads orders-0' });
     expect(markerOf('ko', { event: { type: 'ProcessKilled' }, host: 'b1' })).toMatchObject({
       shape: 'cross',
@@ -222,8 +222,8 @@ describe('what is told', () => {
   });
 });
 
-describe('what several machines tell', () => {
-  test('the end of a session is told by the first server that applies it; another session is news again', () => {
+describe('events that involve several machines', () => {
+  test('reports each closed session once, although every ZooKeeper server applies it', () => {
     const closed = (server: number, sessionId: string): TraceEvent => ({
       type: 'ZooKeeperSessionClosed',
       server,
@@ -239,7 +239,7 @@ describe('what several machines tell', () => {
     ).toEqual([true, false, true, false, true, true]);
   });
 
-  test('one broker or several, none of their logs or some: the sentence agrees', () => {
+  test('uses singular and plural forms that match the number of brokers and logs', () => {
     const tell = (event: TraceEvent): string => plainText(narrate('en', { event, host: 'b1' }));
     expect(tell({ type: 'BrokerStartupHandled', brokerIds: [2, 3], controllerEpoch: 1 })).toBe(
       'The controller sees brokers 2, 3 and tells them what they hold.',

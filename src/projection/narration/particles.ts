@@ -1,6 +1,6 @@
 import { joinPlain, toSpan, type Piece, type Sentence, type Span } from './sentence.ts';
 
-/** How the last syllable of a word ends when it is read aloud in Korean. */
+/** The sound that ends a word when it is read aloud in Korean. */
 export type FinalSound = 'vowel' | 'rieul' | 'consonant';
 
 const HANGUL_FIRST = 0xac00;
@@ -8,10 +8,10 @@ const HANGUL_LAST = 0xd7a3;
 const FINALS_PER_SYLLABLE = 28;
 const RIEUL = 8;
 
-/** Read as 킬로바이트 and so on. */
+/** These units are read as words such as 킬로바이트, which end in a vowel. */
 const UNIT_WORDS = /^[KMG]iB$/;
 
-/** 영 일 이 삼 사 오 육 칠 팔 구 */
+/** The final sounds of the digits 영 일 이 삼 사 오 육 칠 팔 구. */
 const DIGIT_SOUNDS: readonly FinalSound[] = [
   'consonant',
   'rieul',
@@ -26,8 +26,8 @@ const DIGIT_SOUNDS: readonly FinalSound[] = [
 ];
 
 /**
- * Written forms of a particle, as templates spell them after a piece: `${name}(이)가`. First the form after a consonant,
- * then after a vowel.
+ * The particles that templates can write after a value, as in `${name}(이)가`, with their forms after a consonant and
+ * after a vowel.
  */
 const PARTICLES: readonly {
   readonly written: string;
@@ -44,7 +44,9 @@ const PARTICLES: readonly {
   { written: '(이)고', consonant: '이고', vowel: '고', rieulAsVowel: false },
 ];
 
-/** The final sound of Hangul, numbers, acronyms read letter by letter, and (by rule of thumb) English words. */
+/**
+ * Returns the final sound of Hangul, a number, an acronym read letter by letter, or (heuristically) an English word.
+ */
 export function finalSound(word: string): FinalSound {
   const spoken = word.replace(/[^\p{L}\p{N}]+$/u, '');
   const last = spoken.codePointAt(spoken.length - 1);
@@ -63,7 +65,7 @@ function hangulFinal(code: number): FinalSound {
   return final === RIEUL ? 'rieul' : 'consonant';
 }
 
-/** 십, 백, 천, 만 and 억 end in a consonant, 조 does not; else the last digit is heard. */
+/** 십, 백, 천, 만 and 억 end in a consonant and 조 in a vowel. Without trailing zeros, the last digit decides. */
 function numberFinal(digits: string): FinalSound {
   const zeros = /0*$/.exec(digits)?.[0].length ?? 0;
   if (zeros === digits.length) return 'consonant';
@@ -72,7 +74,7 @@ function numberFinal(digits: string): FinalSound {
   return DIGIT_SOUNDS[Number(digits.slice(-1))] ?? 'vowel';
 }
 
-/** 엘 and 알, 엠 and 엔; the other letters' names end in a vowel. */
+/** L and R are read 엘 and 알, and M and N are read 엠 and 엔. All other letter names end in a vowel. */
 function letterFinal(letter: string): FinalSound {
   if (letter === 'L' || letter === 'R') return 'rieul';
   return letter === 'M' || letter === 'N' ? 'consonant' : 'vowel';
@@ -84,7 +86,7 @@ function englishFinal(word: string): FinalSound {
   return /(^|[^aeiou])[aeiou](b|ck|c|k|p|t)$/.test(word) ? 'consonant' : 'vowel';
 }
 
-/** `word` with the particle that follows it; `written` is one of the forms that templates use, such as `(은)는`. */
+/** Appends the correct form of a particle to `word`. `written` is its template form, such as `(은)는`. */
 export function withParticle(word: string, written: string): string {
   return word + particleAfter(word, written);
 }
@@ -96,7 +98,10 @@ function particleAfter(word: string, written: string): string {
   return sound === 'vowel' || (sound === 'rieul' && particle.rieulAsVowel) ? particle.vowel : particle.consonant;
 }
 
-/** `say` for Korean: a literal that begins with `(이)가` and its like takes the form that fits the piece before it. */
+/**
+ * The Korean version of `sentence`. A particle such as `(이)가` at the start of a literal takes the form that fits the
+ * preceding value.
+ */
 export function malhae(strings: TemplateStringsArray, ...pieces: readonly Piece[]): Sentence {
   const spans: Span[] = [];
   strings.forEach((literal, i) => {

@@ -19,13 +19,13 @@ function onPartitions(partitions: readonly string[]): string {
   return partitions.length === 0 ? ', in which no record was sent' : ` on ${partitions.join(', ')}`;
 }
 
-/** What producers trace, told in English. */
+/** English templates for producer events. */
 export const producersInEnglish = {
   RecordsAcknowledged: (event) => {
     const records = `${many(event.recordCount, 'record')} for ${partitionName(event)}`;
     if (event.acks === 0)
       return say`${event.client}: ${records} sent; with acks=0 nobody says whether ${event.recordCount === 1 ? 'it' : 'they'} arrived.`;
-    // The broker knew a repeated batch, and not where it stands.
+    // The broker recognized a duplicate batch but no longer knew its offset.
     const place = event.baseOffset < 0 ? '' : `, from offset ${event.baseOffset}`;
     return say`${event.client}: ${records} acknowledged ${ACKS[event.acks]}${place}.`;
   },

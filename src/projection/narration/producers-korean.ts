@@ -20,7 +20,7 @@ function onPartitions(partitions: readonly string[]): string {
   return partitions.length === 0 ? '(보낸 레코드 없음)' : `(${partitions.join(', ')})`;
 }
 
-/** What producers trace, told in Korean. */
+/** Korean templates for producer events. */
 export const producersInKorean = {
   RecordsAcknowledged: (event) => {
     if (event.acks === 0)

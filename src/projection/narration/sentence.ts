@@ -1,4 +1,4 @@
-/** What a part of a sentence is about; the page colours it, a terminal may leave that out. Gold is for leaders alone. */
+/** The role of a span, which the page shows as a colour. `leader` is reserved for leaders and their epochs. */
 export type Tone = 'plain' | 'strong' | 'leader' | 'isr' | 'out' | 'stale' | 'control' | 'water';
 
 export interface Span {
@@ -6,7 +6,7 @@ export interface Span {
   readonly tone: Tone;
 }
 
-/** One sentence, or a few, as spans in reading order. */
+/** One or more sentences, as styled spans. */
 export type Sentence = readonly Span[];
 
 export type Language = 'en' | 'ko';
@@ -17,7 +17,7 @@ export function span(tone: Tone, text: string | number): Span {
   return { text: String(text), tone };
 }
 
-/** A tagged template that keeps the tones of its pieces and joins plain text. */
+/** A tagged template that builds a `Sentence`, preserving the tones of interpolated spans. */
 export function say(strings: TemplateStringsArray, ...pieces: readonly Piece[]): Sentence {
   return joinPlain(
     strings.flatMap((text, i) => [plain(text), ...(i < pieces.length ? [toSpan(pieces[i] ?? '')] : [])]),
@@ -32,7 +32,7 @@ function plain(text: string): Span {
   return { text, tone: 'plain' };
 }
 
-/** Drops empty spans and melts neighbours of one tone. */
+/** Drops empty spans and merges adjacent spans with the same tone. */
 export function joinPlain(spans: readonly Span[]): Sentence {
   const joined: Span[] = [];
   for (const next of spans) {
@@ -45,7 +45,7 @@ export function joinPlain(spans: readonly Span[]): Sentence {
   return joined;
 }
 
-/** Without tones, for a terminal and for screen readers. */
+/** Returns the unstyled text, for terminals and screen readers. */
 export function plainText(sentence: Sentence): string {
   return sentence.map((part) => part.text).join('');
 }

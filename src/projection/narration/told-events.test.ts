@@ -24,7 +24,7 @@ const CUTS = ['b1', 'b2', 'producer-1'].flatMap((host, i) => [
   record(5000, host, { type: 'ProcessStarting', incarnation: 2 }),
 ]);
 
-describe('a machine that is isolated by one press', () => {
+describe('isolating a machine in one action', () => {
   const commands = ['zk1', 'b2', 'producer-1'].map((to, id): IssuedCommand => ({
     id,
     atUs: 7000,
@@ -39,7 +39,7 @@ describe('a machine that is isolated by one press', () => {
       : [],
   );
 
-  test('is told once, by its own name', () => {
+  test('produces one event that names the machine', () => {
     const events = tell(ends, commands);
     expect(events).toMatchObject([
       { id: 0, host: 'b1', event: { type: 'LinksCut', peers: ['zk1', 'b2', 'producer-1'] } },
@@ -52,13 +52,13 @@ describe('a machine that is isolated by one press', () => {
     );
   });
 
-  test('a single cable is told of itself', () => {
+  test('does not merge a single link cut', () => {
     expect(tell(ends.slice(0, 1), commands.slice(0, 1)).map((told) => told.event.type)).toEqual(['LinkCut']);
   });
 });
 
-describe('a reload of the tab', () => {
-  test('is told once for all machines, with what they lost together', () => {
+describe('a tab reload', () => {
+  test('produces one event with the total bytes lost on all machines', () => {
     const events = tell([...CUTS, record(5001, 'b1', { type: 'ProcessStarting', incarnation: 3 })], [RELOAD]);
     expect(events.map((told) => told.event.type)).toEqual(['SiteReloaded', 'ProcessStarting']);
     expect(events.map((told) => told.id)).toEqual([0, 1]);
@@ -68,7 +68,7 @@ describe('a reload of the tab', () => {
     expect(plainText(narrate('ko', events[0] as EventView))).toContain('300 B는 사라졌습니다');
   });
 
-  test('a single power cut is told of its machine', () => {
+  test("is not inferred from a single machine's power loss", () => {
     expect(tell(CUTS.slice(0, 3), []).map((told) => told.event.type)).toEqual([
       'PoweredOff',
       'PoweredOn',
@@ -77,8 +77,8 @@ describe('a reload of the tab', () => {
   });
 });
 
-describe('an election', () => {
-  test('after the death of a leader that was the controller says where epoch 1 went', () => {
+describe('the narration of an election', () => {
+  test('names the removal epoch when the killed leader was also the controller', () => {
     const run = askedRun({
       ...firstLook,
       commands: [{ atMs: 25_000, command: { type: 'killProcess', machine: 'b1' } }],
@@ -93,7 +93,7 @@ describe('an election', () => {
     );
   });
 
-  test('says so too when the removal of a dead follower took one more epoch', () => {
+  test('names the removal epoch when removing a dead follower used another epoch', () => {
     const run = askedRun({
       ...firstLook,
       commands: ['b1', 'b2'].map((machine) => ({ atMs: 25_000, command: { type: 'killProcess', machine } })),
@@ -117,7 +117,7 @@ describe('an election', () => {
     ['another leader had the epoch before', { atUs: 9_900_000, partition: 0, leader: 1 }],
     ['another partition lost its leader', { atUs: 9_900_000, partition: 1, leader: -1 }],
     ['the partition was without a leader for long', { atUs: 1_000_000, partition: 0, leader: -1 }],
-  ])('says no more when %s', (_, { atUs, ...before }) => {
+  ])('omits the removal epoch when %s', (_, { atUs, ...before }) => {
     const events = tell(
       [
         record(atUs, 'b3', { ...facts, ...before, leaderEpoch: 1 }),

@@ -2,10 +2,10 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import type { Elected, EventView } from '../view.ts';
 
-/** Less than it takes to read that a partition has no leader. */
+/** A leaderless period shorter than this is too brief for the user to read about. */
 const UNREAD_US = 5_000_000;
 
-/** The list with one record more. What one press does to many machines at its instant is melted into one event. */
+/** Returns the event list with a trace record added. Simultaneous events from one user action are merged into one. */
 export function withTold(
   events: readonly EventView[],
   record: TraceRecord,
@@ -35,7 +35,10 @@ export function withTold(
       );
 }
 
-/** Names the epoch that went by unread: a new controller removes a leader that is gone before it elects (KafkaController.onControllerFailover). */
+/**
+ * Adds the epoch of a recent leader removal to an election, so that no epoch seems to be skipped. A new controller
+ * removes a failed leader before it elects (KafkaController.onControllerFailover).
+ */
 function withRemoval(events: readonly EventView[], elected: Elected, atUs: number): Elected {
   const { topic, partition } = elected;
   const found = events.findLast(
@@ -53,7 +56,7 @@ function isOfReload(record: TraceRecord, commands: readonly IssuedCommand[]): bo
   return commands.some((issued) => issued.command.type === 'siteReload' && issued.atUs === record.id.atUs);
 }
 
-/** The event that stands for all the cables of one machine, when `record` is of one of several that were cut or healed together. */
+/** Returns the merged event if `record` is one of several links of a machine that were cut or healed together. */
 function cablesOf(
   { id, host, event }: TraceRecord,
   commands: readonly IssuedCommand[],

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../view.ts';
 
-/** Remembers facts that several machines tell, each when it learns of them, so that a reader is told once: by the first. */
+/** Filters out events that several machines report, so that only the first report is shown. */
 export interface ToldOnce {
   isNews(event: TraceEvent): boolean;
 }
@@ -9,7 +9,7 @@ export function newToldOnce(): ToldOnce {
   const told = new Set<string>();
   return {
     isNews(event) {
-      // Every server of the ensemble applies the end of a session.
+      // Every ZooKeeper server emits this event when it applies the transaction.
       if (event.type !== 'ZooKeeperSessionClosed') return true;
       if (told.has(event.sessionId)) return false;
       told.add(event.sessionId);

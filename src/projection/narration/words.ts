@@ -2,18 +2,21 @@ import type { HostName } from '../../engine/kernel/units.ts';
 import type { ToldEvent } from '../view.ts';
 import type { Sentence } from './sentence.ts';
 
-/** One template for each event; a missing one is a type error. `host` is where it happened. */
+/**
+ * One template per event type, so that a missing one is a type error. `host` is the machine on which the event
+ * occurred.
+ */
 export type Templates = {
   readonly [Type in ToldEvent['type']]: (event: Extract<ToldEvent, { type: Type }>, host: HostName) => Sentence;
 };
 
-/** `orders-0`. */
+/** Formats a partition as `orders-0`. */
 export function partitionName(event: { readonly topic: string; readonly partition: number }): string {
-  // A record that is given up before its topic's partitions are known has none.
+  // A record that fails before the topic's metadata is known has no partition.
   return event.partition < 0 ? event.topic : `${event.topic}-${event.partition}`;
 }
 
-/** The id in a broker's host name, or null for any other machine. */
+/** Returns the id in a broker's host name, or null for any other machine. */
 export function brokerIdOf(host: HostName): number | null {
   const digits = /^b(\d+)$/.exec(host)?.[1];
   return digits === undefined ? null : Number(digits);
@@ -24,7 +27,7 @@ export function zooKeeperIdOf(host: HostName): number | null {
   return digits === undefined ? null : Number(digits);
 }
 
-/** The broker whose registration goes with a session, or null when none does. */
+/** Returns the broker whose registration znode belonged to a session, or null. */
 export function registeredBroker(event: { readonly ephemerals: readonly string[] }): number | null {
   for (const path of event.ephemerals) {
     const digits = /^\/brokers\/ids\/(\d+)$/.exec(path)?.[1];
@@ -39,15 +42,15 @@ export interface CommittedOffset {
   readonly offset: number;
 }
 
-/** So many machines are named in a sentence; of more only their number is told. */
+/** The limit on items named in a sentence. Longer lists are shown as a count. */
 export const GREATEST_NAMED = 4;
 
-/** `1, 2, 3`; an empty list as given. */
+/** Formats ids as `1, 2, 3`, or returns `none` if there are none. */
 export function idList(ids: readonly number[], none: string): string {
   return ids.length === 0 ? none : ids.join(', ');
 }
 
-/** `1–6, 8, 10–12`: ascending ids in few letters. */
+/** Formats ascending ids as ranges, such as `1–6, 8, 10–12`. */
 export function idRanges(ids: readonly number[]): string {
   const ranges: [first: number, last: number][] = [];
   for (const id of ids) {
@@ -62,7 +65,7 @@ export function idRanges(ids: readonly number[]): string {
     .join(', ');
 }
 
-/** Who went and who came between two ISRs. */
+/** Returns the brokers that an ISR change removed and added. */
 export function isrChange(event: { readonly isr: readonly number[]; readonly previousIsr: readonly number[] }): {
   readonly removed: readonly number[];
   readonly added: readonly number[];
@@ -73,19 +76,19 @@ export function isrChange(event: { readonly isr: readonly number[]; readonly pre
   };
 }
 
-/** `1 to 3` as `1–3`; the end is exclusive. */
+/** Formats the offsets [from, end) as an inclusive range: [1, 4) becomes `1–3`. */
 export function offsetRange(from: number, end: number): string {
   return end - from <= 1 ? String(from) : `${from}–${end - 1}`;
 }
 
-/** In English: `1 record`, `2 records`. */
+/** Formats a count with an English noun, such as `1 record` or `2 records`. */
 export function many(count: number, one: string): string {
   return `${count} ${one}${count === 1 ? '' : 's'}`;
 }
 
 const KIBI = 1024;
 
-/** `640 B`, `3.1 KiB`. */
+/** Formats a size, such as `640 B` or `3.1 KiB`. */
 export function byteSize(bytes: number): string {
   if (bytes < KIBI) return `${bytes} B`;
   const units = ['KiB', 'MiB', 'GiB'];

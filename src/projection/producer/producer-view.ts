@@ -5,25 +5,28 @@ import {
 import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { PartitionKey } from '../view.ts';
 
-/** The engine's own chart of a producer's transaction manager, for those who draw it. */
+/** The engine's transaction manager statechart, re-exported for the component that draws it. */
 export { TRANSACTION_MANAGER_CHART };
 export type { TransactionManagerState };
 
-/** Inside one producer: its accumulator by partition, what is under way by broker, its sequences and its transaction. For an open panel only. */
+/**
+ * A producer's internals: its accumulator, in-flight requests, sequence numbers and transaction. They are projected
+ * only while the panel is open.
+ */
 export interface ProducerInsideView {
   readonly host: HostName;
   readonly batchSizeBytes: number;
   readonly lingerMs: number;
-  /** `buffer.memory`, and what the buffers of batches that are not done with hold of it. */
+  /** `buffer.memory`. `usedBytes` is the part that incomplete batches hold. */
   readonly memoryBytes: number;
   readonly usedBytes: number;
   readonly maxInFlight: number;
-  /** Records whose send() blocks, for want of memory or metadata, and since when the first one does. */
+  /** The number of records whose send() is blocked on memory or metadata, and when the first one blocked. */
   readonly blockedCount: number;
   readonly blockedSinceUs: InstantUs | null;
-  /** By name; only partitions that ever had a batch. */
+  /** Sorted by name. Includes only partitions that have had a batch. */
   readonly partitions: readonly AccumulatorView[];
-  /** One row a Produce request under way, in the order of brokers. */
+  /** The in-flight Produce requests, sorted by broker. */
   readonly requests: readonly ProduceRequestView[];
   /** Null without idempotence. */
   readonly producerId: ProducerIdView | null;
@@ -31,45 +34,48 @@ export interface ProducerInsideView {
   readonly transaction: TransactionView | null;
 }
 
-/** The deque of one partition. */
+/** One partition's batch queue in the accumulator. */
 export interface AccumulatorView {
   readonly key: PartitionKey;
-  /** -1: none is known. */
+  /** -1 if unknown. */
   readonly leader: number;
-  /** The next to be sent first; the last one may still grow. */
+  /** In send order. The last batch may still grow. */
   readonly batches: readonly BatchView[];
-  /** Records without a key go here now. */
+  /** Whether the sticky partitioner currently sends keyless records here. */
   readonly isSticky: boolean;
-  /** One batch is under way, and `max.in.flight.requests.per.connection` is 1. */
+  /** Whether a batch is in flight and `max.in.flight.requests.per.connection` is 1. */
   readonly isMuted: boolean;
   /** Null without idempotence. */
   readonly sequences: SequencesView | null;
 }
 
 export interface BatchView {
-  /** Stays the same however often it is sent. */
+  /** Stable across retries. */
   readonly id: number;
   readonly recordCount: number;
-  /** As large as it will be, by what is known of compression. */
+  /** The estimated size after compression. */
   readonly sizeBytes: number;
-  /** Full at this size. */
+  /** The capacity of the batch's buffer. */
   readonly bufferBytes: number;
-  /** Its age counts from here: `linger.ms`, then `delivery.timeout.ms`. */
+  /**
+   * `linger.ms` and `delivery.timeout.ms` count from this time. The page computes the age, so that ageing alone does
+   * not change the view.
+   */
   readonly createdUs: InstantUs;
-  /** How often it was sent in vain. */
+  /** The number of failed send attempts. */
   readonly attempts: number;
-  /** A retry leaves at this time at the earliest; 0: no retry. */
+  /** The earliest time of the next retry, or 0 if there is none. */
   readonly notBeforeUs: InstantUs;
   readonly baseSequence: number | null;
 }
 
 export interface SequencesView {
-  /** Of the next batch that has none yet. */
+  /** The sequence number for the next new batch. */
   readonly next: number;
-  /** -1: nothing is acknowledged yet. */
+  /** -1 until a batch is acknowledged. */
   readonly lastAcked: number;
   readonly lastAckedOffset: Offset;
-  /** A batch that had been sent expired: nothing new leaves before it is known whether it was written. */
+  /** Whether a sent batch expired. New batches are held until it is known whether that one was written. */
   readonly isUnresolved: boolean;
 }
 
@@ -79,7 +85,7 @@ export interface ProduceRequestView {
 }
 
 export interface ProducerIdView {
-  /** -1: not yet given. */
+  /** -1 until one is assigned. */
   readonly producerId: number;
   readonly producerEpoch: number;
 }
@@ -87,12 +93,12 @@ export interface ProducerIdView {
 export interface TransactionView {
   readonly transactionalId: string;
   readonly state: TransactionManagerState;
-  /** Broker id; null: to be found. */
+  /** The coordinator's broker id, or null if it is not known yet. */
   readonly coordinator: number | null;
-  /** Partitions that the coordinator knows to be part of it, and those that it is being told of. */
+  /** The partitions that the coordinator has added to the transaction. `pendingPartitions` are still being added. */
   readonly partitions: readonly PartitionKey[];
   readonly pendingPartitions: readonly PartitionKey[];
-  /** The request to a coordinator that is under way or next, such as `AddPartitionsToTxn`. */
+  /** The in-flight or next coordinator request, such as `AddPartitionsToTxn`. */
   readonly request: string | null;
   readonly lastError: string | null;
 }

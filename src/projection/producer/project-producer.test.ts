@@ -3,7 +3,7 @@ import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectProducer, type ProducerImage } from './project-producer.ts';
 
-test('a running producer shows its batches, requests and sequences, and keeps what did not change', () => {
+test("shows a producer's batches, requests and sequences, and keeps the identity of unchanged parts", () => {
   const player = newPlayer(firstLook, {});
   const images: ProducerImage[] = [];
   for (let atMs = 26_000; atMs < 30_000; atMs += 100) {
@@ -14,7 +14,7 @@ test('a running producer shows its batches, requests and sequences, and keeps wh
   const batches = images.flatMap(({ view }) => view.partitions.flatMap((part) => part.batches));
   const sent = images.flatMap(({ view }) => view.requests.flatMap((request) => request.batches));
   expect(batches.length).toBeGreaterThan(0);
-  // What waits has no sequence yet, what is under way has one.
+  // A batch gets its sequence number when it is first sent.
   expect(batches.every((batch) => batch.baseSequence === null && batch.sizeBytes > 61)).toBe(true);
   expect(sent.length).toBeGreaterThan(0);
   expect(sent.every((batch) => batch.baseSequence !== null)).toBe(true);
@@ -23,7 +23,7 @@ test('a running producer shows its batches, requests and sequences, and keeps wh
   expect(partitions.some((part, i) => i > 0 && part === partitions[i - 1])).toBe(true);
 });
 
-test('a batch that only grows older is no news: times are instants, and what looks the same is the same', () => {
+test('does not change the view when a batch only gets older', () => {
   const [producer] = firstLook.cluster.producers;
   if (producer === undefined) throw new Error('expected a producer');
   const config = {

@@ -14,13 +14,16 @@ import type {
   TransactionView,
 } from './producer-view.ts';
 
-/** The state that a view was made of, so that an unchanged producer costs one comparison. */
+/** A view with the state that it was computed from, so that an unchanged producer costs one comparison. */
 export interface ProducerImage {
   readonly state: ProducerState;
   readonly view: ProducerInsideView;
 }
 
-/** Inside the producer on this machine; null while its process does not run. What did not change keeps its identity. */
+/**
+ * Projects the internals of the producer on a host, or returns null if it is not running. Unchanged parts keep their
+ * identity.
+ */
 export function projectProducer(world: World, host: string, before: ProducerImage | null): ProducerImage | null {
   const process = runnerOf(world, host)?.state.process.state;
   if (process?.kind !== 'producer') return null;

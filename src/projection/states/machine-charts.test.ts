@@ -9,7 +9,7 @@ import { PROCESS_CHART, SESSION_CHART } from './machine-charts.ts';
 const SEEN_EVERY_MS = 20;
 
 test.each([killTheLeader, rollingRestart, zombieController])(
-  'processes and sessions go no way that their charts do not have: $name',
+  'processes and sessions make only the transitions in their statecharts: $name',
   (scenario) => {
     const run = askedRun(scenario);
     const before = new Map<string, string>();

@@ -1,7 +1,7 @@
 import type { Chart } from '../../engine/kernel/chart.ts';
 import type { BrokerView, ProcessView } from '../view.ts';
 
-/** The engine's own charts, for those who draw them. */
+/** The engine's statecharts, re-exported for the components that draw them. */
 export { PARTITION_CHART, REPLICA_CHART } from '../../engine/control-plane/zookeeper/controller/charts.ts';
 export { GROUP_CHART } from '../../engine/broker/group-coordinator/charts.ts';
 export { CONSUMER_GROUP_CHART } from '../../engine/broker/group-coordinator/modern/consumer-group.ts';
@@ -10,7 +10,7 @@ export { MEMBER_CHART } from '../../engine/client/consumer/group/group-member.ts
 export { TRANSACTION_MANAGER_CHART } from '../../engine/client/producer/transaction-manager.ts';
 export type { Chart } from '../../engine/kernel/chart.ts';
 
-/** What may become of a machine's process. The view tells these states; a test holds the chart against runs with faults. */
+/** The transitions of `ProcessView`. A test checks them against runs with faults. */
 export const PROCESS_CHART: Chart<ProcessView> = {
   initial: 'off',
   states: {
@@ -24,14 +24,14 @@ export const PROCESS_CHART: Chart<ProcessView> = {
   },
 };
 
-/** A broker's session with ZooKeeper, in its own belief. */
+/** The transitions of a broker's own view of its ZooKeeper session. */
 export const SESSION_CHART: Chart<BrokerView['session']> = {
   initial: 'none',
   states: {
     none: { on: { CONNECTING: 'connecting' } },
     connecting: { on: { CONNECTED: 'connected', EXPIRED: 'expired', NONE: 'none' } },
     connected: { on: { CONNECTING: 'connecting', EXPIRED: 'expired', NONE: 'none' } },
-    // It counts as expired until there is a new one.
+    // The status stays `expired` until a new session is connected.
     expired: { on: { CONNECTED: 'connected', NONE: 'none' } },
   },
 };

@@ -6,7 +6,7 @@ import { projectZnodes, type ZnodesImage } from './project-znodes.ts';
 import { applyZnodes, rowAt, treeLines, type ZnodesView } from './znodes-state.ts';
 import type { ZnodesDelta } from './znodes-view.ts';
 
-/** A panel that looks at one server, frame by frame. */
+/** Simulates a panel that watches one server and applies its deltas. */
 function panelOf(player: Player, host: string): { look(): ZnodesDelta | null; view(): ZnodesView } {
   let image: ZnodesImage | null = null;
   let shown: ZnodesView | null = null;
@@ -31,8 +31,8 @@ function wholeOf(player: Player, host: string): ZnodesView {
   return panel.view();
 }
 
-describe('a server’s tree', () => {
-  test('kept by deltas through a kill, an expiry, a new topic and a restart, it is the tree that is projected anew', () => {
+describe('the znode tree of a server', () => {
+  test('equals a full projection after applying deltas through a kill, an expiry, a new topic and a restart', () => {
     const player = newPlayer({
       ...firstLook,
       commands: [
@@ -59,7 +59,7 @@ describe('a server’s tree', () => {
     expect(mapKeys(wholeOf(player, 'zk2').rows)).toContain('/brokers/topics/payments/partitions/11/state');
   });
 
-  test('without news there is no delta; one write tells its own path and no other', () => {
+  test('produces no delta when nothing changed, and only the written path after a write', () => {
     const player = newPlayer(firstLook);
     playUntil(player, 24_000);
     const panel = panelOf(player, 'zk1');
@@ -78,7 +78,7 @@ describe('a server’s tree', () => {
     ]);
   });
 
-  test('a server that is cut off has the tree of then, and what the leader has otherwise is marked', () => {
+  test("shows a paused server's stale tree and marks where the leader's differs", () => {
     const player = newPlayer(firstLook);
     playUntil(player, 22_000);
     const leader = wholeOf(player, 'zk1').head.leader?.host;
@@ -98,7 +98,7 @@ describe('a server’s tree', () => {
     expect(view.head.lastZxid).toBeLessThan(view.head.leader?.lastZxid ?? 0);
   });
 
-  test('an ephemeral goes with the session of its broker, and is seen to go; who watches is told, also where nothing is yet', () => {
+  test('shows an ephemeral znode disappearing with its session, and lists watchers even of missing paths', () => {
     const player = newPlayer(firstLook);
     playUntil(player, 22_000);
     const panel = panelOf(player, 'zk1');
@@ -130,7 +130,7 @@ describe('a server’s tree', () => {
   });
 });
 
-test('lines are the children of what is open, numbers by their size', () => {
+test('lists the children of expanded paths, with numeric names in numeric order', () => {
   const player = newPlayer({
     ...firstLook,
     commands: [{ atMs: 21_000, command: { type: 'createPartitions', topic: 'orders', totalCount: 12 } }],

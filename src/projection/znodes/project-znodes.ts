@@ -8,10 +8,12 @@ import { share } from '../share.ts';
 import { clientNames, sessionsOf, transactionsOf, type ClientNames } from './session-rows.ts';
 import type { Watcher, ZnodeRow, ZnodesDelta, ZnodesHead } from './znodes-view.ts';
 
-/** How long a znode that was deleted stays in sight. */
+/** How long a deleted znode stays visible. */
 const GONE_FOR_US = 4_000_000;
 
-/** What was told so far, by reference to the engine's own versions: what is the same object has not changed. */
+/**
+ * The znode state last sent to the page. It holds references into engine state, so `===` detects unchanged subtrees.
+ */
 export interface ZnodesImage {
   readonly host: HostName;
   readonly servers: readonly Server[];
@@ -19,19 +21,19 @@ export interface ZnodesImage {
   readonly leaderTree: ZnodeTree | null;
   readonly head: ZnodesHead;
   readonly names: ClientNames;
-  /** Znodes that were deleted a moment ago, as they were. */
+  /** The last rows of recently deleted znodes. */
   readonly gone: ReadonlyMap<string, ZnodeRow>;
 }
 
 interface Server {
   readonly host: HostName;
-  /** Null while its process does not run. */
+  /** Null while the server is not running. */
   readonly state: ZooKeeperState | null;
 }
 
 /**
- * What changed in the tree of one ZooKeeper server since `before` (null: all of it), and the image to ask with next time. The delta is null when
- * nothing did. Null instead of both for a host that is no ZooKeeper server.
+ * Returns the changes to a ZooKeeper server's tree since `before` (the whole tree if it is null), and the snapshot to
+ * pass next time. The delta is null if nothing changed. Returns null if the host is not a ZooKeeper server.
  */
 export function projectZnodes(
   world: World,
@@ -70,7 +72,7 @@ export function projectZnodes(
   return { image: next, delta: isNews ? { whole: image === null, head, rows, removed } : null };
 }
 
-/** Every log that there is was read up to here. */
+/** Returns the zxid up to which the logs of all running servers have been scanned. */
 function seenZxid({ servers }: ZnodesImage): Zxid {
   return servers.reduce((least, { state }) => (state === null ? least : Math.min(least, state.log.lastZxid)), Infinity);
 }
@@ -88,10 +90,10 @@ function serversOf(world: World): Server[] {
   );
 }
 
-/** The trees of a moment. */
+/** The current trees and servers from which rows are built. */
 interface Sight {
   readonly tree: ZnodeTree | null;
-  /** Null when nobody leads, or the server that is looked at does. */
+  /** Null if there is no leader, or if the selected server is the leader. */
   readonly leaderTree: ZnodeTree | null;
   readonly servers: readonly Server[];
   readonly epochMs: number;
@@ -101,13 +103,13 @@ type Watches = PersistentMap<readonly ConnectionId[]>;
 const NO_NODES = emptyMap<Znode>();
 const NO_WATCHES: Watches = emptyMap<readonly ConnectionId[]>();
 
-/** Every path that may look otherwise now: its znode here or at the leader is another, or a watch on it. */
+/** Returns the paths whose watches changed, or whose znode changed on this server or on the leader. */
 function changedPaths(image: ZnodesImage | null, sight: Sight): readonly string[] {
   const nodesOf = (tree: ZnodeTree | null | undefined): PersistentMap<Znode> => tree?.nodes ?? NO_NODES;
   const paths = new Set(changedKeys(nodesOf(image?.tree), nodesOf(sight.tree)));
   const isOther = (before: ZnodeTree | null, now: ZnodeTree | null): boolean => (before === null) !== (now === null);
   if (image !== null && (isOther(image.leaderTree, sight.leaderTree) || isOther(image.tree, sight.tree))) {
-    // Whom to compare with, or whether there is anything to compare, is another question now: every path is asked anew.
+    // One of the trees appeared or disappeared, so every path must be recomputed.
     for (const tree of [image.leaderTree, sight.leaderTree, sight.tree])
       for (const path of mapKeys(nodesOf(tree))) paths.add(path);
     for (const { state } of sight.servers)
@@ -144,7 +146,7 @@ function differenceOf(own: Znode, theirs: Znode | undefined): ZnodeRow['leaderHa
   return theirs.mzxid === own.mzxid ? null : { data: theirs.data, version: theirs.version };
 }
 
-/** Nobody has it any more, and it was here. */
+/** Returns the row of a znode that this server had and that has been deleted. */
 function goneRow(image: ZnodesImage | null, path: string, nowUs: InstantUs): ZnodeRow | null {
   const node = image === null || image.tree === null ? undefined : mapGet(image.tree.nodes, path);
   if (node === undefined) return image?.gone.get(path) ?? null;

@@ -6,12 +6,15 @@ import type { TrackedSession, ZooKeeperState } from '../../engine/control-plane/
 import type { ZnodeTree } from '../../engine/control-plane/zookeeper/ensemble/znode-tree.ts';
 import type { SessionRow, TransactionRow, TransactionStep } from './znodes-view.ts';
 
-/** Whose session an id is, also when it is over. */
+/** Maps session ids to their clients, including sessions that have ended. */
 export type ClientNames = ReadonlyMap<string, HostName>;
 
 const REGISTRATION = /^\/brokers\/ids\/(\d+)$/;
 
-/** A client that is connected tells who it is; a broker that is not is known by its registration, which the transaction log still has when it is gone. */
+/**
+ * Updates the map of session ids to clients. A connected client is identified by its connection, and a disconnected
+ * broker by its registration in the transaction log.
+ */
 export function clientNames(
   servers: readonly { readonly state: ZooKeeperState | null }[],
   seen: { readonly names: ClientNames; readonly zxid: Zxid },
@@ -36,7 +39,7 @@ function registeredId(body: TransactionBody): string | null {
   return body.type === 'create' ? (REGISTRATION.exec(body.path)?.[1] ?? null) : null;
 }
 
-/** Who has a session, as the server knows it; when it ends is known to the leader alone. */
+/** Lists the sessions that a server knows. Only the leader tracks their expiry times. */
 export function sessionsOf(
   tree: ZnodeTree,
   tracked: PersistentMap<TrackedSession> | null,
@@ -51,10 +54,10 @@ export function sessionsOf(
 }
 
 const SHOWN_TRANSACTIONS = 24;
-/** Of one transaction; a large multi says no more by saying all. */
+/** The limit on operations shown for one multi transaction. */
 const SHOWN_STEPS = 8;
 
-/** The end of the transaction log, as far as it is applied. */
+/** Returns the most recent applied transactions, newest first. */
 export function transactionsOf(
   { log, tree }: ZooKeeperState,
   facts: { readonly names: ClientNames; readonly epochMs: number },

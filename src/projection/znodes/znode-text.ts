@@ -1,6 +1,6 @@
-/** Data of znodes as text: most are JSON, some a number, some are empty. */
+/** Formats znode data, which is usually JSON but may be a number or empty. */
 
-/** JSON with an indentation, lists of plain values in one line; whatever is no JSON object as it is. */
+/** Pretty-prints JSON, keeping arrays on one line. Other data is returned unchanged. */
 export function formattedText(data: string): string {
   const value = parse(data);
   return typeof value === 'object' && value !== null ? layOut(value, '') : data;
@@ -16,7 +16,7 @@ function layOut(value: unknown, indent: string): string {
   return fields.length === 0 ? '{}' : `{\n${fields.join(',\n')}\n${indent}}`;
 }
 
-/** What says most of a znode, in this order; Kafka writes fields in that of a hash map. */
+/** The most informative fields, in display order. Kafka writes fields in hash map order. */
 const TELLING = [
   'leader',
   'isr',
@@ -32,7 +32,7 @@ const TELLING = [
   'id',
 ];
 
-/** What a line of the tree has room for: names with their values, the telling ones first, without the version of the format. */
+/** Returns a one-line summary of a znode's fields, most informative first and without the format version. */
 export function briefText(data: string): string {
   const value = parse(data);
   if (typeof value !== 'object' || value === null) return data;
@@ -44,10 +44,10 @@ export function briefText(data: string): string {
     .join(', ');
 }
 
-/** No line has room for more, and a topic may have hundreds of partitions. */
+/** No line fits more characters, and a topic may have hundreds of partitions. */
 const MOST_LETTERS = 300;
 
-/** A brief text, and ever shorter ones that end behind a whole word or a whole list. */
+/** Returns the text followed by ever shorter truncations, each ending at a word or list boundary. */
 export function briefsOf(text: string): readonly string[] {
   const ends = [...text.slice(0, MOST_LETTERS).matchAll(/, |\],(?! )/g)].map(({ index }) => index + 2).toReversed();
   return [text, ...[...ends, text.indexOf(' ') + 1, 0].map((end) => `${text.slice(0, end)}…`)];
@@ -58,7 +58,7 @@ function brief(value: unknown): string {
   return JSON.stringify(value).replaceAll('"', '');
 }
 
-/** Null for what is no JSON: the reader sees it as it stands. */
+/** Returns null for data that is not JSON, which is then shown unchanged. */
 function parse(data: string): unknown {
   try {
     return JSON.parse(data) as unknown;

@@ -2,15 +2,15 @@ import { emptyMap, mapDelete, mapGet, mapSet, type PersistentMap } from '../../e
 import { share } from '../share.ts';
 import type { ZnodeRow, ZnodesDelta, ZnodesHead } from './znodes-view.ts';
 
-/** A server's tree as the page holds it. Versions share structure: what a delta does not name costs nothing. */
+/** A server's tree as the page stores it. Versions share structure, so a delta costs only as much as it changes. */
 export interface ZnodesView {
   readonly head: ZnodesHead;
   readonly rows: PersistentMap<ZnodeRow>;
-  /** Names of children by path, numbers by their size; changes only when znodes come or go. */
+  /** The child names of each path, with numbers in numeric order. It changes only when znodes are added or removed. */
   readonly children: PersistentMap<readonly string[]>;
 }
 
-/** The tree after a delta; null before the first whole one. */
+/** Returns the tree with a delta applied, or null until the first full delta arrives. */
 export function applyZnodes(before: ZnodesView | null, delta: ZnodesDelta): ZnodesView | null {
   if (before === null && !delta.whole) return null;
   let { rows, children } =
@@ -62,17 +62,17 @@ export function rowAt(view: ZnodesView, path: string): ZnodeRow | null {
   return mapGet(view.rows, path) ?? null;
 }
 
-/** A line of the tree. */
+/** A visible row of the tree. */
 export interface TreeLine {
   readonly path: string;
   readonly name: string;
-  /** From 1, as a screen reader counts. */
+  /** The depth, starting at 1 like `aria-level`. */
   readonly level: number;
   readonly childCount: number;
   readonly isOpen: boolean;
 }
 
-/** The lines that are to be seen: children of what is open. The root itself is not one. */
+/** Returns the visible rows, which are the children of expanded paths. The root has no row. */
 export function treeLines(children: ZnodesView['children'], isOpen: (path: string) => boolean): readonly TreeLine[] {
   const lines: TreeLine[] = [];
   const add = (parent: string, level: number): void => {

@@ -1,39 +1,42 @@
 import type { HostName, InstantUs, Zxid } from '../../engine/kernel/units.ts';
 import type { WireStat } from '../../engine/protocol/zookeeper-types.ts';
 
-/** One path, as the server that is looked at answers for it. */
+/** One path as the selected server sees it. */
 export interface ZnodeRow {
   readonly path: string;
   /**
-   * `here`: the server has it. `ahead`: only the ensemble's leader has it yet. `awaited`: nobody has it, and somebody watches for it. `gone`: it was
-   * deleted a moment ago.
+   * `here`: the server has the znode. `ahead`: only the leader has it so far. `awaited`: it does not exist but is
+   * watched. `gone`: it was recently deleted.
    */
   readonly presence: 'here' | 'ahead' | 'awaited' | 'gone';
   readonly data: string;
-  /** Null while it is awaited. */
+  /** Null for an awaited path. */
   readonly stat: WireStat | null;
-  /** When its data were last written, or when it went; null while it is awaited. */
+  /** When the znode was last written or was deleted. Null for an awaited path. */
   readonly changedAtUs: InstantUs | null;
-  /** What the ensemble's leader has in its place, where that differs; `deleted`: nothing any more. */
+  /** The leader's version of the znode if it differs, or `deleted` if the leader no longer has it. */
   readonly leaderHas: { readonly data: string; readonly version: number } | 'deleted' | null;
   readonly watchers: readonly Watcher[];
 }
 
-/** A one-shot watch: it fires at the next change, and the client has to set it again. */
+/** A one-shot watch. It fires on the next change, and the client must then set it again. */
 export interface Watcher {
   readonly client: HostName;
-  /** `data`: that the znode is made, written or deleted. `child`: that children come or go. */
+  /** `data` fires when the znode is created, written or deleted. `child` fires when its children change. */
   readonly list: 'data' | 'child';
-  /** The server that the client is connected to, and that alone knows of the watch. */
+  /** The server that the client is connected to. No other server knows of the watch. */
   readonly server: HostName;
 }
 
 export interface SessionRow {
   readonly sessionId: string;
-  /** Whose it is: a client that is connected, or the broker that is registered by it; null when nobody can tell. */
+  /** The connected client or registered broker that owns the session, or null if unknown. */
   readonly client: HostName | null;
   readonly timeoutMs: number;
-  /** It ends then, unless its client is heard of before; null while nobody leads, as then no session ends. */
+  /**
+   * When the session expires unless its client renews it. Null while there is no leader, since sessions cannot expire
+   * then.
+   */
   readonly expiresUs: InstantUs | null;
 }
 
@@ -50,25 +53,25 @@ export type TransactionStep =
   | { readonly type: 'setData'; readonly path: string; readonly version: number }
   | { readonly type: 'createSession' }
   | { readonly type: 'closeSession'; readonly expired: boolean; readonly paths: readonly string[] }
-  /** ZooKeeper's error name; nothing of it happened. */
+  /** A failed transaction, with ZooKeeper's error name. It changed nothing. */
   | { readonly type: 'refused'; readonly error: string };
 
-/** What is said of the server beside its tree. */
+/** The selected server's status, shown next to its tree. */
 export interface ZnodesHead {
   readonly host: HostName;
-  /** Its process runs, so it has a tree at all. */
+  /** Whether the server is running. A stopped server has no tree. */
   readonly isUp: boolean;
-  /** It answers clients; else it looks for a leader or is being brought up to date. */
+  /** Whether the server accepts clients. It does not while it is electing a leader or synchronizing. */
   readonly isServing: boolean;
   readonly lastZxid: Zxid;
-  /** Who leads, and how far it is; null while nobody does. */
+  /** The leader and its last zxid, or null if there is no leader. */
   readonly leader: { readonly host: HostName; readonly lastZxid: Zxid } | null;
   readonly sessions: readonly SessionRow[];
-  /** The latest first. */
+  /** Newest first. */
   readonly transactions: readonly TransactionRow[];
 }
 
-/** What changed since the delta before; a `whole` one begins anew. */
+/** The changes since the previous delta. If `whole` is set, it replaces the entire tree. */
 export interface ZnodesDelta {
   readonly whole: boolean;
   readonly head: ZnodesHead;
