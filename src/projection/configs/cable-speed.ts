@@ -2,10 +2,10 @@ import type { Command } from '../../engine/world/command.ts';
 import { timingProfile } from '../../engine/world/timing-profile.ts';
 import type { View } from '../view.ts';
 
-/** How long a message takes on a cable that was slowed: well above every cable of either timing. */
+/** The latency of a slowed link, well above normal latency in both timing profiles. */
 const SLOW_LATENCY_MS = 1000;
 
-/** The hosts at its ends, in either order. */
+/** The two hosts of a network link, in either order. */
 export interface Cable {
   readonly from: string;
   readonly to: string;
@@ -19,7 +19,7 @@ export function slowed(cable: Cable): Command {
   return { type: 'slowLink', ...cable, latencyMs: SLOW_LATENCY_MS };
 }
 
-/** Gives a cable the latency that the run's timing has for machines such as those at its ends. */
+/** Returns the command that restores a link's latency to the timing profile's value for its kinds of host. */
 export function atFullSpeed(view: View, cable: Cable): Command {
   const { links } = timingProfile(view.run.timing);
   const endsAmong = (rows: readonly { readonly host: string }[]): number =>

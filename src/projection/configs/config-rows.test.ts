@@ -42,8 +42,8 @@ const BROKER = { kind: 'broker', brokerId: 1 } as const;
 const CLUSTER = { kind: 'cluster' } as const;
 const TOPIC = { kind: 'topic', topic: 'orders' } as const;
 
-describe('configs as a person reads them', () => {
-  test('everybody who has some', () => {
+describe('config rows', () => {
+  test('lists the cluster, each broker, each topic and each client as a subject', () => {
     expect(configSubjects(VIEW)).toEqual([CLUSTER, BROKER, TOPIC, { kind: 'client', name: 'producer-1' }]);
   });
 
@@ -64,11 +64,11 @@ describe('configs as a person reads them', () => {
     [TOPIC, 'min.insync.replicas', { value: '2', source: 'topic', kafkaDefault: '1' }],
     [{ kind: 'client', name: 'producer-1' }, 'linger.ms', { value: '500', source: 'timing', changeable: false }],
     [{ kind: 'client', name: 'producer-1' }, 'acks', { value: '1', source: 'scenario', kafkaDefault: 'all' }],
-  ])('of %j: %s', (subject, name, expected) => {
+  ])('builds the row of %j for %s', (subject, name, expected) => {
     expect(row(subject, name)).toMatchObject(expected);
   });
 
-  test('changed where it is looked at, and taken back only where it was set', () => {
+  test('alters a config on the selected subject, and allows removing it only where it was set', () => {
     expect(alterationOf(BROKER, 'log.retention.ms', null)).toEqual({
       type: 'alterConfig',
       broker: 1,
@@ -81,7 +81,7 @@ describe('configs as a person reads them', () => {
     expect(isSetHere(row(TOPIC, 'segment.bytes'), TOPIC)).toBe(false);
   });
 
-  test('few values are picked, others typed', () => {
+  test('offers choices for booleans and enums, and free text otherwise', () => {
     expect(choicesOf(row(TOPIC, 'message.timestamp.type'))).toEqual(['CreateTime', 'LogAppendTime']);
     expect(choicesOf(row(TOPIC, 'unclean.leader.election.enable'))).toEqual(['true', 'false']);
     expect(choicesOf(row(TOPIC, 'cleanup.policy'))).toBeNull();
@@ -96,7 +96,7 @@ describe('configs as a person reads them', () => {
     ['max.message.bytes', '1048588', { count: 1, unit: 'MiB' }],
     ['flush.messages', '9223372036854775807', { count: 0, unit: 'unlimited' }],
     ['num.partitions', '5000', null],
-  ])('%s=%s', (name, value, amount) => {
+  ])('converts %s=%s to a readable unit where one applies', (name, value, amount) => {
     expect(readableAmount(name, value)).toEqual(amount);
   });
 });

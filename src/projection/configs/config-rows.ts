@@ -14,38 +14,38 @@ import { isObeyed, topicConfigOf } from '../../engine/configs/obeyed-configs.ts'
 import type { Command } from '../../engine/world/command.ts';
 import type { ConfigsView, View } from '../view.ts';
 
-/** Whose configs are looked at. `cluster`: what holds for every broker that has nothing of its own. */
+/** The entity whose configs are shown. `cluster` means the defaults for all brokers. */
 export type ConfigSubject =
   | { readonly kind: 'cluster' }
   | { readonly kind: 'broker'; readonly brokerId: number }
   | { readonly kind: 'topic'; readonly topic: string }
   | { readonly kind: 'client'; readonly name: string };
 
-/** One config of somebody, as a person reads it. */
+/** One config of a subject, prepared for display. */
 export interface ConfigRow {
   readonly name: string;
   readonly owner: ConfigOwner;
-  /** In force; null: nothing. */
+  /** The effective value, or null if it is unset. */
   readonly value: string | null;
   readonly kafkaDefault: string | null;
-  /** Who says so, the nearest first; `kafka` is its own default. */
+  /** Where the value comes from, in order of precedence. `kafka` is Kafka's built-in default. */
   readonly source: 'topic' | 'broker' | 'cluster' | 'scenario' | 'timing' | 'kafka';
-  /** The config of the broker that the value comes from, or that counts where this one has none, where that has another name. */
+  /** The broker config that supplies the value, or that applies while this one is unset, if its name differs. */
   readonly from: string | null;
-  /** Which values are valid, as Kafka's documentation has it; null: all of its type. */
+  /** The valid values as in Kafka's documentation, or null if any value of the type is valid. */
   readonly valid: string | null;
   readonly type: string;
-  /** Takes another value while the cluster runs. */
+  /** Whether it can be changed while the cluster is running. */
   readonly changeable: boolean;
-  /** Whether it does anything here. */
+  /** Whether the simulation implements it. */
   readonly obeyed: boolean;
-  /** The topic config that a broker's config stands in for. */
+  /** The topic config for which this broker config is the default. */
   readonly topicConfig: string | null;
 }
 
 type Configured = Pick<View, 'configs' | 'topics'>;
 
-/** Everybody who has configs, in the order of the page. */
+/** Returns all entities that have configs, in display order. */
 export function configSubjects({ configs, topics }: Configured): readonly ConfigSubject[] {
   return [
     ...(configs.brokers.length === 0 ? [] : [{ kind: 'cluster' } as const]),
@@ -55,7 +55,7 @@ export function configSubjects({ configs, topics }: Configured): readonly Config
   ];
 }
 
-/** Every config that the subject has, sorted by name. */
+/** Returns all configs of a subject, sorted by name. */
 export function configRows(view: Configured, subject: ConfigSubject): readonly ConfigRow[] {
   const { configs, topics } = view;
   switch (subject.kind) {
@@ -76,7 +76,7 @@ export function configRows(view: Configured, subject: ConfigSubject): readonly C
   }
 }
 
-/** Throttles stand there too, though Kafka does not tell of them before they are set. */
+/** Returns a broker's config rows, including throttles, which Kafka describes only after they are set. */
 function brokerRows(sources: BrokerConfigSources, timing: ConfigTexts): readonly ConfigRow[] {
   const told = describeBrokerConfigs(sources);
   const rows = told.map((config) => rowOf(config, 'broker', timing));
@@ -94,20 +94,20 @@ function brokerRows(sources: BrokerConfigSources, timing: ConfigTexts): readonly
   return [...rows.map((row) => (row.value === null ? { ...row, from: standInOf(row, rows) } : row)), ...throttles];
 }
 
-/** `log.retention.hours` counts while there is no `log.retention.ms`. */
+/** Returns the synonym that applies to an unset config, such as `log.retention.hours` for `log.retention.ms`. */
 function standInOf({ name }: ConfigRow, rows: readonly ConfigRow[]): string | null {
   return (
     brokerConfigSynonyms(name).find((synonym) => rows.some((row) => row.name === synonym && row.value !== null)) ?? null
   );
 }
 
-/** What a broker without values of its own goes by. */
+/** Returns the config sources of a broker that has no per-broker values. */
 export function clusterSources({ brokers }: ConfigsView): BrokerConfigSources {
   const sources = brokers[0]?.sources ?? { staticConfigs: {}, dynamicDefaultConfigs: {}, dynamicBrokerConfigs: {} };
   return { ...sources, staticConfigs: withoutIdentity(sources.staticConfigs), dynamicBrokerConfigs: {} };
 }
 
-/** Configs that tell one broker from another. */
+/** The configs that identify an individual broker. */
 const IDENTITY = ['broker.id', 'node.id', 'broker.rack', 'listeners'];
 
 function withoutIdentity(texts: ConfigTexts): ConfigTexts {
@@ -171,7 +171,7 @@ function clientRows({ clients, timing }: ConfigsView, name: string): readonly Co
     });
 }
 
-/** The command that sets one config of the subject, or with null takes it back. Clients take none. */
+/** Returns the command that sets a config, or removes it if `value` is null. Client configs cannot be altered. */
 export function alterationOf(subject: ConfigSubject, name: string, value: string | null): Command {
   const entity =
     subject.kind === 'topic'
@@ -180,12 +180,12 @@ export function alterationOf(subject: ConfigSubject, name: string, value: string
   return { type: 'alterConfig', ...entity, ...(value === null ? { remove: [name] } : { set: { [name]: value } }) };
 }
 
-/** Whether the value in force is the subject's own, so that it can be taken back there. */
+/** Returns whether the effective value is set on the subject itself, and so can be removed there. */
 export function isSetHere(row: ConfigRow, subject: ConfigSubject): boolean {
   return row.source === subject.kind && row.from === null;
 }
 
-/** Values to pick from, where Kafka takes few; null where one is typed. */
+/** Returns the allowed values of a boolean or enum config, or null for free text. */
 export function choicesOf({ type, valid, value }: ConfigRow): readonly string[] | null {
   if (type === 'BOOLEAN') return ['true', 'false'];
   const words = type === 'STRING' ? /^\[([\w-]+(?:, [\w-]+)*)\]$/.exec(valid ?? '')?.[1]?.split(', ') : undefined;

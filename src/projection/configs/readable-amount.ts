@@ -1,4 +1,4 @@
-/** A config's number in a unit that a person thinks in. */
+/** A config value in a human-readable unit. */
 export interface ReadableAmount {
   readonly count: number;
   readonly unit: 'days' | 'hours' | 'minutes' | 'seconds' | 'KiB' | 'MiB' | 'GiB' | 'unlimited';
@@ -17,7 +17,10 @@ const SIZES = [
 ] as const;
 const LONG_MAX = '9223372036854775807';
 
-/** 604800000 of `retention.ms` are 7 days; null where the number is plain enough, or no amount of time or bytes. */
+/**
+ * Converts a duration or size to a larger unit, such as 604800000 ms to 7 days. Returns null for small values and for
+ * other configs.
+ */
 export function readableAmount(name: string, value: string): ReadableAmount | null {
   if (value === LONG_MAX) return { count: 0, unit: 'unlimited' };
   const units = name.endsWith('.ms') ? TIMES : /(\.bytes|\.size|buffer\.memory)$/.test(name) ? SIZES : null;

@@ -3,18 +3,18 @@ import { ASSIGNORS } from '../../engine/client/assignors/assignors.ts';
 import type { GroupView } from './groups-view.ts';
 import type { TopicView } from '../view.ts';
 
-/** What an assignor makes of a group, and what it moves when the group changes. */
+/** How an assignor would distribute a group's partitions, and how many it would move when membership changes. */
 export interface AssignorOutlook {
   readonly name: AssignorName;
-  /** Class name, as `partition.assignment.strategy` wants it. */
+  /** The class name for `partition.assignment.strategy`. */
   readonly strategy: string;
-  /** Partitions a member, the most first. */
+  /** The partition count of each member, in descending order. */
   readonly spread: readonly number[];
-  /** How many partitions change hands; of those that leave with a member only the others count. */
+  /** The number of partitions that move when a member joins. */
   readonly movedByJoin: number;
-  /** Null: there would be nobody left. */
+  /** The number of partitions that move when a member leaves, excluding its own. Null if it is the only member. */
   readonly movedByLeave: number | null;
-  /** Members keep reading what they keep while the group rebalances. */
+  /** Whether members keep consuming their retained partitions during a rebalance. */
   readonly isCooperative: boolean;
 }
 
@@ -26,7 +26,10 @@ const STRATEGIES: Readonly<Record<AssignorName, string>> = {
 };
 const NEWCOMER = 'zz-newcomer';
 
-/** The group as it is under each assignor, then with one member more, then with its first one gone. Every member reads all topics of the group. */
+/**
+ * Runs each assignor on the group as it is, with one member added, and with its first member removed. Every member is
+ * assumed to subscribe to all of the group's topics.
+ */
 export function compareAssignors(group: GroupView, topics: readonly TopicView[]): readonly AssignorOutlook[] {
   const names = [...new Set(group.offsets.map((offset) => offset.topic))];
   const counts = new Map(
@@ -46,7 +49,7 @@ export function compareAssignors(group: GroupView, topics: readonly TopicView[])
           generation,
         }));
       const first = assign(counts, subscribe(before, 1));
-      // A cooperative assignor first takes away, and gives in a second rebalance.
+      // A cooperative assignor revokes partitions in one rebalance and assigns them in a second.
       return protocols.includes('COOPERATIVE') ? assign(counts, subscribe(first, 2)) : first;
     };
     const now = settle(memberIds, new Map());
@@ -62,7 +65,7 @@ export function compareAssignors(group: GroupView, topics: readonly TopicView[])
   });
 }
 
-/** How many partitions have another owner. */
+/** Counts the partitions whose owner changed. */
 function moved(before: Assignment, after: Assignment): number {
   const owners = new Map<string, string>();
   for (const [id, partitions] of before)

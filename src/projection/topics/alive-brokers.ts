@@ -2,7 +2,7 @@ import type { BrokerId } from '../../engine/kernel/units.ts';
 import type { View } from '../view.ts';
 import { isAtWork } from '../standing.ts';
 
-/** The brokers that ZooKeeper has; while it says nothing, those whose process runs. */
+/** Returns the brokers registered in ZooKeeper, or the running brokers if ZooKeeper is unavailable. */
 export function aliveBrokers({ truth, brokers }: Pick<View, 'truth' | 'brokers'>): readonly BrokerId[] {
   return truth.known
     ? truth.liveBrokers

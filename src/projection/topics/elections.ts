@@ -2,22 +2,27 @@ import type { BrokerId } from '../../engine/kernel/units.ts';
 import type { BrokerView, PartitionView, ReplicaView, View } from '../view.ts';
 import { aliveBrokers } from './alive-brokers.ts';
 
-/** What an election would come to as things stand, said before it is held. */
+/** The predicted outcomes of a preferred and an unclean election in the current state. */
 export interface ElectionOutlook {
   readonly preferred: { readonly brokerId: BrokerId; readonly outcome: 'leads' | 'free' | 'refused' };
   readonly unclean: UncleanOutlook;
 }
 
 export type UncleanOutlook =
-  /** The leader is alive: Kafka holds no election. */
+  /** The leader is alive, so Kafka holds no election. */
   | { readonly outcome: 'notNeeded'; readonly brokerId: BrokerId }
-  /** A member of the ISR is alive and takes over; nothing is lost. */
+  /** A live ISR member becomes leader, and no records are lost. */
   | { readonly outcome: 'inSync'; readonly brokerId: BrokerId }
   | { readonly outcome: 'nobody' }
-  /** So many committed records at least the new leader lacks: a dead broker's disk knows its last checkpoint only. */
+  /**
+   * `lostCount` is a lower bound on the committed records lost, because a stopped broker's disk has only its last
+   * checkpoint.
+   */
   | { readonly outcome: 'unclean'; readonly brokerId: BrokerId; readonly lostCount: number };
 
-/** By the rules of the controller: the first replica that is alive and in sync leads, and only without one the first that is alive. */
+/**
+ * Predicts elections with the controller's rules: the first live in-sync replica wins, or else the first live replica.
+ */
 export function electionOutlook(view: Pick<View, 'brokers' | 'truth'>, partition: PartitionView): ElectionOutlook {
   const { brokers } = view;
   const alive = aliveBrokers(view);
@@ -40,7 +45,7 @@ function uncleanOutlook(
   if (inSync !== undefined) return { outcome: 'inSync', brokerId: inSync };
   const [next] = alive;
   if (next === undefined) return { outcome: 'nobody' };
-  // A log end in the ISR promises nothing while the ISR is too small; a high watermark, wherever it is still known, does.
+  // Use the highest known high watermark. Records above it are not committed if the ISR was too small.
   const committed = Math.max(0, ...replicas.flatMap((id) => replicaOn(brokers, id, partition)?.highWatermark ?? []));
   const own = replicaOn(brokers, next, partition);
   return {

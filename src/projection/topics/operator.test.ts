@@ -11,7 +11,7 @@ import { electionOutlook } from './elections.ts';
 import { leavesSomeWithoutRack, rackForNewBroker, rackSpread } from './rack-spread.ts';
 import { latestMove, planMove } from './reassignment.ts';
 
-/** A run with what the page would know of it. */
+/** Starts a run and provides its current view. */
 function watched(scenario: Scenario): { readonly player: Player; view(): View } {
   let events: readonly EventView[] = [];
   const player = newPlayer(scenario, {
@@ -29,8 +29,8 @@ function partitionOf(view: View, key: string): PartitionView {
 const ADD_4: Command = { type: 'addBroker', brokerId: 4, rack: 'b' };
 const FAR = firstLook.cluster.brokers.map((broker) => ({ ...broker, rack: 'a' }));
 
-describe('moving replicas', () => {
-  test('what is said before it comes true: who comes copies first, who goes leaves last, in three epochs', () => {
+describe('replica reassignment', () => {
+  test('matches its plan: adds the new replica first and removes the old one last, in three epochs', () => {
     const { player, view } = watched({
       ...firstLook,
       cluster: { ...firstLook.cluster, brokers: FAR },
@@ -78,13 +78,13 @@ describe('moving replicas', () => {
   });
 });
 
-describe('an election', () => {
+describe('election preview', () => {
   const kill = (machine: string, atMs: number): Scenario['commands'][number] => ({
     atMs,
     command: { type: 'killProcess', machine },
   });
 
-  test('an unclean one costs what was said before: committed records that the new leader lacks', () => {
+  test('predicts how many committed records an unclean election loses', () => {
     const { player, view } = watched({
       ...firstLook,
       cluster: {
@@ -121,7 +121,7 @@ describe('an election', () => {
   });
 });
 
-test('records that too small an ISR took are not called committed', () => {
+test('does not count records appended below min.insync.replicas as committed', () => {
   const kill = (machine: string, atMs: number): Scenario['commands'][number] => ({
     atMs,
     command: { type: 'killProcess', machine },
@@ -148,7 +148,7 @@ test('records that too small an ISR took are not called committed', () => {
 });
 
 describe('racks', () => {
-  test('a topic shows on how many racks each partition is, and which are on one alone', () => {
+  test('reports how many racks each partition spans, and which partitions are on a single rack', () => {
     const { player, view } = watched({
       ...firstLook,
       cluster: {
@@ -173,13 +173,13 @@ describe('racks', () => {
     expect([leavesSomeWithoutRack(brokers, 'b'), leavesSomeWithoutRack(brokers, '')]).toEqual([false, true]);
   });
 
-  test('a cluster without racks is offered none for a new broker', () => {
+  test('suggests no rack for a new broker in a cluster without racks', () => {
     const brokers = [{ rack: null }, { rack: null }];
     expect(rackForNewBroker(brokers)).toBe('');
     expect([leavesSomeWithoutRack(brokers, ''), leavesSomeWithoutRack(brokers, 'a')]).toEqual([false, true]);
   });
 
-  test('a partition may have a replica on a broker that nobody knows; the others lead and are shown', () => {
+  test('shows a partition that has a replica on an unknown broker, led by another replica', () => {
     const { player, view } = watched({
       ...firstLook,
       commands: [{ atMs: 20_000, command: { type: 'createTopic', topic: 'odd', assignment: { 0: [9, 2] } } }],
@@ -189,7 +189,7 @@ describe('racks', () => {
   });
 });
 
-test('a topic that is being deleted says whom it waits for', () => {
+test('lists the brokers that a topic deletion is waiting for', () => {
   const { player, view } = watched({
     ...firstLook,
     commands: [

@@ -1,25 +1,25 @@
 import type { BrokerId } from '../../engine/kernel/units.ts';
 import type { BrokerOutline, PartitionView } from '../view.ts';
 
-/** Replicas of a topic by the rack of their broker. */
+/** A topic's replicas grouped by rack. */
 export interface RackSpread {
-  /** In order; null, the last one, stands for brokers without a rack. */
+  /** Sorted. A final null represents the brokers without a rack. */
   readonly racks: readonly (string | null)[];
   readonly rows: readonly SpreadRow[];
-  /** Partitions with several replicas on a single rack. */
+  /** The partitions that have several replicas, all on one rack. */
   readonly poor: readonly string[];
-  /** On so many racks is every partition. */
+  /** The smallest number of racks that any partition spans. */
   readonly leastRacks: number;
 }
 
 export interface SpreadRow {
   readonly key: string;
   readonly leader: BrokerId | null;
-  /** For each rack of the spread. */
+  /** The replicas on each rack, in the order of `RackSpread.racks`. */
   readonly replicas: readonly (readonly BrokerId[])[];
 }
 
-/** Null where no broker has a rack, or there is no such topic. */
+/** Returns a topic's replicas by rack, or null if no broker has a rack or the topic does not exist. */
 export function rackSpread(
   brokers: readonly BrokerOutline[],
   partitions: readonly PartitionView[],
@@ -35,7 +35,7 @@ export function rackSpread(
     leader,
     replicas: racks.map((rack) => replicas.filter((id) => (rackOf.get(id) ?? null) === rack)),
   }));
-  // Where a broker without a rack stands, nobody knows.
+  // A broker without a rack could be on any rack.
   const isKnown = (row: SpreadRow): boolean => row.replicas.every((ids, i) => racks[i] !== null || ids.length === 0);
   const rackCount = (row: SpreadRow): number =>
     row.replicas.filter((ids, i) => racks[i] !== null && ids.length > 0).length;
@@ -49,7 +49,10 @@ export function rackSpread(
   };
 }
 
-/** For a broker that comes: the rack with the fewest brokers, so that Kafka can go on placing replicas; empty where no broker has one. */
+/**
+ * Suggests the rack with the fewest brokers for a new broker, or an empty string if there are no racks. Kafka cannot
+ * place replicas while only some brokers have a rack.
+ */
 export function rackForNewBroker(brokers: readonly Pick<BrokerOutline, 'rack'>[]): string {
   const counts = new Map<string, number>();
   for (const { rack } of brokers) if (rack !== null) counts.set(rack, (counts.get(rack) ?? 0) + 1);
@@ -59,7 +62,7 @@ export function rackForNewBroker(brokers: readonly Pick<BrokerOutline, 'rack'>[]
   return fewest?.[0] ?? '';
 }
 
-/** Whether some brokers have a rack and some have none once this one (without a rack: empty) is there. */
+/** Returns whether only some brokers would have a rack after adding one on rack `added` (empty for none). */
 export function leavesSomeWithoutRack(brokers: readonly Pick<BrokerOutline, 'rack'>[], added: string): boolean {
   const racks = [...brokers.map(({ rack }) => rack), added === '' ? null : added];
   return racks.includes(null) && racks.some((rack) => rack !== null);

@@ -1,16 +1,16 @@
 import type { BrokerId, LeaderEpoch } from '../../engine/kernel/units.ts';
 import type { BrokerView, EventView, PartitionView } from '../view.ts';
 
-/** What moving a partition to `target` would mean, said before it is asked for. */
+/** A preview of reassigning a partition to a target replica list. */
 export interface MovePlan {
   readonly comes: readonly BrokerId[];
   readonly goes: readonly BrokerId[];
   readonly isSame: boolean;
-  /** Those that would come and are not alive: with them Kafka refuses the move. */
+  /** New replicas on offline brokers, which make Kafka reject the reassignment. */
   readonly refused: readonly BrokerId[];
-  /** Those that have it already, shall keep it and are not alive: the move waits for them. */
+  /** Existing replicas on offline brokers that stay in the target. The reassignment waits for them. */
   readonly awaited: readonly BrokerId[];
-  /** The one rack that all of several replicas would be on; null when there are more, or none is known. */
+  /** The rack of all target replicas, if there are several and they share one. Otherwise null. */
   readonly onlyRack: string | null;
 }
 
@@ -33,15 +33,15 @@ export function planMove(
   };
 }
 
-/** A move that is under way, or was done lately: told by what the controller did. */
+/** An ongoing or completed reassignment, reconstructed from the controller's events. */
 export interface Move {
   readonly comes: readonly BrokerId[];
   readonly goes: readonly BrokerId[];
   readonly isDone: boolean;
-  /** It was a move back to where the replicas had been: nobody comes, nobody goes. */
+  /** Whether the reassignment restored the original replicas, adding and removing none. */
   readonly isTakenBack: boolean;
   readonly endedUs: number | null;
-  /** The leader epochs that it took, in order. */
+  /** The leader epochs that the reassignment used, in order. */
   readonly epochs: readonly MoveEpoch[];
 }
 
@@ -54,7 +54,7 @@ export interface MoveEpoch {
     | { readonly type: 'leaves'; readonly brokers: readonly BrokerId[] };
 }
 
-/** The latest move of a partition, from what was told since it began; null when there was none. */
+/** Returns a partition's latest reassignment, or null if it has had none. */
 export function latestMove(
   events: readonly EventView[],
   { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
@@ -86,7 +86,7 @@ export function latestMove(
   };
 }
 
-/** An event of the controller that raised the leader epoch; others are no step of the move. */
+/** Returns the reassignment step for a controller event that raised the leader epoch, or null for other events. */
 function stepOf(event: EventView['event']): MoveEpoch | null {
   switch (event.type) {
     case 'LeaderEpochRaised':

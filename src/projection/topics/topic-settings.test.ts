@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { EMPTY_VIEW, type ConfigsView } from '../view.ts';
 import { alterCommand, otherLines, parseLines, valueWithoutOverride } from './topic-settings.ts';
 
-describe("the form of a topic's settings", () => {
-  test('asks for what is different only: set, changed, taken back', () => {
+describe('the topic settings form', () => {
+  test('sends only the configs that were added, changed or removed', () => {
     const before = { 'retention.ms': '1000', 'segment.bytes': '2048', 'flush.ms': '5' };
     expect(
       alterCommand('orders', before, {
@@ -22,7 +22,7 @@ describe("the form of a topic's settings", () => {
     expect(alterCommand('orders', {}, { 'retention.ms': '' })).toBeNull();
   });
 
-  test('lines are read as typed; a name without a value goes to Kafka, which refuses it', () => {
+  test('parses name=value lines, and passes a name without a value to Kafka for validation', () => {
     expect(parseLines(' flush.ms = 5\n\nno.such\na=b=c')).toEqual({ 'flush.ms': '5', 'no.such': '', a: 'b=c' });
     expect(alterCommand('orders', {}, parseLines('no.such'))).toEqual({
       type: 'alterConfig',
@@ -34,7 +34,7 @@ describe("the form of a topic's settings", () => {
     );
   });
 
-  test("shows what is in force without an override: the broker's value, or Kafka's", () => {
+  test("shows the broker's value or Kafka's default for a config without an override", () => {
     const of = (staticConfigs: Readonly<Record<string, string>>): ConfigsView => ({
       ...EMPTY_VIEW.configs,
       brokers: [

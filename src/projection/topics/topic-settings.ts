@@ -3,7 +3,7 @@ import { describeTopicConfigs } from '../../engine/configs/describe-configs.ts';
 import type { ConfigsView } from '../view.ts';
 import { clusterSources } from '../configs/config-rows.ts';
 
-/** The topic configs that the form shows, in the order in which one meets them; any other goes into the free lines. */
+/** The topic configs that have their own form field, in display order. Others are entered as free text. */
 export const SHOWN_CONFIGS = [
   'segment.bytes',
   'retention.ms',
@@ -16,21 +16,21 @@ export const SHOWN_CONFIGS = [
 ] as const;
 export type ShownConfig = (typeof SHOWN_CONFIGS)[number];
 
-/** Values to pick from, where Kafka takes few. */
+/** The allowed values of enum configs. */
 export const CHOICES: Readonly<Partial<Record<ShownConfig, readonly string[]>>> = {
   'cleanup.policy': ['delete', 'compact', 'compact,delete'],
   'compression.type': ['producer', 'uncompressed', 'gzip', 'snappy', 'lz4', 'zstd'],
 };
 
-/** What the form holds, as typed: Kafka judges it, not the form. Empty: no override. */
+/** The form's values as typed. Kafka validates them, not the form. An empty string means no override. */
 export type TopicSettings = Readonly<Record<string, string>>;
 
-/** What is in force without an override: the broker's config that stands for it, else Kafka's default. */
+/** Returns the value that applies without an override: the corresponding broker config, or else Kafka's default. */
 export function valueWithoutOverride(name: ShownConfig, configs: ConfigsView): string {
   return describeTopicConfigs({}, clusterSources(configs)).find((config) => config.name === name)?.value ?? '';
 }
 
-/** The overrides that the form's fields have no place for, as lines `name=value`. */
+/** Formats the overrides that have no form field as `name=value` lines. */
 export function otherLines(overrides: TopicSettings): string {
   return Object.entries(overrides)
     .filter(([name]) => !SHOWN_CONFIGS.some((shown) => shown === name))
@@ -38,7 +38,7 @@ export function otherLines(overrides: TopicSettings): string {
     .join('\n');
 }
 
-/** Lines `name=value`; a line without `=` is a name without a value, which Kafka refuses by name. */
+/** Parses `name=value` lines. A line without `=` gets an empty value, so that Kafka's error names it. */
 export function parseLines(lines: string): TopicSettings {
   const settings: Record<string, string> = {};
   for (const line of lines.split('\n')) {
@@ -48,7 +48,7 @@ export function parseLines(lines: string): TopicSettings {
   return settings;
 }
 
-/** The command that makes `after` of `before`; null when nothing is different. */
+/** Returns the command that changes `before` into `after`, or null if they are equal. */
 export function alterCommand(topic: string, before: TopicSettings, after: TopicSettings): Command | null {
   const set: Record<string, string> = {};
   for (const [name, value] of Object.entries(after)) if (value !== '' && before[name] !== value) set[name] = value;
@@ -64,7 +64,7 @@ export function alterCommand(topic: string, before: TopicSettings, after: TopicS
   };
 }
 
-/** Names typed by hand without a value are sent as they are: an empty field of the form is no such name. */
+/** Returns the free-text names that have no value. Unlike empty form fields, they are sent as they are. */
 function parsedWithoutValue(settings: TopicSettings): TopicSettings {
   return Object.fromEntries(
     Object.entries(settings).filter(([name, value]) => value === '' && !SHOWN_CONFIGS.some((shown) => shown === name)),

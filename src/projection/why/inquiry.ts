@@ -14,7 +14,7 @@ import type { WhyFact, WhyStep } from './why-view.ts';
 export interface Inquiry {
   readonly world: World;
   readonly view: View;
-  /** All trace records accepted by `isNarrated` since the start of the run, in order. */
+  /** The trace records behind `View.events`, from the start of the run, in order. */
   readonly told: readonly TraceRecord[];
   /** Acknowledged records that the invariant checker found to be lost. */
   readonly lost: readonly Forfeit[];
