@@ -4,7 +4,7 @@ import { invalidValue, type ConfigDef, type ConfigTexts } from './config-def.ts'
 import { numberConfig, standInFor } from './effective-configs.ts';
 import { judgeConfig } from './judge-config.ts';
 
-/** Which config is at fault, and Kafka's words for it. */
+/** An invalid config's name, and Kafka's error message for it. */
 export interface ConfigProblem {
   readonly name: string;
   readonly reason: string;
@@ -12,7 +12,7 @@ export interface ConfigProblem {
 
 const MEGABYTE = 1_048_576;
 
-/** The first value that Kafka does not take, in its order of definition. Names that it does not know are taken. */
+/** Returns the first invalid value in Kafka's definition order, or null. Unknown names are accepted. */
 export function valueProblem(table: readonly ConfigDef[], texts: ConfigTexts): ConfigProblem | null {
   for (const def of table) {
     const text = texts[def.name];
@@ -22,7 +22,10 @@ export function valueProblem(table: readonly ConfigDef[], texts: ConfigTexts): C
   return null;
 }
 
-/** Why a broker would not start with these configs, each of which is sound by itself (KafkaConfig.validateValues). */
+/**
+ * Returns the conflict between individually valid configs that would stop a broker from starting, or null
+ * (KafkaConfig.validateValues).
+ */
 export function brokerConflict(texts: ConfigTexts): ConfigProblem | null {
   const number = (name: string): number => numberConfig('broker', name, texts);
   const time = (topicConfig: string): number =>
@@ -68,8 +71,8 @@ const SSL_STORES =
   /^ssl\.(key(store\.(type|location|password|certificate\.chain|key)|\.password)|truststore\.(type|location|password|certificates))$/;
 
 /**
- * Why a running broker does not take these configs, for itself alone or for the whole cluster (DynamicBrokerConfig.validate); null when it does.
- * `before` and `after` are all that would be in force.
+ * Returns the error for a per-broker or cluster-wide dynamic config update, or null (DynamicBrokerConfig.validate).
+ * `before` and `after` are the full effective configs.
  */
 export function dynamicConfigProblem(
   props: ConfigTexts,
@@ -94,20 +97,23 @@ export function dynamicConfigProblem(
     : `Invalid value org.apache.kafka.common.config.ConfigException: ${reason} for configuration Invalid dynamic configuration`;
 }
 
-/** As Scala prints a set of keys of java.util.Properties, which come in the order of their hashes (exact for up to twelve configs). */
+/**
+ * Formats names as Scala prints the key set of a java.util.Properties, in hash order. The order is exact for up to
+ * twelve configs.
+ */
 function printSet(names: readonly string[]): string {
   const slots = names.map((name) => ({ name, slot: slotOf(name) })).sort((a, b) => a.slot - b.slot);
   return `${names.length > 4 ? 'HashSet' : 'Set'}(${slots.map(({ name }) => name).join(', ')})`;
 }
 
-/** Which of 16 slots a key has in Java's ConcurrentHashMap. */
+/** Returns a key's bucket in a Java ConcurrentHashMap of size 16. */
 function slotOf(key: string): number {
   let hash = 0;
   for (let i = 0; i < key.length; i++) hash = (Math.imul(hash, 31) + key.charCodeAt(i)) | 0;
   return (hash ^ (hash >>> 16)) & 15;
 }
 
-/** What parts of a running broker say to their new values (BrokerReconfigurable.validateReconfiguration). */
+/** Runs the checks of a running broker's reconfigurable components (BrokerReconfigurable.validateReconfiguration). */
 function reconfigurationProblem(before: ConfigTexts, after: ConfigTexts): string | null {
   for (const name of POOLS) {
     const [was, will] = [numberConfig('broker', name, before), numberConfig('broker', name, after)];
@@ -125,7 +131,7 @@ function reconfigurationProblem(before: ConfigTexts, after: ConfigTexts): string
   return localRetentionProblem(after);
 }
 
-/** Tiered storage keeps no more on the broker's disk than there is at all (DynamicLogConfig). */
+/** Checks that tiered storage's local retention does not exceed the total retention (DynamicLogConfig). */
 function localRetentionProblem(texts: ConfigTexts): string | null {
   const retentionMs = Number(standInFor(required(findConfig('topic', 'retention.ms'), 'retention.ms'), texts).text);
   const problem = (local: string, all: { readonly name: string; readonly value: number }): string | null => {

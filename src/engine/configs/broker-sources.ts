@@ -2,8 +2,9 @@ import { findConfig } from './config-tables.ts';
 import type { ConfigTexts } from './config-def.ts';
 
 /**
- * Where a broker's configs come from (DynamicBrokerConfig): its own file; what the whole cluster was given while it ran (`/config/brokers/<default>`),
- * which is stronger; and what this broker alone was given (`/config/brokers/1`), which is strongest. Below all are Kafka's defaults.
+ * The layers of a broker's configs (DynamicBrokerConfig). From lowest to highest precedence, they are Kafka's defaults,
+ * the static file, the dynamic cluster default (`/config/brokers/<default>`) and the dynamic per-broker configs
+ * (`/config/brokers/1`).
  */
 export interface BrokerConfigSources {
   readonly staticConfigs: ConfigTexts;
@@ -11,7 +12,7 @@ export interface BrokerConfigSources {
   readonly dynamicBrokerConfigs: ConfigTexts;
 }
 
-/** ConfigEntry.ConfigSource; as numbers in DescribeConfigs. */
+/** ConfigEntry.ConfigSource. DescribeConfigs encodes it as a number. */
 export type ConfigSource =
   | 'DYNAMIC_TOPIC_CONFIG'
   | 'DYNAMIC_BROKER_CONFIG'
@@ -21,12 +22,15 @@ export type ConfigSource =
 
 export interface ConfigSynonym {
   readonly name: string;
-  /** Null: Kafka keeps it to itself, as it might be a secret. */
+  /** Null if the value is sensitive. */
   readonly value: string | null;
   readonly source: ConfigSource;
 }
 
-/** Names that mean one config in several units, the strongest first (DynamicBrokerConfig.brokerConfigSynonyms). */
+/**
+ * Groups of names for the same config in different units, in order of precedence
+ * (DynamicBrokerConfig.brokerConfigSynonyms).
+ */
 const UNITS: readonly (readonly string[])[] = [
   ['log.roll.ms', 'log.roll.hours'],
   ['log.roll.jitter.ms', 'log.roll.jitter.hours'],
@@ -38,7 +42,7 @@ export function brokerConfigSynonyms(name: string): readonly string[] {
   return name === FLUSH[0] ? FLUSH : (UNITS.find((names) => names.includes(name)) ?? [name]);
 }
 
-/** What is in force over Kafka's defaults. A value given while the broker runs takes the place of all its synonyms, whatever their unit. */
+/** Merges the config layers, without Kafka's defaults. A dynamic value replaces all its synonyms in lower layers. */
 export function effectiveBrokerConfigs({
   staticConfigs,
   dynamicDefaultConfigs,
@@ -54,7 +58,7 @@ function overridden(below: ConfigTexts, above: ConfigTexts): ConfigTexts {
   return { ...Object.fromEntries(Object.entries(below).filter(([name]) => !replaced.includes(name))), ...above };
 }
 
-/** Every value that a config has somewhere, the one in force first (ConfigHelper.configSynonyms). */
+/** Returns a config's values from all layers, with the effective one first (ConfigHelper.configSynonyms). */
 export function configSynonyms(sources: BrokerConfigSources, name: string): readonly ConfigSynonym[] {
   const names = brokerConfigSynonyms(name);
   const found: ConfigSynonym[] = [];
@@ -73,13 +77,13 @@ export function configSynonyms(sources: BrokerConfigSources, name: string): read
   return first < 0 ? [] : found.slice(first);
 }
 
-/** A password, or a name that Kafka does not know and that might hold one (KafkaConfig.maybeSensitive). */
+/** Returns whether a config is a password or is unknown, in which case it might be one (KafkaConfig.maybeSensitive). */
 export function isSensitive(name: string): boolean {
   const def = findConfig('broker', name);
   return def === undefined || def.type === 'PASSWORD';
 }
 
-/** Not part of KafkaConfig: without a value there is none. */
+/** Returns whether a config is a dynamic-only throttle. These are not part of KafkaConfig and report no default. */
 export function isThrottle(name: string): boolean {
   return findConfig('broker', name)?.update === 'dynamic-only';
 }

@@ -14,20 +14,22 @@ export interface ConfigDef {
   readonly type: ConfigType;
   /** Kafka's default; null where there is none. */
   readonly defaultText: string | null;
-  /** Which values of its type are valid, as Kafka's documentation has it: `[1,...]`, `[compact, delete]`; null: all. */
+  /**
+   * The valid values as Kafka documents them, such as `[1,...]` or `[compact, delete]`. Null means any value of the
+   * type.
+   */
   readonly valid: string | null;
   /**
-   * For configs of brokers: whether a running broker takes another value, for itself alone or from the whole cluster too. Throttles are
-   * `dynamic-only`: a server's file has no place for them.
+   * How a broker config can be updated at run time. Throttles are `dynamic-only` and cannot be set in the static file.
    */
   readonly update?: 'read-only' | 'per-broker' | 'cluster-wide' | 'dynamic-only';
-  /** Kafka keeps it out of its documentation and of DescribeConfigs. */
+  /** Hidden from Kafka's documentation and from DescribeConfigs. */
   readonly internal?: true;
-  /** For configs of topics: the broker configs that stand in for one that is not set, strongest first. */
+  /** The broker configs that supply a topic config's default, in order of precedence. */
   readonly synonyms?: readonly ServerSynonym[];
 }
 
-/** A broker config that stands in for a topic config, with the factor that turns its unit into the topic config's. */
+/** A broker config that supplies a topic config's default. `factor` converts it to the topic config's unit. */
 export interface ServerSynonym {
   readonly name: string;
   readonly factor: number;
@@ -36,7 +38,10 @@ export interface ServerSynonym {
 export type ParsedValue =
   { readonly ok: true; readonly value: ConfigValue } | { readonly ok: false; readonly message: string };
 
-/** Parses one value as ConfigDef.parseType does; the message is ConfigException's. `Simplified:` any text names a class. */
+/**
+ * Parses a value like ConfigDef.parseType, with ConfigException's messages. `Simplified:` any string is accepted as a
+ * class name.
+ */
 export function parseConfigValue(name: string, type: ConfigType, text: string): ParsedValue {
   const trimmed = text.trim();
   switch (type) {
@@ -64,24 +69,26 @@ export function parseConfigValue(name: string, type: ConfigType, text: string): 
   }
 }
 
-/** ConfigException's sentence. */
+/** Formats a ConfigException message. */
 export function invalidValue(name: string, value: string, reason: string): string {
   return `Invalid value ${value} for configuration ${name}: ${reason}`;
 }
 
-/** A parsed value as Java prints it: lists in brackets, whole doubles with `.0`. */
+/** Formats a value as Java prints it, with lists in brackets and `.0` on integral doubles. */
 export function printConfigValue(value: ConfigValue, type: ConfigType): string {
   return typeof value === 'object' ? `[${value.join(', ')}]` : configValueText(value, type);
 }
 
-/** A parsed value as DescribeConfigs tells it (ConfigDef.convertToString). */
+/** Formats a value for DescribeConfigs (ConfigDef.convertToString). */
 export function configValueText(value: ConfigValue, type: ConfigType): string {
   if (typeof value === 'object') return value.join(',');
   if (type === 'DOUBLE' && typeof value === 'number') return doubleText(value);
   return value === MAX_LONG ? '9223372036854775807' : String(value);
 }
 
-/** Double.toString: `0.5`, `1.0`, and from ten million on and below a thousandth `1.0E7`. */
+/**
+ * Formats a number like Java's Double.toString, which uses scientific notation (`1.0E7`) outside [0.001, 10,000,000).
+ */
 function doubleText(value: number): string {
   const size = Math.abs(value);
   const withPoint = (digits: string): string => (digits.includes('.') ? digits : `${digits}.0`);
@@ -111,7 +118,7 @@ function parseLong(text: string): number | null {
   const digits = match?.[2];
   if (digits === undefined) return null;
   const limit = match?.[1] === '-' ? '9223372036854775808' : '9223372036854775807';
-  // Beyond 2^53 a number cannot tell these limits from their neighbours, so digits are compared as text.
+  // Digits are compared as text because numbers above 2^53 lose precision.
   if (digits.length > limit.length || (digits.length === limit.length && digits > limit)) return null;
   return Number(text);
 }

@@ -6,10 +6,13 @@ import {
   TOPIC_DEFINITIONS,
 } from './generated/kafka-configs.ts';
 
-/** Whom a config is for. A name may mean something else for another: `request.timeout.ms`, `compression.type`. */
+/**
+ * The component that a config belongs to. Some names, such as `compression.type`, have different definitions for
+ * different owners.
+ */
 export type ConfigOwner = 'broker' | 'topic' | 'producer' | 'consumer';
 
-/** Every config of Kafka 3.9.1, in its order of definition: values are judged in this order. */
+/** Every config of Kafka 3.9.1, in definition order, which is also the validation order. */
 export const CONFIG_TABLES: Readonly<Record<ConfigOwner, readonly ConfigDef[]>> = {
   broker: BROKER_DEFINITIONS,
   topic: TOPIC_DEFINITIONS,
@@ -27,7 +30,7 @@ const NAMED: Readonly<Record<ConfigOwner, ReadonlyMap<string, ConfigDef>>> = {
   consumer: byName(CONSUMER_DEFINITIONS),
 };
 
-/** The definition of a config, or undefined for a name that Kafka does not know there. */
+/** Returns a config's definition, or undefined if the owner has no config of that name. */
 export function findConfig(owner: ConfigOwner, name: string): ConfigDef | undefined {
   return NAMED[owner].get(name);
 }

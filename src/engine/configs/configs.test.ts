@@ -13,7 +13,7 @@ const judged = (owner: ConfigOwner, name: string, text: string): string | null =
   return def === undefined ? 'unknown' : judgeConfig(def, text);
 };
 
-describe('a value', () => {
+describe('config validation', () => {
   test.each<[ConfigOwner, string, string, string | null]>([
     ['broker', 'log.message.format.version', '2.8.1', null],
     [
@@ -47,7 +47,7 @@ describe('a value', () => {
     expect(judged(owner, name, text)).toBe(message);
   });
 
-  test('every default is valid, and a broker starts with all of them', () => {
+  test('accepts every default, individually and together', () => {
     const owners: readonly ConfigOwner[] = ['broker', 'topic', 'producer', 'consumer'];
     for (const owner of owners)
       for (const def of CONFIG_TABLES[owner])
@@ -56,7 +56,7 @@ describe('a value', () => {
     expect(CONFIG_TABLES.broker.length).toBeGreaterThan(300);
   });
 
-  test('values that do not fit one another', () => {
+  test('rejects conflicting values', () => {
     expect(brokerConflict({ 'log.cleaner.threads': '0' })?.reason).toBe('/ by zero');
     expect(brokerConflict({ 'log.retention.hours': '0' })).toEqual({
       name: 'log.retention.ms',
@@ -69,8 +69,8 @@ describe('a value', () => {
   });
 });
 
-describe('what is in force', () => {
-  test('a value given later takes the place of its synonyms', () => {
+describe('effective configs', () => {
+  test('let a higher layer replace a config and its synonyms', () => {
     const sources = {
       staticConfigs: { 'log.retention.ms': '1', 'log.roll.hours': '2', 'log.segment.bytes': '99' },
       dynamicDefaultConfigs: { 'log.segment.bytes': '88', 'log.roll.ms': '5' },
@@ -83,14 +83,14 @@ describe('what is in force', () => {
     });
   });
 
-  test("without any, it is Kafka's default", () => {
+  test("fall back to Kafka's defaults", () => {
     expect(numberConfig('broker', 'replica.lag.time.max.ms', {})).toBe(30_000);
     expect(configValue('broker', 'log.dirs', {})).toBeNull();
     expect(configValue('producer', 'acks', {})).toBe('all');
   });
 });
 
-/** Sources of the engine that may read configs, without tests and the tables themselves. */
+/** Returns the engine sources that may read configs, excluding tests and the config tables. */
 function sourcesBelow(folder: string): readonly { readonly path: string; readonly text: string }[] {
   return readdirSync(folder)
     .toSorted()
@@ -102,7 +102,7 @@ function sourcesBelow(folder: string): readonly { readonly path: string; readonl
     });
 }
 
-describe('the list of obeyed configs', () => {
+describe('the list of supported configs', () => {
   const engine = sourcesBelow(fileURLToPath(new URL('..', import.meta.url)).replace(/\/$/, ''));
   const readersOf: Readonly<Record<ConfigOwner, RegExp>> = {
     broker: /\/(broker|controller|process|log)\//,
@@ -114,12 +114,12 @@ describe('the list of obeyed configs', () => {
     engine.some(
       ({ path, text }) => readersOf[owner].test(path) && (text.includes(`'${name}'`) || text.includes(`${name}:`)),
     );
-  /** Read to be refused, or to be known without an effect; or by a name that is put together. */
+  /** These configs are read only to be rejected or ignored, or are read through a computed name. */
   const NOT_OBEYED = ['remote.storage.enable', 'remote.log.copy.disable', 'remote.log.delete.on.disable'];
   const BY_OTHER_NAME = ['compression.gzip.level', 'compression.lz4.level', 'compression.zstd.level'];
 
   test.each<ConfigOwner>(['broker', 'topic', 'producer', 'consumer'])(
-    'names what the engine reads for a %s, and nothing else',
+    'matches the %s configs that the engine reads',
     (owner) => {
       expect(engine.length).toBeGreaterThan(100);
       expect(obeyedConfigs(owner).length).toBeGreaterThan(10);

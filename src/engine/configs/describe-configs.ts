@@ -12,18 +12,18 @@ import type { ConfigDef, ConfigTexts, ConfigType } from './config-def.ts';
 import { CONFIG_TABLES, findConfig } from './config-tables.ts';
 import { normalized, standInFor } from './effective-configs.ts';
 
-/** One config as DescribeConfigs tells it (ConfigEntry). */
+/** One config in a DescribeConfigs response (ConfigEntry). */
 export interface DescribedConfig {
   readonly name: string;
-  /** In force. Null: there is none, or Kafka keeps it to itself. */
+  /** The effective value, or null if it is unset or sensitive. */
   readonly value: string | null;
   readonly source: ConfigSource;
-  /** A running broker takes no other value. */
+  /** True if the config cannot be updated dynamically. */
   readonly readOnly: boolean;
   readonly sensitive: boolean;
   /** Null for a name that Kafka does not know. */
   readonly type: ConfigType | null;
-  /** Every value that it has somewhere, the one in force first. */
+  /** The values from all layers, with the effective one first. */
   readonly synonyms: readonly ConfigSynonym[];
 }
 
@@ -37,7 +37,7 @@ export function describeBrokerConfigs(sources: BrokerConfigSources): readonly De
   return [...known, ...others].sort(compareTexts).map((name) => entryOf(name, texts, configSynonyms(sources, name)));
 }
 
-/** What the whole cluster was given while it ran: the configs of the broker without a name. */
+/** Describes the dynamic cluster-wide defaults, which Kafka exposes as the broker resource with an empty name. */
 export function describeClusterConfigs(sources: BrokerConfigSources): readonly DescribedConfig[] {
   const { dynamicDefaultConfigs } = sources;
   return Object.keys(dynamicDefaultConfigs)
@@ -68,7 +68,10 @@ function entryOf(name: string, texts: ConfigTexts, synonyms: readonly ConfigSyno
   };
 }
 
-/** All configs of a topic, sorted by name: its own, else what stands in for them at the broker that is asked. */
+/**
+ * Describes all configs of a topic, sorted by name. Those without an override take their value from the responding
+ * broker.
+ */
 export function describeTopicConfigs(overrides: ConfigTexts, sources: BrokerConfigSources): readonly DescribedConfig[] {
   const texts = effectiveBrokerConfigs(sources);
   return CONFIG_TABLES.topic

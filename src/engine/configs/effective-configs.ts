@@ -2,7 +2,9 @@ import { required } from '../kernel/assert.ts';
 import { findConfig, type ConfigOwner } from './config-tables.ts';
 import { configValueText, parseConfigValue, type ConfigDef, type ConfigTexts, type ConfigValue } from './config-def.ts';
 
-/** The value in force as Kafka reads it: what the texts say, else Kafka's default. Null where there is neither. The texts must have been judged. */
+/**
+ * Returns a config's parsed value, falling back to Kafka's default and then to null. `texts` must already be validated.
+ */
 export function configValue(owner: ConfigOwner, name: string, texts: ConfigTexts): ConfigValue | null {
   const def = required(findConfig(owner, name), `a ${owner} config called ${name}`);
   const text = texts[name] ?? def.defaultText;
@@ -20,7 +22,10 @@ export function flagConfig(owner: ConfigOwner, name: string, texts: ConfigTexts)
   return configValue(owner, name, texts) === true;
 }
 
-/** What a topic config is without an override: the strongest broker config that stands for it (`log.roll.ms`, `log.roll.hours`), else Kafka's default. */
+/**
+ * Returns a topic config's default: the highest-precedence broker synonym that is set (such as `log.roll.ms` or
+ * `log.roll.hours`), or else Kafka's default.
+ */
 export function standInFor(
   def: ConfigDef,
   brokerTexts: ConfigTexts,
@@ -29,13 +34,13 @@ export function standInFor(
     const text = brokerTexts[name];
     if (text === undefined) continue;
     const scaled = factor === 1 ? text : String(Number(text) * factor);
-    // Any negative time means that nothing is too old (KafkaConfig.logRetentionTimeMillis).
+    // Any negative retention means unlimited (KafkaConfig.logRetentionTimeMillis).
     return { text: def.name === 'retention.ms' && Number(scaled) < 0 ? '-1' : scaled, source: 'broker' };
   }
   return { text: def.defaultText ?? '', source: 'default' };
 }
 
-/** A text as Kafka tells it once it has read it: without blanks around it, lists without blanks between, whole doubles with `.0`. */
+/** Returns a value in Kafka's canonical form: trimmed, lists without spaces, and integral doubles with `.0`. */
 export function normalized(def: ConfigDef, text: string): string {
   const parsed = parseConfigValue(def.name, def.type, text);
   return parsed.ok ? configValueText(parsed.value, def.type) : text;

@@ -1,6 +1,6 @@
 import { invalidValue, parseConfigValue, printConfigValue, type ConfigDef, type ConfigValue } from './config-def.ts';
 
-/** Why Kafka does not take this text as the value of a config, in ConfigException's words; null when it does. */
+/** Returns the ConfigException message for an invalid value, or null if it is valid. */
 export function judgeConfig(def: ConfigDef, text: string): string | null {
   const parsed = parseConfigValue(def.name, def.type, text);
   if (!parsed.ok) return parsed.message;
@@ -8,18 +8,18 @@ export function judgeConfig(def: ConfigDef, text: string): string | null {
   if (valid === null) return null;
   const range = RANGE.exec(valid);
   if (range !== null) return outOfRange(def, parsed.value, { least: range[1] ?? '', most: range[2] });
-  // ValidList hands each element to ValidString, which then names that element.
+  // ValidList checks each element with ValidString, so the error names the element.
   const words = WORDS.exec(valid);
   if (words !== null) return notAmong(def, parsed.value, { words: words[2] ?? '', anyCase: words[1] !== undefined });
   const reason = SPECIAL[valid]?.(parsed.value, def.name) ?? null;
   return reason === null ? null : invalidValue(def.name, printConfigValue(parsed.value, type), reason);
 }
 
-/** `[1,...]`, `[0,...,1]`. */
+/** Matches ranges such as `[1,...]` and `[0,...,1]`. */
 const RANGE = /^\[(-?[\d.]+?),\.\.\.(?:,([\d.]+))?\]$/;
-/** `[compact, delete]`, `(case insensitive) [CONSUMER, CLASSIC]`. */
+/** Matches choices such as `[compact, delete]` and `(case insensitive) [CONSUMER, CLASSIC]`. */
 const WORDS = /^(\(case insensitive\) )?\[([\w.-]+(?:, [\w.-]+)*)\]$/;
-/** The versions of the protocol between brokers, of which short forms are valid too. */
+/** Identifies the list of inter-broker protocol versions, which also accepts short forms. */
 const FIRST_VERSION = '0.8.0, ';
 
 function outOfRange(
@@ -54,7 +54,10 @@ function notAmong(
   return null;
 }
 
-/** MetadataVersion.fromVersionString: `2.8` and `2.8.1` stand for the last one of 2.8. */
+/**
+ * Returns whether `text` names a version. Both `2.8` and `2.8.1` mean the latest 2.8 version
+ * (MetadataVersion.fromVersionString).
+ */
 function isVersion(text: string, versions: readonly string[]): boolean {
   const segments = text.split('.');
   const significant = text.startsWith('0.') ? 3 : 2;
@@ -68,7 +71,7 @@ function wrongVersion(def: ConfigDef, text: string): string {
 
 type Special = (value: ConfigValue, name: string) => string | null;
 
-/** Validators that are code in Kafka, by the words in which they describe themselves. */
+/** Kafka's custom validators, keyed by their descriptions. */
 const SPECIAL: Readonly<Record<string, Special>> = {
   '[1,...,9] or -1': (value) =>
     value === -1 || (Number(value) >= 1 && Number(value) <= 9) ? null : 'Value must be between 1 and 9 or equal to -1',

@@ -1,8 +1,8 @@
 import { CONFIG_TABLES, findConfig, type ConfigOwner } from './config-tables.ts';
 
 /**
- * The configs that have an effect here. `Simplified:` all others of Kafka's are known, judged and told, and change nothing: whoever shows a config says so. A test
- * holds this list against the names that the engine reads.
+ * The configs that affect the simulation. `Simplified:` Kafka's other configs are validated and described but have no
+ * effect, and anything that displays one should say so. A test compares this list with the names that the engine reads.
  */
 const OBEYED: Readonly<Record<ConfigOwner, readonly string[]>> = {
   topic: [
@@ -35,7 +35,7 @@ const OBEYED: Readonly<Record<ConfigOwner, readonly string[]>> = {
     'leader.replication.throttled.replicas',
     'follower.replication.throttled.replicas',
   ],
-  // And those that stand in for a topic's.
+  // The broker synonyms of supported topic configs are also supported.
   broker: [
     'broker.id',
     'broker.rack',
@@ -170,19 +170,19 @@ const OBEYED: Readonly<Record<ConfigOwner, readonly string[]>> = {
   ],
 };
 
-/** Whether a config changes anything here. Of a broker's also those that stand in for a topic's that does. */
+/** Returns whether a config affects the simulation, directly or as the broker synonym of a topic config. */
 export function isObeyed(owner: ConfigOwner, name: string): boolean {
   if (OBEYED[owner].includes(name)) return true;
   const topicConfig = owner === 'broker' ? topicConfigOf(name) : null;
   return topicConfig !== null && OBEYED.topic.includes(topicConfig);
 }
 
-/** All that have an effect, in Kafka's order of definition. */
+/** Returns the supported config names in Kafka's definition order. */
 export function obeyedConfigs(owner: ConfigOwner): readonly string[] {
   return CONFIG_TABLES[owner].map((def) => def.name).filter((name) => isObeyed(owner, name));
 }
 
-/** The topic config that a broker's config stands in for: `log.retention.hours` for `retention.ms`. */
+/** Returns the topic config for a broker synonym, such as `retention.ms` for `log.retention.hours`. */
 export function topicConfigOf(brokerConfig: string): string | null {
   if (findConfig('broker', brokerConfig) === undefined) return null;
   return (

@@ -2,8 +2,8 @@ import type { FlippedBit } from './system.ts';
 import { assert } from './assert.ts';
 
 /**
- * Arenas: 64 KiB buffers that are filled once from the front. A region is written by the step that allocated it and
- * never again, so states, messages, page cache and checkpoints may share it. Oversized requests get their own buffer.
+ * The size of an arena, a buffer with a bump allocator. Only the step that allocates a region writes to it, so states,
+ * messages, the page cache and checkpoints can share it. Large allocations get their own buffer.
  */
 export const ARENA_BYTES = 65536;
 
@@ -16,7 +16,7 @@ export function newArena(): Arena {
   return { buffer: new Uint8Array(ARENA_BYTES), usedBytes: 0 };
 }
 
-/** A fresh zeroed region of `sizeBytes`. The arena only ever moves forward, whatever state is restored. */
+/** Allocates a zeroed region. Regions are never reused, even after an earlier state is restored. */
 export function allocateFrom(arena: Arena, sizeBytes: number): Uint8Array {
   assert(sizeBytes >= 0, 'a size of 0 or more');
   if (sizeBytes > ARENA_BYTES / 4) return new Uint8Array(sizeBytes);
@@ -84,7 +84,7 @@ export function writeUtf8(target: Uint8Array, at: number, text: string): number 
   return end;
 }
 
-/** `allocate` gives the bytes a place in an arena, which costs less than an array of their own. */
+/** Encodes text as UTF-8. Pass `allocate` to use an arena, which is cheaper than a separate array. */
 export function utf8Encode(text: string, allocate?: (sizeBytes: number) => Uint8Array): Uint8Array {
   const sizeBytes = utf8Length(text);
   const bytes = allocate === undefined ? new Uint8Array(sizeBytes) : allocate(sizeBytes);
@@ -93,7 +93,7 @@ export function utf8Encode(text: string, allocate?: (sizeBytes: number) => Uint8
   return bytes;
 }
 
-/** UTF-8 to text; malformed sequences become U+FFFD, one per bad byte. */
+/** Decodes UTF-8. Each malformed byte becomes U+FFFD. */
 export function utf8Decode(bytes: Uint8Array): string {
   const ascii = asciiPrefix(bytes);
   let text = asciiText(bytes, ascii);
@@ -128,7 +128,7 @@ function asciiPrefix(bytes: Uint8Array): number {
   return at;
 }
 
-/** The first `length` bytes, which are ASCII: sixteen characters a call, as each call makes a piece that has to be joined later. */
+/** Decodes the first `length` bytes as ASCII, 16 at a time to reduce string concatenation. */
 function asciiText(bytes: Uint8Array, length: number): string {
   const at = (i: number): number => bytes[i] ?? 0;
   let text = '';
@@ -187,7 +187,7 @@ export function bytesEqual(a: Uint8Array, b: Uint8Array): boolean {
   return true;
 }
 
-/** Pieces of a file that begin at `position`, with the bits that flipped in it since they were written. */
+/** Applies the bit flips of a file to its consecutive `pieces`, which start at `position`. */
 export function withFlippedBits(
   pieces: readonly Uint8Array[],
   position: number,

@@ -13,18 +13,21 @@ import { emptyMap, mapDelete, mapGet, mapKeys, mapSet, type PersistentMap } from
 import type { EpochMs } from './units.ts';
 
 /**
- * A tree of files as plain data. The machine keeps two: what the page cache shows and what the device holds. Both share
- * the extents. A file's data are [0, dataEnd); beyond it, up to sizeBytes, it reads as zeros (Kafka preallocates indexes).
+ * An immutable file. Its data is [0, dataEnd), and the rest up to `sizeBytes` reads as zeros, because Kafka
+ * preallocates indexes. A machine has one tree of files for the page cache and one for the device, and they share
+ * extents.
  */
 export interface FileImage {
   readonly sizeBytes: number;
   readonly dataEnd: number;
   readonly extents: PersistentArray<Uint8Array>;
-  /** Rises each time bytes below dataEnd change or go (truncate, replace), so prefixes of one generation agree. */
+  /** Incremented whenever existing bytes change or are removed, so two images of the same generation share a prefix. */
   readonly generation: number;
-  /** What it was before bytes were written over in place, nearly always null: so much of that content, from its start on, is the same. */
+  /**
+   * After an in-place write, the previous generation and the length of the prefix shared with it. It is usually null.
+   */
   readonly origin: FileOrigin | null;
-  /** When it was last written to or cut, by the machine's clock; 0 for a file that no machine wrote. */
+  /** The modification time on the machine's clock, or 0 if no machine wrote the file. */
   readonly modifiedMs: EpochMs;
 }
 
@@ -33,7 +36,7 @@ export interface FileOrigin {
   readonly sharedBytes: number;
 }
 
-/** Path relative to the machine's disk, `orders-0/00000000000000000000.log`, to file. */
+/** Files by their path on the machine's disk, such as `orders-0/00000000000000000000.log`. */
 export type FileTree = PersistentMap<FileImage>;
 
 export const EMPTY_FILE: FileImage = {
@@ -57,7 +60,7 @@ export function listPaths(tree: FileTree, prefix = ''): string[] {
 const FOLDERS = new WeakMap<FileTree, ReadonlyMap<string, readonly string[]>>();
 const NO_NAMES: readonly string[] = [];
 
-/** Names of the files right in a folder, sorted. All folders of a tree are listed once, for who looks into many of them. */
+/** Returns the sorted names of the files directly in a folder. The listings of all folders are cached per tree. */
 export function namesInFolder(tree: FileTree, folder: string): readonly string[] {
   let folders = FOLDERS.get(tree);
   if (folders === undefined) {
@@ -84,7 +87,7 @@ export function fileExists(tree: FileTree, path: string): boolean {
   return mapGet(tree, path) !== undefined;
 }
 
-/** The data of a file as one array (trailing preallocated zeros left out), or null if there is no such file. */
+/** Returns a file's data without its preallocated zeros, or null if it does not exist. */
 export function readFile(tree: FileTree, path: string): Uint8Array | null {
   const file = mapGet(tree, path);
   if (file === undefined) return null;
@@ -98,7 +101,7 @@ export function appendToFile(tree: FileTree, path: string, bytes: Uint8Array): F
   return mapSet(tree, path, grownFile(mapGet(tree, path) ?? EMPTY_FILE, bytes));
 }
 
-/** A file with `bytes` at the end of its data. */
+/** Returns the file with `bytes` appended to its data. */
 export function grownFile(file: FileImage, bytes: Uint8Array, modifiedMs: EpochMs = file.modifiedMs): FileImage {
   const dataEnd = file.dataEnd + bytes.length;
   const extents = bytes.length === 0 ? file.extents : arrayPush(file.extents, bytes);
@@ -134,7 +137,7 @@ export function modifiedAt(file: FileImage, modifiedMs: EpochMs): FileImage {
   };
 }
 
-/** The whole content becomes `bytes`. */
+/** Replaces a file's contents with `bytes`. */
 export function replaceFile(tree: FileTree, path: string, bytes: Uint8Array): FileTree {
   const { generation, modifiedMs } = mapGet(tree, path) ?? EMPTY_FILE;
   return mapSet(tree, path, {
@@ -147,7 +150,7 @@ export function replaceFile(tree: FileTree, path: string, bytes: Uint8Array): Fi
   });
 }
 
-/** Sets the size: cuts the data or adds zeros (preallocation). Creates the file if needed. */
+/** Truncates a file or extends it with zeros, creating it if needed. */
 export function resizeFile(tree: FileTree, path: string, sizeBytes: number): FileTree {
   assert(sizeBytes >= 0, 'a file size of 0 or more');
   const file = mapGet(tree, path) ?? EMPTY_FILE;
@@ -159,7 +162,7 @@ export function resizeFile(tree: FileTree, path: string, sizeBytes: number): Fil
   );
 }
 
-/** The first `sizeBytes` of a file's data. */
+/** Returns the file truncated to `sizeBytes`. */
 export function cutFile(file: FileImage, sizeBytes: number): FileImage {
   const kept: Uint8Array[] = [];
   let left = sizeBytes;
@@ -179,7 +182,7 @@ export function cutFile(file: FileImage, sizeBytes: number): FileImage {
   };
 }
 
-/** Bytes that take the place of as many others, at a position within the data. */
+/** An overwrite of existing bytes within a file's data. */
 export interface WriteInPlace {
   readonly position: number;
   readonly bytes: Uint8Array;
@@ -189,7 +192,10 @@ export function writeIntoFile(tree: FileTree, path: string, write: WriteInPlace)
   return mapSet(tree, path, writtenOver(mapGet(tree, path) ?? EMPTY_FILE, write));
 }
 
-/** What stands behind the new bytes becomes one extent, so that whoever goes on there, as an index does, finds his place at once. */
+/**
+ * Overwrites bytes in place. The data after them is merged into one extent, so that sequential overwrites, as in an
+ * index, stay cheap.
+ */
 function writtenOver(file: FileImage, { position, bytes }: WriteInPlace): FileImage {
   const end = position + bytes.length;
   assert(position >= 0 && end <= file.dataEnd, `a write within ${file.dataEnd} bytes, got [${position}, ${end})`);
@@ -228,19 +234,19 @@ export function touchFile(tree: FileTree, path: string, modifiedMs: EpochMs): Fi
   return file === undefined ? tree : mapSet(tree, path, modifiedAt(file, modifiedMs));
 }
 
-/** Renames a file, or a folder with all that is in it. */
+/** Renames a file, or a folder and its contents. */
 export function renameFile(tree: FileTree, from: string, to: string): FileTree {
   const file = mapGet(tree, from);
   if (file !== undefined) return mapSet(mapDelete(tree, from), to, file);
   return filesInFolder(tree, from).reduce((left, path) => renameFile(left, path, to + path.slice(from.length)), tree);
 }
 
-/** Deletes a file, or a folder with all that is in it. */
+/** Deletes a file, or a folder and its contents. */
 export function deleteFile(tree: FileTree, path: string): FileTree {
   return fileExists(tree, path) ? mapDelete(tree, path) : filesInFolder(tree, path).reduce(mapDelete, tree);
 }
 
-/** Paths of all files under a folder, sorted. Folders are names alone: one without a file does not exist. */
+/** Returns the sorted paths of all files under a folder. A folder exists only as a prefix of file paths. */
 export function filesInFolder(tree: FileTree, folder: string): readonly string[] {
   return listPaths(tree, `${folder}/`);
 }

@@ -1,4 +1,7 @@
-/** Two running 32-bit lanes. Only `Math.imul`, so that every engine gives the same bits. */
+/**
+ * The state of the trace hash, as two 32-bit words. It uses only integer operations, so every JavaScript engine gives
+ * the same result.
+ */
 export interface TraceLanes {
   readonly a: number;
   readonly b: number;
@@ -6,7 +9,7 @@ export interface TraceLanes {
 
 export const INITIAL_LANES: TraceLanes = { a: 0x811c9dc5 | 0, b: 0x9e3779b9 | 0 };
 
-/** One lane step: FNV-1a style with a final rotation, over a 32-bit word. */
+/** Mixes a 32-bit word into the first half of the hash state, in the style of FNV-1a. */
 export function mixA(lane: number, word: number): number {
   const mixed = Math.imul(lane ^ word, 0x01000193);
   return (mixed ^ (mixed >>> 15)) | 0;
@@ -17,7 +20,7 @@ export function mixB(lane: number, word: number): number {
   return (mixed << 13) | (mixed >>> 19) | 0;
 }
 
-/** Lanes of several machines, by rank, in one: 16 hex digits. */
+/** Combines the hash states of machines, in rank order, into 16 hex digits. */
 export function combinedHash(machines: readonly TraceLanes[]): string {
   let a = 0;
   let b = 0;
@@ -28,14 +31,14 @@ export function combinedHash(machines: readonly TraceLanes[]): string {
   return lanesToHex({ a, b });
 }
 
-/** FNV-1a over UTF-16 units, then avalanched. */
+/** Hashes a string with FNV-1a over its UTF-16 units, followed by `avalanche`. */
 export function hashString(text: string): number {
   let hash = 0x811c9dc5 | 0;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   return avalanche(hash);
 }
 
-/** murmur3's finalizer: each input bit reaches each output bit. Result is an int32. */
+/** Applies murmur3's finalizer, in which every input bit affects every output bit, and returns an int32. */
 export function avalanche(word: number): number {
   let hash = word;
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
@@ -43,7 +46,7 @@ export function avalanche(word: number): number {
   return (hash ^ (hash >>> 16)) | 0;
 }
 
-/** Eight plus eight hex digits. */
+/** Formats a hash state as 16 hex digits. */
 export function lanesToHex(lanes: TraceLanes): string {
   return hex8(lanes.a) + hex8(lanes.b);
 }

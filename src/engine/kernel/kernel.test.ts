@@ -27,8 +27,8 @@ import { changedKeys } from './map-changes.ts';
 import { below, drawAt, streamKey } from './random.ts';
 import { unboxed } from './units.ts';
 
-describe('chance', () => {
-  test('draw n of a stream depends on seed, owner, purpose and n alone', () => {
+describe('random streams', () => {
+  test('draw n depends only on the seed, owner, purpose and n', () => {
     const key = streamKey({ seed: 7, owner: 'b1', purpose: 'jitter' });
     const first = [0, 1, 2, 3].map((n) => drawAt(key, n));
     expect(
@@ -85,7 +85,7 @@ describe('persistent collections', () => {
     expect(arrayToList(arrayFrom([1, 2, 3]))).toEqual([1, 2, 3]);
   });
 
-  test('an array of thousands is as good as a short one: pushed, made at once, changed and cut', () => {
+  test('an array of thousands of items supports push, bulk creation, set and truncate', () => {
     const numbers = Array.from({ length: 5000 }, (_, i) => i);
     let pushed = emptyArray<number>();
     for (const n of numbers) pushed = arrayPush(pushed, n);
@@ -101,7 +101,7 @@ describe('persistent collections', () => {
     }
   });
 
-  test('what differs between two versions of a map is found, whatever their sizes, and nothing else is', () => {
+  test('changedKeys returns exactly the keys that differ between two maps of any size', () => {
     const operation = fc.tuple(fc.nat(70), fc.option(fc.nat(3)));
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.array(operation, { maxLength: 60 }), (first, second) => {
@@ -154,7 +154,7 @@ describe('persistent collections', () => {
 });
 
 describe('bytes', () => {
-  test('an arena hands out zeroed regions that never overlap, and moves to a fresh buffer when full', () => {
+  test('an arena allocates zeroed, disjoint regions and starts a new buffer when full', () => {
     const arena = newArena();
     const regions = [
       allocateFrom(arena, 100),
@@ -168,7 +168,7 @@ describe('bytes', () => {
     for (let i = 0; i < 10; i++) expect(allocateFrom(arena, 16_000).every((byte) => byte === 0)).toBe(true);
   });
 
-  test('UTF-8 agrees with the platform on any text and any bytes of valid text', () => {
+  test("UTF-8 encoding and decoding match the platform's", () => {
     const encoder = new TextEncoder();
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 40 }), (text) => {
@@ -184,7 +184,7 @@ describe('bytes', () => {
 });
 
 describe('files', () => {
-  test('a folder lists what is right in it, sorted, as its tree has it', () => {
+  test("lists a folder's direct children in sorted order", () => {
     const one = new Uint8Array([1]);
     const before = ['d/orders-0/b', 'd/orders-0/a', 'd/orders-01/c', 'top'].reduce(
       (tree, path) => replaceFile(tree, path, one),
@@ -198,7 +198,7 @@ describe('files', () => {
 
   const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
 
-  test('appends go to the end of the data, also in a preallocated file', () => {
+  test('appends at the end of the data, even in a preallocated file', () => {
     let tree = resizeFile(emptyTree(), 'orders-0/0.index', 100);
     tree = appendToFile(tree, 'orders-0/0.index', bytes(1, 2));
     tree = appendToFile(tree, 'orders-0/0.index', bytes(3));
@@ -208,7 +208,7 @@ describe('files', () => {
     expect(readFile(resizeFile(trimmed, 'orders-0/0.index', 2), 'orders-0/0.index')).toEqual(bytes(1, 2));
   });
 
-  test('rename, replace and delete; earlier trees stay as they were', () => {
+  test('renames, replaces and deletes without changing earlier trees', () => {
     const before = appendToFile(emptyTree(), 'a.tmp', bytes(1));
     const after = renameFile(before, 'a.tmp', 'a');
     expect(listPaths(before)).toEqual(['a.tmp']);
@@ -218,7 +218,7 @@ describe('files', () => {
     expect(readFile(after, 'missing')).toBeNull();
   });
 
-  test('cutting a file keeps a prefix across extents', () => {
+  test('truncates a file across extents', () => {
     let tree = appendToFile(emptyTree(), 'f', bytes(1, 2, 3));
     tree = appendToFile(tree, 'f', bytes(4, 5));
     const file = mapGet(tree, 'f');
@@ -227,7 +227,7 @@ describe('files', () => {
   });
 });
 
-test('a number that is unboxed is the same number, whole or not, small or not', () => {
+test('unboxed preserves the value of any number', () => {
   const numbers = [
     0,
     -1,

@@ -2,42 +2,42 @@ import type { DiskFailure, FlippedBit } from './system.ts';
 import type { Codecs } from './codecs.ts';
 import type { EpochMs, InstantUs } from './units.ts';
 
-/**
- * What a step may know besides its state and input. Everything here is a function of the run alone.
- * Randomness: `draw` gives draw n of the stream (seed, machine, purpose); the machine keeps n.
- */
+/** The environment of one step, which is fully determined by the run. */
 export interface StepContext {
   /** Virtual time of this step. */
   readonly nowUs: InstantUs;
-  /** Kafka's clock: epoch milliseconds, floor. */
+  /** The wall-clock time that Kafka sees, in epoch milliseconds, rounded down. */
   readonly nowMs: EpochMs;
-  /** A uint32 from this machine's stream for `purpose`. */
+  /** Returns the next uint32 of this machine's random stream for `purpose`. */
   draw(purpose: string): number;
-  /** A fresh region of an arena, zeroed, to be written once and never again. */
+  /** Allocates a zeroed arena region, which only this step may write. */
   allocate(sizeBytes: number): Uint8Array;
-  /** Compression, the same on every host. */
+  /** Compression that gives the same bytes on every host. */
   readonly codecs: Codecs;
-  /** A connection id not used before in this process. */
+  /** Returns a connection id that this process has not used before. */
   nextConnection(): number;
-  /** The first of these effects that the disk would refuse; null as long as nothing is wrong with it. A process asks before it relies on them. */
+  /**
+   * Returns the failure of the first of these effects that the disk would reject, or null. A process calls it before
+   * relying on its writes.
+   */
   diskFailure(effects: readonly { readonly type: string }[]): DiskFailure | null;
-  /** Bits that flipped in a file since this process started and read it; null for none. */
+  /** Returns the bits that have flipped in a file since the process read it at startup, or null. */
   flippedBits(path: string): readonly FlippedBit[] | null;
 }
 
-/** The part of a context that a disk without faults gives. */
+/** The disk functions of a context with no disk faults. */
 export const SOUND_DISK: Pick<StepContext, 'diskFailure' | 'flippedBits'> = {
   diskFailure: () => null,
   flippedBits: () => null,
 };
 
-/** The next state and what must be done, in this order. */
+/** The next state, and the effects to perform in order. */
 export interface Step<State, Effect> {
   readonly state: State;
   readonly effects: readonly Effect[];
 }
 
-/** Engine code: pure, synchronous, no clock, no chance of its own. */
+/** A pure, synchronous state machine. Time and randomness come only from the context. */
 export interface Machine<Config, State, Input, Effect> {
   init(config: Config, context: StepContext): Step<State, Effect>;
   step(state: State, input: Input, context: StepContext): Step<State, Effect>;

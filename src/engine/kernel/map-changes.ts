@@ -3,8 +3,8 @@ import { mapEntries, mapGet, type PersistentMap } from './persistent-map.ts';
 type Node<V> = NonNullable<PersistentMap<V>['root']>;
 
 /**
- * Keys whose value is another one in `after` than in `before`, or that only one of them has, in no order that means anything. Versions share what
- * did not change, so the cost follows the changes and not the size.
+ * Returns the keys that were added, removed or changed, in no particular order. Shared subtrees are skipped, so the
+ * cost depends on the changes and not on the map's size.
  */
 export function changedKeys<V>(before: PersistentMap<V>, after: PersistentMap<V>): readonly string[] {
   const keys: string[] = [];

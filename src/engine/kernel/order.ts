@@ -1,4 +1,4 @@
-/** Order of texts by code units, for `sort`: the same on every machine, whatever its language. */
+/** Compares strings by code unit, so that sort order does not depend on the locale. */
 export function compareTexts(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;

@@ -11,7 +11,7 @@ import {
 } from './files.ts';
 import type { DiskEffect } from './system.ts';
 
-/** The files after an operation, on a disk that does everything at once. */
+/** Applies a disk effect to a file tree immediately, with no page cache or latency. */
 export function performEffect(files: FileTree, effect: DiskEffect): FileTree {
   switch (effect.type) {
     case 'append':

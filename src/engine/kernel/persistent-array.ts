@@ -1,18 +1,18 @@
 import { assert } from './assert.ts';
 
 /**
- * A dense array whose versions share structure: a tree of nodes of 16, as deep as its length asks for. Plain data,
- * structured-cloneable. `set` and `push` copy one node a level, so that an append costs the same after an hour as after a second.
- * For tables by small integer index (replicas, links) and for what only grows (extents of a file, chunks of a log).
+ * An immutable, structured-cloneable array stored as a 16-way tree whose versions share structure. An update copies one
+ * node per level, so appends stay cheap as it grows. It suits tables with small integer indexes and append-only lists
+ * such as a file's extents.
  */
 export interface PersistentArray<T> {
   readonly length: number;
-  /** Bits of an index below the root's slot: 0 when the root holds the items themselves. */
+  /** The number of index bits below the root. It is 0 if the root holds the items. */
   readonly shift: number;
   readonly root: TreeNode<T>;
 }
 
-/** Items at the bottom level, nodes above it. */
+/** A leaf holds items, and an inner node holds child nodes. */
 type TreeNode<T> = readonly (T | TreeNode<T>)[];
 
 const BITS = 4;
@@ -44,7 +44,7 @@ export function arrayGet<T>(array: PersistentArray<T>, index: number): T | undef
   return node[index & MASK] as T;
 }
 
-/** A version with `value` at `index`; `index` may be the length (append). */
+/** Returns an array with `value` at `index`. An index equal to the length appends. */
 export function arraySet<T>(array: PersistentArray<T>, index: number, value: T): PersistentArray<T> {
   assert(index >= 0 && index <= array.length, 'an index within the array, or its length');
   const full = index === 1 << (array.shift + BITS);
@@ -68,7 +68,7 @@ export function arrayPush<T>(array: PersistentArray<T>, value: T): PersistentArr
   return arraySet(array, array.length, value);
 }
 
-/** The first `length` items. */
+/** Returns an array of the first `length` items. */
 export function arrayTruncate<T>(array: PersistentArray<T>, length: number): PersistentArray<T> {
   if (length >= array.length) return array;
   if (length <= 0) return EMPTY;
@@ -78,7 +78,7 @@ export function arrayTruncate<T>(array: PersistentArray<T>, length: number): Per
   return { length, shift, root };
 }
 
-/** A node without what comes after the item at `last`. */
+/** Returns the node without the items after index `last`. */
 function cutAfter<T>(node: TreeNode<T>, shift: number, last: number): TreeNode<T> {
   const slot = (last >> shift) & MASK;
   const kept = node.slice(0, slot + 1);

@@ -1,10 +1,11 @@
 import { hashString } from './hash.ts';
 
 /**
- * A map by string key whose versions share structure. Plain data, structured-cloneable. Iteration is sorted by code unit.
+ * An immutable, structured-cloneable map with string keys, whose versions share structure. Iteration is sorted by code
+ * unit.
  *
- * Most maps of the engine hold a handful of entries (timers, connections, the partitions of a topic), so a map of up to
- * `FLAT_SIZE` entries is two parallel arrays sorted by key, of which a changed value copies one; a larger one is a hash trie, 16-way.
+ * Most maps in the engine are small, so up to `FLAT_SIZE` entries are stored as two parallel sorted arrays. A larger
+ * map is a 16-way hash trie.
  */
 export interface PersistentMap<V> {
   readonly size: number;
@@ -32,7 +33,7 @@ const BITS = 4;
 const WIDTH = 1 << BITS;
 const MASK = WIDTH - 1;
 const FLAT_SIZE = 16;
-/** A trie that shrinks becomes flat a little later than a flat map became a trie, so that none goes to and fro. */
+/** A trie becomes flat again only at this smaller size, so that a map near the limit does not switch back and forth. */
 const FLAT_AGAIN_SIZE = 8;
 const NO_KEYS: readonly string[] = [];
 const EMPTY: PersistentMap<never> = { size: 0, root: null, keys: NO_KEYS, values: [] };
@@ -47,7 +48,7 @@ export function mapGet<V>(map: PersistentMap<V>, key: string): V | undefined {
   return at < 0 ? undefined : map.values[at];
 }
 
-/** Thirty bits, which every browser keeps as a small integer. */
+/** Returns a 30-bit hash, which every browser stores as an unboxed integer. */
 function hashOf(key: string): number {
   return hashString(key) & 0x3fffffff;
 }
@@ -68,7 +69,7 @@ export function mapHas<V>(map: PersistentMap<V>, key: string): boolean {
   return mapGet(map, key) !== undefined;
 }
 
-/** A version where `key` has `value` (which must not be undefined); the same one if it has it already. */
+/** Returns a map with `key` set, or the same map if it already has that value. `value` must not be undefined. */
 export function mapSet<V>(map: PersistentMap<V>, key: string, value: V): PersistentMap<V> {
   if (map.root === null) return setInFlat(map, key, value);
   const hash = hashOf(key);
@@ -111,14 +112,13 @@ function trie<V>(size: number, root: Node<V> | null): PersistentMap<V> {
   return { size, root, keys: NO_KEYS, values: EMPTY.values };
 }
 
-/** A flat map that is full, with one entry more. */
+/** Converts a full flat map to a trie and adds one entry. */
 function trieOf<V>(map: PersistentMap<V>, pair: Pair<V>): PersistentMap<V> {
   let root = insert(null, pair, 0);
   map.keys.forEach((key, i) => (root = insert(root, { hash: hashOf(key), key, value: map.values[i] as V }, 0)));
   return trie(map.size + 1, root);
 }
 
-/** A version without `key`. */
 export function mapDelete<V>(map: PersistentMap<V>, key: string): PersistentMap<V> {
   if (map.root !== null) return deleteInTrie(map, map.root, { hash: hashOf(key), key });
   const at = map.keys.indexOf(key);
@@ -155,13 +155,13 @@ export function mapEntries<V>(map: PersistentMap<V>): (readonly [string, V])[] {
   return entries.sort((a, b) => (a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : 0));
 }
 
-/** Calls `visit` for each entry in ascending code-unit order of keys; a flat map makes no list for it. */
+/** Calls `visit` for each entry in code-unit order of keys. It does not allocate for a flat map. */
 export function mapForEach<V>(map: PersistentMap<V>, visit: (value: V, key: string) => void): void {
   if (map.root !== null) for (const [key, value] of mapEntries(map)) visit(value, key);
   else for (let i = 0; i < map.values.length; i++) visit(map.values[i] as V, map.keys[i] as string);
 }
 
-/** The least of what `measure` says of the values, Infinity for none. Least is least in any order, so nothing is sorted. */
+/** Returns the minimum of `measure` over all entries without sorting them, or Infinity for an empty map. */
 export function mapLeast<V>(map: PersistentMap<V>, measure: (value: V, key: string) => number): number {
   if (map.root !== null) return leastIn(map.root, measure);
   let least = Infinity;

@@ -1,7 +1,7 @@
 import { avalanche, hashString } from './hash.ts';
 import type { Uuid } from './units.ts';
 
-/** Which stream of chance: the run's seed, who draws (a machine or one directed link), and for what. */
+/** Identifies a random stream by the run's seed, its owner (a machine or a directed link) and its purpose. */
 export interface Stream {
   readonly seed: number;
   readonly owner: string;
@@ -16,17 +16,17 @@ export function streamKey(stream: Stream): number {
   );
 }
 
-/** Draw n of a stream, a uint32: a hash of key and n, so that no draw shifts another. */
+/** Returns draw n of a stream as a uint32. It is a hash of the key and n, so no draw affects another. */
 export function drawAt(key: number, n: number): number {
   return avalanche(avalanche(key ^ Math.imul(n + 1, 0x9e3779b1)) + Math.imul(n, 0x85ebca6b)) >>> 0;
 }
 
-/** A uint32 scaled to an integer in [0, bound), bound at most 2^21. */
+/** Scales a uint32 to an integer in [0, bound). `bound` must be at most 2^21. */
 export function below(draw: number, bound: number): number {
   return Math.floor((draw / 4294967296) * bound);
 }
 
-/** 128 bits of chance in hexadecimal, with version 4 and variant set as java.util.UUID does. */
+/** Returns a random version 4 UUID in hex, like java.util.UUID. */
 export function randomUuid(draw: () => number): Uuid {
   let hex = '';
   for (let i = 0; i < 4; i++) hex += draw().toString(16).padStart(8, '0');

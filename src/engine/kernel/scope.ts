@@ -1,8 +1,8 @@
 import type { StepContext } from './machine-contract.ts';
 
 /**
- * What the functions inside one step share: the context and the list that effects are appended to.
- * Parts take (state, ..., scope) and return their next state; order of `effects` is the order of execution.
+ * The context and effect list that the functions of one step share. They take `(state, ..., scope)` and return the next
+ * state. Effects run in list order.
  */
 export interface Scope<Effect> {
   readonly context: StepContext;

@@ -2,10 +2,11 @@ import type { ConnectionId, EpochMs, HostName, InstantUs } from './units.ts';
 import type { FileTree } from './files.ts';
 
 /**
- * The system calls of a process: all it can ask of its machine (effects) and all it can be told (inputs).
- * `Message` is what travels, `Event` the process kind's trace union, `Command` what a person may ask of it.
- * `owner` says which part of the process a connection, timer or disk operation belongs to, so that a process made of
- * several parts can hand the input to the right one. A (owner, name) pair names one timer: setting it again replaces it.
+ * A system call from a process to its machine. `Message` is the network message type and `Event` the process's trace
+ * event type.
+ *
+ * `owner` identifies the component that a connection, timer or disk operation belongs to, so that the process can route
+ * the resulting input. A timer is identified by owner and name, and setting it again replaces it.
  */
 export type SystemEffect<Message, Event> =
   | {
@@ -25,11 +26,11 @@ export type SystemEffect<Message, Event> =
   | { readonly type: 'exit'; readonly code: number; readonly reason: string };
 
 /**
- * Disk operations act on the page cache at once, in order; only `flush` waits for the device and answers `diskDone`.
- * `append` writes at the end of the data; `write` puts bytes in the place of others, within the data; `resize` cuts or preallocates;
- * `replace` is truncate-and-write of the whole file.
- * A flush makes everything written to that path so far durable, with the creation or rename of the path itself.
- * `rename` and `delete` take a folder too, with all that is in it.
+ * A file operation. All apply to the page cache immediately and in order. Only `flush` waits for the device, and it
+ * completes with `diskDone`. It makes all earlier writes to the path durable, including its creation or rename.
+ *
+ * `write` overwrites existing data, `resize` truncates or preallocates, and `replace` rewrites the file. `rename` and
+ * `delete` also accept a folder.
  */
 export type DiskEffect =
   | { readonly type: 'append'; readonly path: string; readonly bytes: Uint8Array }
@@ -44,9 +45,9 @@ export type DiskEffect =
   | ReadEffect;
 
 /**
- * A read of a range of a file, for its cost alone: what the process sends behind it in this step waits until the pages are there.
- * `sendfile` goes from the page cache to the socket, `read` into the process; `start` is a process that opens its files, for which nobody waits.
- * (`Simplified:` the bytes are at hand in the state, and so is what a start reads.)
+ * Models the cost of reading a file range: messages sent later in the step wait until the pages are cached. `sendfile`
+ * copies to a socket, `read` copies into the process, and `start` is a startup read that blocks nothing. `Simplified:`
+ * the bytes themselves come from the process's state.
  */
 export interface ReadEffect {
   readonly type: 'read';
@@ -59,13 +60,13 @@ export interface ReadEffect {
 export type CloseReason = 'closed' | 'reset' | 'refused' | 'timeout';
 export type DiskError = 'EIO' | 'ENOSPC';
 
-/** A system call that the disk refuses. */
+/** A failed disk operation. */
 export interface DiskFailure {
   readonly path: string;
   readonly error: DiskError;
 }
 
-/** A bit that flipped at a place of a file: the bits of `mask` are wrong in that byte. */
+/** Corruption in a file: the bits in `mask` are inverted in the byte at `position`. */
 export interface FlippedBit {
   readonly position: number;
   readonly mask: number;
@@ -91,8 +92,8 @@ export type SystemInput<Message, Command> =
 export const ACCEPTED = 'accepted';
 
 /**
- * What a process is started with: its own configuration and the files its machine shows it (page cache over device).
- * Reading at start is synchronous (`Simplified:` real start-up reads take device time; processes model it by a timer).
+ * A process's startup input: its config and the files visible on its machine (page cache over device). `Simplified:`
+ * startup reads are synchronous, and processes model their duration with a timer.
  */
 export interface ProcessStart<Config> {
   readonly config: Config;

@@ -1,13 +1,13 @@
 /**
- * Names for numbers and strings that must not be mixed. They are flavours: a plain number may become an `Offset`,
- * an `Offset` may not become a `LeaderEpoch`. Units stand last in names (`fetchWaitMs`, `segmentBytes`).
+ * Flavoured (weakly branded) types for values that must not be mixed. A plain number is assignable to `Offset`, but an
+ * `Offset` is not assignable to `LeaderEpoch`.
  */
 declare const flavour: unique symbol;
 export type Flavour<Base, Name extends string> = Base & { readonly [flavour]?: Name };
 
 /** Virtual time since the start of the run, integer microseconds. */
 export type InstantUs = Flavour<number, 'InstantUs'>;
-/** Epoch milliseconds as Kafka sees them (scenario's epoch of virtual zero + floor of virtual time). */
+/** Epoch milliseconds as Kafka sees them: the scenario's start time plus virtual time, rounded down. */
 export type EpochMs = Flavour<number, 'EpochMs'>;
 /** Position of a record in a partition, 0-based, below 2^53. Ends are exclusive. */
 export type Offset = Flavour<number, 'Offset'>;
@@ -20,11 +20,11 @@ export type BrokerId = Flavour<number, 'BrokerId'>;
 export type PartitionId = Flavour<number, 'PartitionId'>;
 /** ZooKeeper transaction id: epoch * 2^32 + counter. */
 export type Zxid = Flavour<number, 'Zxid'>;
-/** Dense rank of a machine in its world, in order of creation; also the tie-breaker in the order of events. */
+/** A machine's index in its world, in creation order. It also breaks ties between simultaneous events. */
 export type MachineRank = Flavour<number, 'MachineRank'>;
 /** Host name of a machine: `b1`, `zk2`, `producer-1`. */
 export type HostName = Flavour<string, 'HostName'>;
-/** One end of a connection, as the process that holds it knows it; unique within a process. */
+/** A process's id for its end of a connection. It is unique within that process. */
 export type ConnectionId = Flavour<number, 'ConnectionId'>;
 /** A UUID as 32 lower-case hex digits. */
 export type Uuid = Flavour<string, 'Uuid'>;
@@ -42,8 +42,9 @@ export function msToUs(milliseconds: number): number {
 }
 
 /**
- * The same number, as a small integer where it is one. A whole number that was read from among fractions or infinities is a boxed one to V8, and so
- * becomes every field that it is ever stored in: each copy of a state then allocates a box for each time and offset in it.
+ * Returns the same number, stored as a small integer if possible. V8 boxes an integer that is read from a place that
+ * also holds fractions or infinities, and then boxes every field it is stored in, so each state copy would allocate for
+ * each time and offset.
  */
 export function unboxed(value: number): number {
   const whole = value | 0;

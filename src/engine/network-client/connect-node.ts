@@ -7,8 +7,9 @@ import { copyClient, nodeOf, type NetworkClientState, type NetworkScope, type No
 const TIMER = 'network';
 
 /**
- * Begins to connect without queueing a request, unless the node is connected, connecting or in its back-off (NetworkClient.ready).
- * Producers and consumers keep what they would send until `nodeReady`, as the leader may have changed by then.
+ * Starts connecting to a node without queueing a request, unless it is connected, connecting or in backoff
+ * (NetworkClient.ready). Producers and consumers build requests only after `nodeReady`, because the leader may change
+ * meanwhile.
  */
 export function connectNode(client: NetworkClientState, address: NodeAddress, scope: NetworkScope): NetworkClientState {
   const known = nodeOf(client, address.nodeId);
@@ -36,7 +37,7 @@ export function connectNode(client: NetworkClientState, address: NodeAddress, sc
   return changed(copyClient(next), { timerUs: deadlineUs });
 }
 
-/** True if a request queued now would go out at once (NetworkClient.canSendRequest). */
+/** Returns whether a request queued now would be sent immediately (NetworkClient.canSendRequest). */
 export function canSend(client: NetworkClientState, nodeId: number): boolean {
   const node = nodeOf(client, nodeId);
   return (
@@ -46,7 +47,7 @@ export function canSend(client: NetworkClientState, nodeId: number): boolean {
   );
 }
 
-/** When a disconnected node may be tried again; 0 for one that is not held back by a back-off. */
+/** Returns when a disconnected node's backoff ends, or 0 for any other node. */
 export function backoffEndUs(client: NetworkClientState, nodeId: number): InstantUs {
   const node = nodeOf(client, nodeId);
   return node !== undefined && node.status === 'disconnected' ? node.deadlineUs : 0;

@@ -4,12 +4,8 @@ import type { ApiName, RequestBodies } from '../protocol/generated/apis.ts';
 import type { ResponseFrame, WireMessage } from '../protocol/wire.ts';
 
 /**
- * NetworkClient: connections to Kafka nodes, correlation ids, in-flight limit, request timeouts, reconnect back-off.
- * Implemented in `network-client.ts` as functions (state, ..., scope) => state:
- *   newNetworkClient(config)
- *   queueRequest(client, request, scope)            // connects if needed, sends when connected and below maxInFlight, else waits in a FIFO per node
- *   onNetworkInput(client, input, scope) -> { client, events }   // input: connected/received/closed/timer with this owner
- *   isReady(client, nodeId, nowUs), inFlightCount(client, nodeId), disconnectNode(client, nodeId, scope), forgetNode(...)
+ * The settings of a NetworkClient, which manages connections, correlation ids, the in-flight limit, request timeouts
+ * and reconnect backoff.
  */
 export interface NetworkClientConfig {
   /** Owner of its connections and timers in the process (`producer`, `controller`, `fetcher-2`, ...). */
@@ -20,7 +16,10 @@ export interface NetworkClientConfig {
   readonly reconnectBackoffMaxMs: number;
   readonly connectionSetupTimeoutMs: number;
   readonly maxInFlightPerConnection: number;
-  /** Clients ask ApiVersions first on each connection; inter-broker channels of a fixed version do not. */
+  /**
+   * Whether each connection starts with an ApiVersions request. Clients send one, but inter-broker channels use a fixed
+   * version.
+   */
   readonly discoverApiVersions: boolean;
 }
 
@@ -37,11 +36,11 @@ export interface QueuedRequestOf<Api extends ApiName> {
   readonly api: Api;
   readonly version: number;
   readonly body: RequestBodies[Api];
-  /** The asker's own; comes back with the event. */
+  /** Chosen by the caller and echoed in the resulting event. */
   readonly tag: string;
-  /** False only for Produce with acks=0: done once sent. */
+  /** False only for Produce with acks=0, which completes once it is sent. */
   readonly expectsResponse: boolean;
-  /** Absent: as the client is set. JoinGroup is answered when all have joined. */
+  /** Overrides the client's request timeout, for example for JoinGroup, which waits for all members. */
   readonly timeoutMs?: number;
 }
 

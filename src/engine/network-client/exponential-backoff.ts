@@ -1,4 +1,4 @@
-/** Bounds of a wait that doubles with each attempt (org.apache.kafka.common.utils.ExponentialBackoff, KIP-580). */
+/** The bounds of an exponential backoff (org.apache.kafka.common.utils.ExponentialBackoff, KIP-580). */
 export interface BackoffBounds {
   readonly initialMs: number;
   readonly maxMs: number;
@@ -8,8 +8,8 @@ const UINT32_RANGE = 4294967296;
 const JITTER_PERCENT = 20;
 
 /**
- * Milliseconds to wait before attempt `attempts` (0 for the first): initial * 2^attempts, up to `maxMs`, with 20 % jitter taken from
- * `draw`, a uint32. A wait that cannot grow has no jitter.
+ * Returns `initialMs * 2^attempts` with 20% jitter from the uint32 `draw`, capped at `maxMs`. There is no jitter if
+ * `maxMs <= initialMs`.
  */
 export function exponentialBackoffMs(bounds: BackoffBounds, attempts: number, draw: number): number {
   const { initialMs, maxMs } = bounds;

@@ -27,7 +27,7 @@ function ask(
   };
 }
 
-/** What a request names: `orders-0@5` for partitions, `-orders-0` for forgotten ones. */
+/** Summarizes a request, with `orders-0@5` for a fetched partition and `-orders-0` for a forgotten one. */
 function named(built: ReturnType<typeof buildFetch>): {
   readonly handler: FetchSessionHandler;
   readonly names: readonly string[];
@@ -61,13 +61,13 @@ function answerTo(
   );
 }
 
-/** A session of these partitions, one answer old. */
+/** Returns a session for these partitions after its first response. */
 function established(partitions: readonly SessionPartition[]): FetchSessionHandler {
   return answerTo(named(buildFetch(NEW_FETCH_SESSION, partitions)).handler, 77).handler;
 }
 
 describe('requests', () => {
-  test('the first one is full, the next names nothing as long as nothing changes', () => {
+  test('sends a full fetch first and then empty incremental ones while nothing changes', () => {
     const wanted = [ask('orders', 0), ask('orders', 1), ask('payments', 0)];
     const full = named(buildFetch(NEW_FETCH_SESSION, wanted));
     expect([full.names, full.epoch]).toEqual([['orders-0@0', 'orders-1@0', 'payments-0@0'], 0]);
@@ -75,7 +75,7 @@ describe('requests', () => {
     expect([next.names, next.epoch, next.handler.sessionId]).toEqual([[], 1, 77]);
   });
 
-  test('new partitions come first, altered ones in the order of the session, and what is not wanted is forgotten', () => {
+  test('lists new partitions, then changed ones in session order, then forgotten ones', () => {
     const session = established([ask('orders', 0), ask('orders', 1), ask('payments', 0), ask('payments', 1)]);
     const next = named(
       buildFetch(session, [ask('payments', 1, 9), ask('orders', 2), ask('payments', 0), ask('orders', 0, 5)]),
@@ -89,19 +89,19 @@ describe('requests', () => {
     ]);
   });
 
-  test('another order alone is no news', () => {
+  test('sends no partitions if only their order changed', () => {
     const session = established([ask('orders', 0), ask('orders', 1)]);
     expect(named(buildFetch(session, [ask('orders', 1), ask('orders', 0)])).names).toEqual([]);
   });
 
-  test('a topic that was deleted and made again is forgotten under its old id', () => {
+  test('forgets a recreated topic under its old id', () => {
     const session = established([ask('orders', 0, 7)]);
     const next = buildFetch(session, [ask('orders', 0, 0, 'c'.repeat(32))]);
     expect(next?.fields.topics[0]?.topicId).toBe('c'.repeat(32));
     expect(next?.fields.forgottenTopicsData).toEqual([{ topic: 'orders', topicId: ID.orders, partitions: [0] }]);
   });
 
-  test('with nothing left the last partitions are forgotten, and then there is nothing to ask', () => {
+  test('forgets the last partitions and then builds no request', () => {
     const last = named(buildFetch(established([ask('orders', 0)]), []));
     expect(last.names).toEqual(['-orders-0']);
     expect(buildFetch(answerTo(last.handler, 0).handler, [])).toBeNull();
@@ -109,22 +109,22 @@ describe('requests', () => {
   });
 });
 
-describe('answers', () => {
+describe('responses', () => {
   const session = established([ask('orders', 0)]);
 
-  test('each answer takes the session one epoch on, around the greatest int to 1', () => {
+  test('advances the epoch with each response, wrapping from MAX_INT to 1', () => {
     expect(answerTo(session, 77)).toMatchObject({ usable: true, handler: { sessionId: 77, epoch: 2 } });
     expect(answerTo({ ...session, epoch: 2_147_483_647 }, 77)).toMatchObject({ handler: { epoch: 1 } });
   });
 
-  test('a node that keeps no session is asked for everything each time', () => {
+  test('keeps sending full fetches to a node that creates no session', () => {
     expect(answerTo(named(buildFetch(NEW_FETCH_SESSION, [ask('orders', 0)])).handler, 0)).toMatchObject({
       usable: true,
       handler: { sessionId: 0, epoch: 0 },
     });
   });
 
-  test('a lost session begins anew; any other error closes it first', () => {
+  test('starts a new session if it is not found, and closes it first after any other error', () => {
     expect(answerTo(session, 0, 'FETCH_SESSION_ID_NOT_FOUND')).toMatchObject({
       usable: false,
       handler: { sessionId: 0, epoch: 0 },
@@ -136,7 +136,7 @@ describe('answers', () => {
     expect(renewSession(session)).toMatchObject({ sessionId: 77, epoch: 0 });
   });
 
-  test('a full answer without its partitions, as a throttling node gives it, is not used', () => {
+  test('discards a throttled full response that has no partitions', () => {
     const full = named(buildFetch(NEW_FETCH_SESSION, [ask('orders', 0)])).handler;
     expect(onSessionAnswer(full, fetchResponse({ sessionId: 0, throttleTimeMs: 100 }))).toMatchObject({
       usable: false,

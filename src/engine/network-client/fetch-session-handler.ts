@@ -17,21 +17,21 @@ import type {
 import type { FetchResponse } from '../protocol/generated/fetch-response.ts';
 
 /**
- * A fetcher's side of its session with one node (FetchSessionHandler, KIP-227): once the node has remembered what is fetched, a request
- * names only what changed. Followers and consumers have one for each node that they fetch from.
+ * The client side of a fetch session with one node (FetchSessionHandler, KIP-227). Once the session exists, requests
+ * list only what changed. Followers and consumers have one per node.
  */
 export interface FetchSessionHandler {
   readonly sessionId: number;
-  /** Of the next request. */
+  /** The epoch of the next request. */
   readonly epoch: number;
-  /** All partitions of the session as the node was last told of them, in the order in which they joined. */
+  /** The session's partitions as last sent to the node, in the order they were added. */
   readonly partitions: readonly SessionPartition[];
-  /** The same as they were last wanted: who wants just these again has no news. */
+  /** The list last passed to `buildFetch`, which allows a fast check for no changes. */
   readonly wanted: readonly SessionPartition[];
 }
 
 export interface SessionPartition {
-  /** `orders-0` */
+  /** The partition key, such as `orders-0`. */
   readonly key: string;
   readonly topic: string;
   readonly topicId: Uuid;
@@ -52,8 +52,8 @@ export const NEW_FETCH_SESSION: FetchSessionHandler = {
 };
 
 /**
- * The next request for these partitions, in the order given: all of them in a full one; in an incremental one the new, then the altered,
- * and by name those that are not wanted any more. `null`: there is nothing to ask and nothing to forget.
+ * Builds the session fields of the next request. A full fetch lists all partitions in the given order. An incremental
+ * one lists the added, then the changed, and forgets the removed. Returns null if there is nothing to fetch or forget.
  */
 export function buildFetch(
   handler: FetchSessionHandler,
@@ -123,14 +123,17 @@ function buildChanges(
   };
 }
 
-/** Where a partition stands, or -1. What is wanted is nearly in the order of the session, so the search goes on where the last one ended. */
+/**
+ * Returns a partition's index, or -1. The search starts at `from` and wraps, because the list is usually close to
+ * session order.
+ */
 function placeOf(partitions: readonly SessionPartition[], key: string, from: number): number {
   for (let i = from; i < partitions.length; i++) if (partitions[i]?.key === key) return i;
   for (let i = 0; i < from; i++) if (partitions[i]?.key === key) return i;
   return -1;
 }
 
-/** The topic was deleted and made again under its name: the node has to forget the old one. */
+/** Returns whether the topic was recreated under the same name, so that the node must forget the old id. */
 function isAnotherTopic(before: SessionPartition, now: SessionPartition): boolean {
   return before.topicId !== now.topicId && before.topicId !== ZERO_UUID && now.topicId !== ZERO_UUID;
 }
@@ -146,7 +149,7 @@ export function isSameFetch(before: FetchRequestFetchPartition, now: FetchReques
   );
 }
 
-/** Partitions share a topic's entry only while they follow one another, as their order counts. */
+/** Groups only consecutive partitions under a topic, because their order matters. */
 function groupByTopic(partitions: readonly SessionPartition[]): readonly FetchRequestFetchTopic[] {
   if (partitions.length === 0) return NO_TOPICS;
   const topics: { topic: string; topicId: Uuid; partitions: FetchRequestFetchPartition[] }[] = [];
@@ -170,8 +173,8 @@ function groupForgotten(partitions: readonly SessionPartition[]): readonly Fetch
 }
 
 /**
- * The session after an answer, and whether the answer may be used. An error of the session, or a full answer that leaves partitions out
- * (the node throttles, KIP-219), says nothing about partitions: the next request is a full one.
+ * Updates the session from a response and returns whether its data is usable. After a session error, or a throttled
+ * full response that omits partitions (KIP-219), it is not, and the next request is a full fetch.
  */
 export function onSessionAnswer(
   handler: FetchSessionHandler,
@@ -205,12 +208,12 @@ function inEpoch(handler: FetchSessionHandler, sessionId: number, epoch: number)
   return { sessionId, epoch, partitions: handler.partitions, wanted: handler.wanted };
 }
 
-/** What ends a session for good (FetchSessionHandler.notifyClose): nothing is fetched with it, and the node forgets the session. */
+/** Returns the fields of an empty fetch that closes the session (FetchSessionHandler.notifyClose). */
 export function closingFetch({ sessionId }: FetchSessionHandler): SessionFields {
   return { sessionId, sessionEpoch: FINAL_SESSION_EPOCH, topics: NO_TOPICS, forgottenTopicsData: NOTHING_FORGOTTEN };
 }
 
-/** No answer came, or an unexpected one: the next request closes the session and asks for another. */
+/** Makes the next request close the session and create a new one, after a missing or unexpected response. */
 export function renewSession(handler: FetchSessionHandler): FetchSessionHandler {
   return inEpoch(handler, handler.sessionId, INITIAL_SESSION_EPOCH);
 }

@@ -95,7 +95,7 @@ function newHarness(config: Partial<NetworkClientConfig> = {}) {
 }
 
 describe('requests', () => {
-  test('what is queued while connecting goes out in order once connected', () => {
+  test('sends requests queued while connecting in order once connected', () => {
     const net = newHarness();
     net.queue('a');
     net.queue('b');
@@ -105,7 +105,7 @@ describe('requests', () => {
     expect(isReady(net.client(), 1)).toBe(true);
   });
 
-  test('with discovery nothing goes out before ApiVersions is answered', () => {
+  test('holds requests until ApiVersions completes when discovery is enabled', () => {
     const net = newHarness({ discoverApiVersions: true });
     net.queue('a');
     net.connected();
@@ -116,7 +116,7 @@ describe('requests', () => {
     expect(net.events.map((event) => event.type)).toEqual(['nodeReady']);
   });
 
-  test('the third of three requests waits until the first is answered', () => {
+  test('holds a request over the in-flight limit until a response arrives', () => {
     const net = newHarness();
     net.connect();
     net.connected();
@@ -129,7 +129,7 @@ describe('requests', () => {
     expect(net.tags('response')).toEqual(['a']);
   });
 
-  test('an answer to another request than the oldest is refused', () => {
+  test('throws on a response that does not match the oldest request', () => {
     const net = newHarness();
     net.connect();
     net.connected();
@@ -138,7 +138,7 @@ describe('requests', () => {
     expect(() => net.answer(net.sent()[1] as RequestFrame)).toThrow('an answer to request 0, got 1');
   });
 
-  test('a request without an answer is told of when sent, and takes no room', () => {
+  test('reports a request that expects no response as sent and does not count it as in flight', () => {
     const net = newHarness({ maxInFlightPerConnection: 1 });
     net.connect();
     net.connected();
@@ -150,7 +150,7 @@ describe('requests', () => {
 });
 
 describe('failures', () => {
-  test('a time-out closes the connection and fails what was in flight and what waited', () => {
+  test('closes the connection on a timeout and fails in-flight and queued requests', () => {
     const net = newHarness({ requestTimeoutMs: 5000 });
     net.connect();
     net.connected();
@@ -169,7 +169,7 @@ describe('failures', () => {
     ]);
   });
 
-  test('the timer is set for the request that is sent first, not anew for each', () => {
+  test('sets the timer only for the oldest request', () => {
     const net = newHarness({ requestTimeoutMs: 5000 });
     net.connect();
     net.connected();
@@ -182,7 +182,7 @@ describe('failures', () => {
     ]);
   });
 
-  test('refused again and again, the wait doubles to its bound and not beyond', () => {
+  test('doubles the backoff up to its maximum on repeated refused connections', () => {
     const net = newHarness();
     const waitsMs: number[] = [];
     let nowMs = 0;
@@ -196,7 +196,7 @@ describe('failures', () => {
     expect(waitsMs).toEqual([59, 119, 239, 479, 959, 1000, 1000, 1000]);
   });
 
-  test('during the back-off nothing connects; a queued request does so at its end', () => {
+  test('delays connecting for a queued request until the backoff ends', () => {
     const net = newHarness();
     net.connect();
     net.closed('refused');
@@ -208,7 +208,7 @@ describe('failures', () => {
     expect(net.effects.filter((effect) => effect.type === 'connect').length).toBe(2);
   });
 
-  test('once ready, the next loss begins with the shortest wait', () => {
+  test('resets the backoff after a successful connection', () => {
     const net = newHarness();
     net.connect();
     net.closed('refused');
@@ -219,18 +219,18 @@ describe('failures', () => {
     expect(backoffEndUs(net.client(), 1)).toBe(1_059_000);
   });
 
-  test('a back-off that cannot grow has no jitter', () => {
+  test('adds no jitter when the backoff cannot grow', () => {
     expect(exponentialBackoffMs({ initialMs: 50, maxMs: 50 }, 3, GREATEST_DRAW)).toBe(50);
     expect(exponentialBackoffMs({ initialMs: 100, maxMs: 1000 }, 0, 0)).toBe(80);
   });
 
-  test('a connection that is not there after the set-up time-out is given up', () => {
+  test('abandons a connection after the setup timeout', () => {
     const net = newHarness({ connectionSetupTimeoutMs: 700 });
     net.queue('a');
     net.atMs(700);
     net.timer();
     expect(net.tags('failed')).toEqual(['a']);
-    // The peer's late word is about a connection that is nobody's any more.
+    // A late `connected` input for the abandoned connection is ignored.
     net.connected();
     expect(isReady(net.client(), 1)).toBe(false);
   });

@@ -12,8 +12,8 @@ import type { NetworkClientConfig, NetworkEffect, NetworkEvent, NodeAddress, Que
 import { exponentialBackoffMs } from './exponential-backoff.ts';
 
 /**
- * Kafka's NetworkClient over sans-IO connections: per node a connection state, a FIFO of waiting requests and the list of
- * those in flight. One timer stands at the earliest deadline of all nodes.
+ * Kafka's NetworkClient as plain data. Each node has a connection state, a queue and a list of requests in flight. A
+ * single timer covers the earliest deadline of all nodes.
  */
 export interface NetworkClientState {
   readonly config: NetworkClientConfig;
@@ -30,7 +30,7 @@ export interface NodeState {
   readonly address: NodeAddress;
   readonly status: ConnectionState;
   readonly connection: ConnectionId | null;
-  /** While disconnected: no new try before this. While connecting: when the set-up times out. */
+  /** The end of the backoff while disconnected, or the setup timeout while connecting. */
   readonly deadlineUs: InstantUs;
   readonly failures: number;
   readonly waiting: readonly QueuedRequest[];
@@ -43,7 +43,7 @@ export interface InFlight {
   readonly tag: string;
   readonly sentUs: InstantUs;
   readonly timeoutMs: number;
-  /** The client's own ApiVersions request, of which nobody else hears. */
+  /** True for the client's own ApiVersions request, which produces no event. */
   readonly internal: boolean;
 }
 
@@ -52,7 +52,7 @@ export interface NetworkResult {
   readonly events: readonly NetworkEvent[];
 }
 
-/** Any scope whose effects include the network's will do. */
+/** Any scope that accepts network effects. */
 export interface NetworkScope {
   readonly context: StepContext;
   readonly effects: { push(...effects: NetworkEffect[]): unknown };
@@ -82,19 +82,19 @@ export function isReady(client: NetworkClientState, nodeId: number): boolean {
   return nodeOf(client, nodeId)?.status === 'ready';
 }
 
-/** Requests sent and not answered, and those that wait behind them. */
+/** Returns the number of in-flight and queued requests for a node. */
 export function inFlightCount(client: NetworkClientState, nodeId: number): number {
   const node = nodeOf(client, nodeId);
   return node === undefined ? 0 : node.inFlight.length + node.waiting.length;
 }
 
-/** False while a node's reconnect back-off runs: asking it now would only wait. */
+/** Returns false while a node is in reconnect backoff. */
 export function canConnect(client: NetworkClientState, nodeId: number, nowUs: InstantUs): boolean {
   const node = nodeOf(client, nodeId);
   return node === undefined || node.status !== 'disconnected' || node.deadlineUs <= nowUs;
 }
 
-/** Puts a request in the node's queue, connecting if need be; it goes out when its turn comes. */
+/** Queues a request, connecting if needed, and sends it as soon as the in-flight limit allows. */
 export function queueRequest(client: NetworkClientState, request: QueuedRequest, scope: NetworkScope): NetworkResult {
   const { nodeId } = request.node;
   const known = nodeOf(client, nodeId) ?? newNode(request.node);
@@ -114,7 +114,7 @@ function newNode(address: NodeAddress): NodeState {
   return { address, status: 'disconnected', connection: null, deadlineUs: 0, failures: 0, waiting: [], inFlight: [] };
 }
 
-/** Connects when there is something to send, and sends what may go out. */
+/** Connects to a node that has queued requests, or sends them if it is ready. */
 function flushNode(client: NetworkClientState, nodeId: number, scope: NetworkScope): NetworkResult {
   const node = nodeOf(client, nodeId);
   if (node === undefined) return { client, events: [] };
@@ -180,7 +180,7 @@ function sendWaiting(client: NetworkClientState, node: NodeState, scope: Network
   next.inFlight = inFlight;
   next.waiting = node.waiting.slice(sent);
   current.nodes = mapSet(client.nodes, String(node.address.nodeId), next);
-  // Only this node's deadline can be new.
+  // Only this node's deadline can have changed.
   return { client: armUntil(current, deadlineOf(current, next), scope), events };
 }
 
@@ -275,7 +275,7 @@ function onReceived(
   const node = nodeOfConnection(client, connection);
   if (node === undefined || message.kind !== 'response') return { client, events: [] };
   const first = node.inFlight[0];
-  // The message is made only when it is needed: this is every answer's way.
+  // This is a hot path, so the error message is built only on failure.
   if (first === undefined || first.correlationId !== message.correlationId)
     throw new AssertionError(
       `expected an answer to request ${first?.correlationId ?? 'none'}, got ${message.correlationId}`,
@@ -302,7 +302,7 @@ interface Closing {
   readonly scope: NetworkScope;
 }
 
-/** Everything sent or waiting on the connection has failed; the next try waits its back-off. */
+/** Fails a closed connection's in-flight and queued requests and starts the reconnect backoff. */
 function onClosed(client: NetworkClientState, connection: ConnectionId, closing: Closing): NetworkResult {
   const node = nodeOfConnection(client, connection);
   const without: NetworkClientState = changed(copyClient(client), {
@@ -335,13 +335,13 @@ function failNode(client: NetworkClientState, node: NodeState, closing: Closing)
   return { client: armTimer(next, closing.scope), events };
 }
 
-/** How long after this many failures in a row (ClusterConnectionStates.updateReconnectBackoff). */
+/** Returns the backoff after this many consecutive failures (ClusterConnectionStates.updateReconnectBackoff). */
 function backOffUs(config: NetworkClientConfig, failures: number, scope: NetworkScope): number {
   const bounds = { initialMs: config.reconnectBackoffMs, maxMs: config.reconnectBackoffMaxMs };
   return msToUs(exponentialBackoffMs(bounds, failures - 1, scope.context.draw('reconnect-backoff')));
 }
 
-/** Deadlines that passed: set-ups and requests that took too long close their connection; back-offs end. */
+/** Closes connections whose setup or request has timed out, and reconnects nodes whose backoff has ended. */
 function onTimer(client: NetworkClientState, scope: NetworkScope): NetworkResult {
   const events: NetworkEvent[] = [];
   let current = client;
@@ -362,13 +362,13 @@ function timeOut(client: NetworkClientState, node: NodeState, scope: NetworkScop
   return failNode(without, node, { reason: 'timeout', scope });
 }
 
-/** When this node needs attention next. */
+/** Returns the node's next deadline, or Infinity. */
 function deadlineOf(client: NetworkClientState, node: NodeState): InstantUs {
   if (node.status === 'disconnected') return node.waiting.length > 0 ? node.deadlineUs : Infinity;
   if (node.status === 'connecting') return node.deadlineUs;
   const oldest = node.inFlight[0];
   if (oldest === undefined) return Infinity;
-  // One that may take longer than the rest does not let them wait as long.
+  // A request with a custom timeout must not delay the timeouts of later requests.
   if (oldest.timeoutMs !== client.config.requestTimeoutMs)
     return node.inFlight.reduce(
       (least, request) => Math.min(least, request.sentUs + msToUs(request.timeoutMs)),
@@ -377,7 +377,7 @@ function deadlineOf(client: NetworkClientState, node: NodeState): InstantUs {
   return oldest.sentUs + msToUs(oldest.timeoutMs);
 }
 
-/** The timer never stands later than the earliest deadline; being early only costs a look. */
+/** Ensures that the timer fires no later than the earliest deadline. Firing early is harmless. */
 function armTimer(client: NetworkClientState, scope: NetworkScope): NetworkClientState {
   let earliestUs = Infinity;
   for (const node of mapValues(client.nodes)) earliestUs = Math.min(earliestUs, deadlineOf(client, node));
@@ -391,7 +391,7 @@ function armUntil(client: NetworkClientState, deadlineUs: InstantUs, scope: Netw
   return changed(copyClient(client), { timerUs: atUs });
 }
 
-/** Closes the connection to a node; what was in flight or waiting is reported as failed. */
+/** Closes the connection to a node and reports its in-flight and queued requests as failed. */
 export function disconnectNode(client: NetworkClientState, nodeId: number, scope: NetworkScope): NetworkResult {
   const node = nodeOf(client, nodeId);
   if (node === undefined || node.connection === null) return { client, events: [] };
@@ -399,7 +399,7 @@ export function disconnectNode(client: NetworkClientState, nodeId: number, scope
   return onClosed(client, node.connection, { reason: 'disconnected', scope });
 }
 
-/** Closes and forgets a node; nothing is reported. */
+/** Closes and removes a node without emitting events. */
 export function forgetNode(client: NetworkClientState, nodeId: number, scope: NetworkScope): NetworkClientState {
   const node = nodeOf(client, nodeId);
   if (node === undefined) return client;

@@ -1,6 +1,9 @@
 import type { BrokerId } from '../kernel/units.ts';
 
-/** kafka.controller.ReplicaAssignment: `replicas` are all assigned ones, those that are being added and removed among them. */
+/**
+ * A partition's replica assignment (kafka.controller.ReplicaAssignment). `replicas` includes those being added and
+ * removed.
+ */
 export interface Assignment {
   readonly replicas: readonly BrokerId[];
   readonly adding: readonly BrokerId[];
@@ -15,17 +18,20 @@ export function isBeingReassigned(assignment: Assignment): boolean {
   return assignment.adding.length > 0 || assignment.removing.length > 0;
 }
 
-/** What it was before the reassignment under way. */
+/** Returns the replicas from before the reassignment in progress. */
 export function originReplicas({ replicas, adding }: Assignment): readonly BrokerId[] {
   return replicas.filter((id) => !adding.includes(id));
 }
 
-/** What it is to be when the reassignment under way is done. */
+/** Returns the replicas that remain once the reassignment completes. */
 export function targetReplicas({ replicas, removing }: Assignment): readonly BrokerId[] {
   return replicas.filter((id) => !removing.includes(id));
 }
 
-/** The target's order, then the rest of the origin; whatever was being added before and is not wanted any more is gone from it. */
+/**
+ * Returns the assignment during a move to `target`: the target replicas, then the other original ones. Replicas that
+ * only an earlier reassignment was adding are dropped.
+ */
 export function reassignTo(assignment: Assignment, target: readonly BrokerId[]): Assignment {
   const origin = originReplicas(assignment);
   const replicas = [...new Set([...target, ...origin])];

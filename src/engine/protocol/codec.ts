@@ -2,7 +2,7 @@ import { utf8Decode, utf8Length, writeUtf8 } from '../kernel/bytes.ts';
 import { MAX_LONG } from '../kernel/units.ts';
 import { assert } from '../kernel/assert.ts';
 
-/** Bytes that are not a message of the protocol. Caught where bytes come in (`decodeFrame`, the conformance checks). */
+/** Thrown for bytes that are not a valid protocol message. It is caught where bytes enter the system. */
 export class DecodeError extends Error {
   constructor(message: string) {
     super(message);
@@ -10,16 +10,16 @@ export class DecodeError extends Error {
   }
 }
 
-/** Codec of one message: encoded size, bytes, and back, at a version. */
+/** Sizes, encodes and decodes one message type at a given version. */
 export interface MessageCodec<T> {
   readonly name: string;
   /** Lowest and highest version. */
   readonly validVersions: readonly [number, number];
-  /** First flexible version (KIP-482); above the highest when there is none. */
+  /** The first flexible version (KIP-482), or a number above the highest version if there is none. */
   readonly flexibleFrom: number;
   size(value: T, version: number): number;
   encode(value: T, version: number): Uint8Array;
-  /** Throws `DecodeError`, also when bytes are left over. */
+  /** Throws `DecodeError` for invalid or trailing bytes. */
   decode(bytes: Uint8Array, version: number): T;
 }
 
@@ -96,7 +96,7 @@ export function readFloat64(reader: Reader): number {
   return reader.view.getFloat64(take(reader, 8));
 }
 
-/** `MAX_LONG` is Kafka's Long.MAX_VALUE; every other number must be below 2^53. */
+/** Writes `MAX_LONG` as Long.MAX_VALUE. Every other value must be below 2^53. */
 export function writeInt64(writer: Writer, value: number): void {
   if (value >= MAX_LONG) {
     writer.view.setInt32(writer.at, 0x7fffffff);
@@ -161,7 +161,10 @@ export function readUuid(reader: Reader): string {
   return text;
 }
 
-/** Length prefixes: compact in flexible versions (unsigned varint of length + 1, 0 for null), else int16 or int32 (-1 for null). */
+/**
+ * Returns a string's encoded size. The length prefix is an unsigned varint of length + 1 in flexible versions (0 for
+ * null), and otherwise an int16 (-1 for null).
+ */
 export function sizeOfString(value: string | null, flexible: boolean): number {
   if (value === null) return flexible ? 1 : 2;
   const length = utf8Length(value);
@@ -210,7 +213,7 @@ export function readBytes(reader: Reader, flexible: boolean): Uint8Array {
   return bytes;
 }
 
-/** Whole record batches, one item each; on the wire their concatenation. */
+/** Record batches, one per item. They are concatenated on the wire. */
 export type RecordBatches = readonly Uint8Array[];
 
 export function sizeOfRecords(value: RecordBatches | null, flexible: boolean): number {
@@ -233,7 +236,7 @@ export function writeRecords(writer: Writer, value: RecordBatches | null, flexib
   }
 }
 const LOG_OVERHEAD_BYTES = 12;
-/** Splits at the batch lengths; the last item may be a part of a batch, as a broker may send one. */
+/** Splits a records field into batches. The last one may be truncated, as in a broker's fetch response. */
 export function readRecords(reader: Reader, flexible: boolean): RecordBatches | null {
   const all = readNullableBytes(reader, flexible);
   if (all === null) return null;
@@ -252,12 +255,12 @@ export function readRecords(reader: Reader, flexible: boolean): RecordBatches | 
 export function sizeOfArrayLength(length: number, flexible: boolean): number {
   return flexible ? sizeOfUnsignedVarint(length + 1) : 4;
 }
-/** `length` -1 stands for null. */
+/** Writes an array length, where -1 means null. */
 export function writeArrayLength(writer: Writer, length: number, flexible: boolean): void {
   if (flexible) writeUnsignedVarint(writer, length + 1);
   else writeInt32(writer, length);
 }
-/** The count of an array, never more than there are bytes left; -1 for null. */
+/** Reads an array length, or -1 for null. Throws if it exceeds the number of remaining bytes. */
 export function readArrayLength(reader: Reader, flexible: boolean): number {
   const length = flexible ? readUnsignedVarint(reader) - 1 : readInt32(reader);
   if (length < -1 || length > reader.bytes.length - reader.at)
@@ -269,7 +272,7 @@ export function notNull<T>(value: T | null, field: string): T {
   return value;
 }
 
-/** Reads the tagged fields of a struct; `known` handles a tag and says whether it did. */
+/** Reads a struct's tagged fields and passes each to `known`, which may ignore it. */
 export function readTags(reader: Reader, known: (tag: number, part: Reader) => void): void {
   const count = readUnsignedVarint(reader);
   for (let i = 0; i < count; i++) {
@@ -280,7 +283,7 @@ export function readTags(reader: Reader, known: (tag: number, part: Reader) => v
   }
 }
 
-/** Runs a decoder over all of `bytes`. */
+/** Runs a decoder and throws if it leaves trailing bytes. */
 export function decodeWhole<T>(bytes: Uint8Array, read: (reader: Reader) => T): T {
   const reader = newReader(bytes);
   const value = read(reader);

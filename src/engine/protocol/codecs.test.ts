@@ -6,7 +6,7 @@ import { ALL_MESSAGES } from './generated/all-messages.ts';
 import { parseVersions, type FieldSchema, type MessageSchema } from './generate/schema.ts';
 import { MAX_LONG } from '../kernel/units.ts';
 
-/** The generated code as one type: each message's own is checked where it is used. */
+/** Erases the types of the generated messages so that one test can cover them all. */
 interface AnyMessage {
   readonly codec: MessageCodec<unknown>;
   readonly create: (fields?: object) => object;
@@ -44,7 +44,7 @@ const contains = (range: { readonly low: number; readonly high: number }, versio
   range.low <= version && version <= range.high;
 const property = (field: FieldSchema): string => field.name.charAt(0).toLowerCase() + field.name.slice(1);
 
-/** A batch by its length field alone; what stands in it is not the codecs' business. */
+/** Generates a batch with a valid length field and arbitrary contents, which the codecs do not inspect. */
 const batch = fc.uint8Array({ minLength: 5, maxLength: 20 }).map((rest) => {
   const bytes = new Uint8Array(12 + rest.length);
   new DataView(bytes.buffer).setInt32(8, rest.length);
@@ -84,7 +84,7 @@ function primitive(type: string): fc.Arbitrary<unknown> | null {
   }
 }
 
-/** Values of the fields that stand in `version`; the others are left to their defaults. */
+/** Generates values for the fields that exist in `version`. */
 function fieldsOf(fields: readonly FieldSchema[], structs: Structs, version: number): fc.Arbitrary<object> {
   const present = fields.filter((field) => contains(parseVersions(field.versions), version));
   return fc.record(Object.fromEntries(present.map((field) => [property(field), valueOf(field, structs, version)])));
@@ -97,7 +97,7 @@ function valueOf(field: FieldSchema, structs: Structs, version: number): fc.Arbi
   return contains(parseVersions(field.nullableVersions), version) ? fc.option(value, { nil: null, freq: 4 }) : value;
 }
 
-/** What `decoded` must have at least: every field that was given, at any depth. */
+/** Asserts that `decoded` contains every input field, at any depth. */
 function expectFields(decoded: unknown, given: unknown): void {
   if (Array.isArray(given)) {
     expect(Array.isArray(decoded) && decoded.length).toBe(given.length);
@@ -111,7 +111,7 @@ function expectFields(decoded: unknown, given: unknown): void {
   else expect(decoded).toStrictEqual(given);
 }
 
-/** Given values made whole by the constructors' defaults, by decoding nothing: nested structs come from the table. */
+/** Fills the missing fields with the schema's defaults, recursively. */
 function complete(fields: readonly FieldSchema[], given: object, structs: Structs, defaults: object): object {
   const whole: Record<string, unknown> = { ...defaults };
   for (const field of fields) {
@@ -126,7 +126,7 @@ function complete(fields: readonly FieldSchema[], given: object, structs: Struct
   return whole;
 }
 
-/** Defaults read from the table, apart from the generator's own reading of it. */
+/** Reads the defaults from the schema, independently of the generator. */
 function defaultsOf(fields: readonly FieldSchema[], structs: Structs): object {
   return Object.fromEntries(fields.map((field) => [property(field), defaultOf(field, structs)]));
 }
@@ -145,7 +145,7 @@ function defaultOf(field: FieldSchema, structs: Structs): unknown {
 }
 
 describe('generated codecs', () => {
-  test('every message of the table was generated, with its versions', () => {
+  test('cover every message in the schema, with its version range', () => {
     expect(Object.keys(generated)).toEqual(schemas.map((schema) => schema.name));
     for (const schema of schemas) {
       const { low, high } = parseVersions(schema.validVersions);
@@ -153,13 +153,13 @@ describe('generated codecs', () => {
     }
   });
 
-  test('a constructor gives the defaults of the table', () => {
+  test("constructors fill in the schema's defaults", () => {
     for (const schema of schemas)
       expect(messageOf(schema.name).create(), schema.name).toStrictEqual(defaultsOf(schema.fields, structsOf(schema)));
   });
 
   test.each(schemas.map((schema) => [schema.name, schema] as const))(
-    '%s comes back from its bytes at every version, and its size is exact',
+    '%s round-trips at every version with an exact size',
     (name, schema) => {
       const { codec } = messageOf(name);
       const structs = structsOf(schema);
@@ -181,7 +181,7 @@ describe('generated codecs', () => {
   );
 
   test.each(schemas.map((schema) => [schema.name, schema] as const))(
-    '%s cut short or damaged is refused or read, and never hangs',
+    '%s either decodes or throws DecodeError when truncated or corrupt',
     (name, schema) => {
       const { codec } = messageOf(name);
       const structs = structsOf(schema);

@@ -2,8 +2,8 @@ import type { CompressedCodecName } from '../kernel/codecs.ts';
 
 export type { Codecs, CompressedCodecName } from '../kernel/codecs.ts';
 
-/** No sound batch opens to more: what claims to is corrupt. */
+/** A batch that decompresses to more than this is treated as corrupt. */
 export const MOST_RECORDS_BYTES = 64 * 1024 * 1024;
 
-/** The number of a codec in the attributes of a batch. */
+/** Each codec's id in a batch's attributes. */
 export const CODEC_IDS: Readonly<Record<CompressedCodecName, number>> = { gzip: 1, snappy: 2, lz4: 3, zstd: 4 };

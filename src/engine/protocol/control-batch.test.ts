@@ -44,7 +44,7 @@ const marker = {
 } as const;
 
 describe('control batches', () => {
-  test('recorded markers say what they say and are built to the same bytes', () => {
+  test('decodes recorded transaction markers and rebuilds the same bytes', () => {
     const markers = rows.filter((row) => row.control !== undefined);
     expect(markers.map((row) => row.control)).toEqual(['COMMIT', 'ABORT']);
     for (const row of markers) {
@@ -77,7 +77,7 @@ describe('control batches', () => {
     ]);
   });
 
-  test('what is no marker is told apart: data, types of KRaft, types unknown', () => {
+  test('distinguishes markers from data batches, KRaft records and unknown types', () => {
     const control = (key: readonly number[], value: readonly number[] | null): Uint8Array =>
       buildBatch(
         [
@@ -112,8 +112,8 @@ describe('control batches', () => {
   });
 });
 
-describe('batches from elsewhere', () => {
-  test('the header of a compressed batch is read without opening it', () => {
+describe('external batches', () => {
+  test("reads a compressed batch's header without decompressing it", () => {
     const compressed = rows.filter((row) => row.codec !== 'none');
     expect(new Set(compressed.map((row) => row.codec))).toEqual(new Set(['gzip', 'snappy', 'lz4', 'zstd']));
     for (const row of compressed) {
@@ -127,7 +127,7 @@ describe('batches from elsewhere', () => {
     }
   });
 
-  test('damaged records are refused or read, and never hang, even under a right CRC', () => {
+  test('decodes or rejects corrupt records without hanging, even with a valid CRC', () => {
     const whole = buildBatch(
       [
         { timestamp: 5, key: Uint8Array.of(1, 2), value: Uint8Array.of(3), headers: [{ key: 'h', value: null }] },

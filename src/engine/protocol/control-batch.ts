@@ -2,7 +2,7 @@ import type { EpochMs, LeaderEpoch, Offset } from '../kernel/units.ts';
 import { NO_CODECS } from '../kernel/codecs.ts';
 import { buildBatch, codecOf, isControlBatch, readRecords, type BatchRecord } from './record-batch.ts';
 
-/** Types of control records by their number (ControlRecordType). */
+/** Control record types, indexed by id (ControlRecordType). */
 const TYPES = [
   'ABORT',
   'COMMIT',
@@ -27,12 +27,15 @@ export interface EndTxnMarker {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly timestampMs: EpochMs;
-  /** Given by the leader's append when absent. */
+  /** If absent, the leader assigns it on append. */
   readonly baseOffset?: Offset;
   readonly partitionLeaderEpoch?: LeaderEpoch;
 }
 
-/** A batch that ends a transaction (EndTransactionMarker, MemoryRecords.withEndTransactionMarker): one control record, 78 bytes in our century. */
+/**
+ * Builds a transaction marker, a 78-byte batch with one control record (EndTransactionMarker,
+ * MemoryRecords.withEndTransactionMarker).
+ */
 export function buildEndTxnMarker(marker: EndTxnMarker, allocate: (sizeBytes: number) => Uint8Array): Uint8Array {
   const key = new Uint8Array(KEY_BYTES);
   const keyView = new DataView(key.buffer);
@@ -58,7 +61,7 @@ export function buildEndTxnMarker(marker: EndTxnMarker, allocate: (sizeBytes: nu
 
 export type ControlRecord =
   | { readonly ok: true; readonly type: EndTxnResult; readonly coordinatorEpoch: number }
-  /** A control record of KRaft, whose value is a message of its own, or of a type that this version does not know (`UNKNOWN`). */
+  /** A KRaft control record, whose value is a separate message, or a record of an unknown type. */
   | {
       readonly ok: true;
       readonly type: Exclude<ControlRecordType, EndTxnResult> | 'UNKNOWN';
@@ -66,7 +69,7 @@ export type ControlRecord =
     }
   | { readonly ok: false; readonly reason: 'not a control batch' | 'corrupt'; readonly detail: string };
 
-/** What the first record of a control batch says. Wrong bytes are an answer, never an exception. */
+/** Parses the first record of a control batch. Invalid bytes produce an error result, not an exception. */
 export function readControlRecord(batch: Uint8Array): ControlRecord {
   if (!isControlBatch(batch)) return { ok: false, reason: 'not a control batch', detail: 'attribute bit 5 is not set' };
   // Kafka never compresses a control batch.

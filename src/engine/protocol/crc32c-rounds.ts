@@ -1,16 +1,16 @@
 /**
- * The inner loop of CRC-32C as a WebAssembly function, for long runs of bytes: sixteen a round by sixteen table look-ups, in half the time
- * that the same loop takes in JavaScript, which checks the bounds of every one. The module is a few hundred bytes, assembled here from
- * named instructions; it is compiled at once, as every platform allows for one this small, and gives the same number everywhere.
+ * The inner loop of CRC-32C in WebAssembly, for long inputs. It processes 16 bytes per round with 16 table lookups,
+ * about twice as fast as JavaScript, which bounds-checks each lookup. The module is assembled here and is small enough
+ * for every platform to compile synchronously.
  */
 
-/** What this file uses of the platform's WebAssembly, which ECMAScript's own library does not declare. */
+/** The part of the WebAssembly API used here, which the ECMAScript type library does not declare. */
 declare const WebAssembly: {
   readonly Module: new (bytes: Uint8Array) => object;
   readonly Instance: new (module: object) => { readonly exports: Readonly<Record<string, unknown>> };
 };
 
-/** Encodings of WebAssembly's binary format, by the names of its text format. */
+/** WebAssembly binary encodings, named as in the text format. */
 const I32 = 0x7f;
 const I64 = 0x7e;
 const LOOP = [0x03, 0x40];
@@ -42,7 +42,7 @@ function signed(value: number): number[] {
 
 const TABLES = 16;
 const TABLE_BYTES = 1024;
-/** Bytes to be summed stand behind the tables. */
+/** The input is copied into memory after the tables. */
 const DATA_AT = TABLES * TABLE_BYTES;
 const MEMORY_PAGES = 4;
 const DATA_BYTES = 65536 * MEMORY_PAGES - DATA_AT;
@@ -55,7 +55,7 @@ const FIRST = 3;
 const SECOND = 4;
 const REST = 5;
 
-/** What byte `byte` of a word of eight does `table` bytes further on: an entry of four bytes in that table. */
+/** Emits code that looks up byte `byte` of a 64-bit local in table `table`. */
 function lookUp(word: number, byte: number, table: number): number[] {
   const scaled =
     byte === 0
@@ -71,17 +71,20 @@ function lookUps(word: number, tableOfFirst: number): number[] {
   ]);
 }
 
-/** `(crc, at, to) -> crc` over whole rounds. The second word does not depend on the round before, so it comes first. */
+/**
+ * Assembles `(crc, at, to) -> crc` for complete rounds. The second word is processed first because it does not depend
+ * on the previous round.
+ */
 function assemble(): Uint8Array {
   const body = [
     LOOP,
-    // rest = what the second eight bytes do
+    // rest = lookups(second word)
     localGet(AT),
     i64Load(8),
     localSet(SECOND),
     lookUps(SECOND, 7),
     localSet(REST),
-    // crc = what the first eight do, the sum so far among them, and the rest
+    // crc = lookups(first word ^ crc) ^ rest
     localGet(AT),
     i64Load(0),
     localGet(CRC),
@@ -91,7 +94,7 @@ function assemble(): Uint8Array {
     localGet(REST),
     [I32_XOR],
     localSet(CRC),
-    // at += 16; again while at < to
+    // at += 16; repeat while at < to
     localGet(AT),
     i32Const(ROUND_BYTES),
     [I32_ADD],
@@ -117,7 +120,7 @@ function assemble(): Uint8Array {
   return Uint8Array.from([magicAndVersion, types, functions, memories, exported, codes].flat());
 }
 
-/** The loop with its memory; `tables` are the sixteen of `crc32c.ts`, 256 entries each. */
+/** Instantiates the module and returns its CRC function. `tables` are the 16 tables of 256 entries from `crc32c.ts`. */
 export function crcOfRounds(
   tables: Int32Array,
 ): (start: number, bytes: Uint8Array, from: number, to: number) => number {

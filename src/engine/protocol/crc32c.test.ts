@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { crc32c } from './crc32c.ts';
 
-/** Bit by bit, as the definition has it. */
+/** Computes the reference CRC bit by bit. */
 function byDefinition(bytes: Uint8Array): number {
   let crc = -1;
   for (const byte of bytes) {
@@ -13,11 +13,11 @@ function byDefinition(bytes: Uint8Array): number {
 }
 
 describe('CRC-32C', () => {
-  test('the check value of the catalogue', () => {
+  test('matches the standard check value', () => {
     expect(crc32c(new TextEncoder().encode('123456789'))).toBe(0xe3069283);
   });
 
-  test('any bytes, at any place of a buffer, as the definition has them', () => {
+  test('matches the reference for any bytes at any buffer offset', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 700 }), fc.nat(9), fc.nat(40), (content, offset, skipped) => {
         const buffer = new Uint8Array(offset + content.length + 5);
@@ -30,7 +30,7 @@ describe('CRC-32C', () => {
     );
   });
 
-  test('more bytes than the loop takes at once', () => {
+  test('handles input larger than the WebAssembly buffer', () => {
     const bytes = Uint8Array.from({ length: 600_011 }, (_, i) => (i * 31 + (i >> 8)) & 255);
     expect(crc32c(bytes)).toBe(byDefinition(bytes));
     expect(crc32c(bytes, 7, 500_000)).toBe(byDefinition(bytes.subarray(7, 500_000)));

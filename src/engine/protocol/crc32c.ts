@@ -1,6 +1,9 @@
 import { crcOfRounds } from './crc32c-rounds.ts';
 
-/** CRC-32C (Castagnoli, reflected 0x82F63B78). Table k, at 256 k, is what a byte does k bytes further on. */
+/**
+ * CRC-32C (Castagnoli, reflected 0x82F63B78), computed by slicing. Table k starts at index 256 k and holds the CRC of a
+ * byte followed by k zero bytes.
+ */
 const POLYNOMIAL = 0x82f63b78;
 const TABLES = 16;
 const T = makeTables();
@@ -21,17 +24,17 @@ function makeTables(): Int32Array {
 
 const overRounds = crcOfRounds(T);
 const ROUND_BYTES = 16;
-/** Below this the way into the other loop costs more than it brings. */
+/** For shorter inputs, calling into WebAssembly costs more than it saves. */
 const LEAST_FOR_ROUNDS = 192;
 
-/** CRC-32C of bytes [from, to), an unsigned 32-bit number. */
+/** Returns the CRC-32C of bytes [from, to) as a uint32. */
 export function crc32c(bytes: Uint8Array, from = 0, to: number = bytes.length): number {
   if (to - from < LEAST_FOR_ROUNDS) return ~overBytes(-1, bytes, from, to) >>> 0;
   const end = to - ((to - from) % ROUND_BYTES);
   return ~overBytes(overRounds(-1, bytes, from, end), bytes, end, to) >>> 0;
 }
 
-/** Eight bytes a round, and the last ones one by one. */
+/** Updates the CRC in JavaScript, eight bytes at a time and then byte by byte. */
 function overBytes(start: number, bytes: Uint8Array, from: number, to: number): number {
   let crc = start;
   let at = from;

@@ -1,6 +1,6 @@
 import type { ErrorName } from './errors.ts';
 
-/** What an error says when nobody says more: a sentence a name. Two of them are recorded from a cluster and stand as they were. */
+/** The default message for each error. Two of them were recorded from a real cluster and must stay verbatim. */
 const MESSAGES: Readonly<Record<ErrorName, string>> = {
   UNKNOWN_SERVER_ERROR: 'Something failed on the server that it has no name for.',
   NONE: '',
@@ -105,7 +105,7 @@ const MESSAGES: Readonly<Record<ErrorName, string>> = {
   OFFSET_MOVED_TO_TIERED_STORAGE: 'The offset is kept in remote storage only.',
 };
 
-/** The text beside an error when its place has none of its own (Errors.message); empty for NONE. */
+/** Returns an error's default message (Errors.message), which is empty for NONE. */
 export function errorMessage(name: ErrorName): string {
   return MESSAGES[name];
 }

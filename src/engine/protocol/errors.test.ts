@@ -5,7 +5,7 @@ import { errorCode, errorName, isRetriable, type ErrorName } from './errors.ts';
 const CODES = Array.from({ length: 130 }, (_, i) => i - 1);
 
 describe('errors', () => {
-  test('a name goes to its code and back', () => {
+  test('maps names to codes and back', () => {
     const known: [ErrorName, number][] = [
       ['UNKNOWN_SERVER_ERROR', -1],
       ['NONE', 0],
@@ -25,11 +25,11 @@ describe('errors', () => {
     }
   });
 
-  test("a code outside the table is UNKNOWN_SERVER_ERROR, as Kafka's clients take it", () => {
+  test("maps an unknown code to UNKNOWN_SERVER_ERROR, like Kafka's clients", () => {
     expect([errorName(4711), errorName(-7)]).toEqual(['UNKNOWN_SERVER_ERROR', 'UNKNOWN_SERVER_ERROR']);
   });
 
-  test('clients try again after what passes, and only then', () => {
+  test('marks only transient errors as retriable', () => {
     const retriable: ErrorName[] = [
       'NOT_LEADER_OR_FOLLOWER',
       'NOT_ENOUGH_REPLICAS',
@@ -52,7 +52,7 @@ describe('errors', () => {
     expect(final.filter(isRetriable)).toEqual([]);
   });
 
-  test("every error has a sentence; the recorded ones are Kafka's own", () => {
+  test("has a distinct message for every error, matching Kafka's where one was recorded", () => {
     const names = [...new Set(CODES.map(errorName))];
     expect(names.length).toBeGreaterThan(70);
     for (const name of names) expect(errorMessage(name).endsWith('.'), name).toBe(name !== 'NONE');

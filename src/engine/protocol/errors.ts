@@ -1,4 +1,4 @@
-/** Kafka's errors (org.apache.kafka.common.protocol.Errors): code, whether a client may try again. */
+/** Each error's code and whether it is retriable (org.apache.kafka.common.protocol.Errors). */
 const TABLE = {
   UNKNOWN_SERVER_ERROR: [-1, false],
   NONE: [0, false],
@@ -82,7 +82,7 @@ const TABLE = {
   UNSUPPORTED_ASSIGNOR: [112, false],
   STALE_MEMBER_EPOCH: [113, false],
   TRANSACTION_ABORTABLE: [120, false],
-  // What only some clusters meet: quotas, KRaft, admin of groups.
+  // Less common errors, such as those of quotas, KRaft and group administration.
   INVALID_COMMIT_OFFSET_SIZE: [28, false],
   TOPIC_AUTHORIZATION_FAILED: [29, false],
   GROUP_AUTHORIZATION_FAILED: [30, false],
@@ -109,17 +109,16 @@ const NAMES: readonly (readonly [number, ErrorName])[] = (Object.keys(TABLE) as 
 ]);
 const BY_CODE: Readonly<Record<number, ErrorName>> = Object.fromEntries(NAMES);
 
-/** The code on the wire. */
 export function errorCode(name: ErrorName): number {
   return TABLE[name][0];
 }
 
-/** The name of a code; one that this table does not know is UNKNOWN_SERVER_ERROR, as in Kafka. */
+/** Returns the name for a code. An unknown code maps to UNKNOWN_SERVER_ERROR, as in Kafka. */
 export function errorName(code: number): ErrorName {
   return BY_CODE[code] ?? 'UNKNOWN_SERVER_ERROR';
 }
 
-/** True for RetriableException and its kind. */
+/** Returns whether Kafka's exception for the error extends RetriableException. */
 export function isRetriable(name: ErrorName): boolean {
   return TABLE[name][1];
 }

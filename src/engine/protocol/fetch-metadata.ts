@@ -1,17 +1,17 @@
 import { MAX_INT } from '../kernel/units.ts';
 
-/** Ids and epochs of fetch sessions, as Fetch requests carry them (FetchMetadata, KIP-227). */
+/** The session id of a Fetch request that has no session (FetchMetadata, KIP-227). */
 export const NO_SESSION = 0;
-/** A full request that asks for a session; one that it names is closed. */
+/** Marks a full fetch that requests a new session and closes any existing one. */
 export const INITIAL_SESSION_EPOCH = 0;
-/** A full request without a session; one that it names is closed. */
+/** Marks a full fetch that closes any existing session without requesting a new one. */
 export const FINAL_SESSION_EPOCH = -1;
 
 export function isFullFetch(sessionEpoch: number): boolean {
   return sessionEpoch === INITIAL_SESSION_EPOCH || sessionEpoch === FINAL_SESSION_EPOCH;
 }
 
-/** The epoch after this one: it goes around to 1, and the final one stays. */
+/** Returns the next session epoch, wrapping from MAX_INT to 1. The final epoch does not advance. */
 export function nextSessionEpoch(sessionEpoch: number): number {
   if (sessionEpoch < 0) return FINAL_SESSION_EPOCH;
   return sessionEpoch === MAX_INT ? 1 : sessionEpoch + 1;

@@ -30,7 +30,7 @@ const rows = JSON.parse(
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const facts = { correlationId: 7, clientId: 'producer-1' };
 
-/** The recorded bytes with the length in front, as they stood on the connection. */
+/** Returns the recorded bytes with their length prefix. */
 function framed(row: Row): Uint8Array {
   const content = Buffer.from(row.hex, 'hex');
   const prefix = Buffer.alloc(4);
@@ -39,7 +39,7 @@ function framed(row: Row): Uint8Array {
 }
 
 describe('frames', () => {
-  test.each(rows)('$api v$version as recorded: decoded, encoded to the same bytes, sized', (row) => {
+  test.each(rows)('decodes a recorded $api v$version request and re-encodes the same bytes and size', (row) => {
     const bytes = framed(row);
     const frame = decodeFrame(bytes, { kind: 'request', api: row.api, version: row.version });
     if (frame.kind !== 'request') throw new Error('a request');
@@ -60,7 +60,7 @@ describe('frames', () => {
     ).toEqual(frame);
   });
 
-  test('the size of a frame is known before it is encoded, for every version of the header', () => {
+  test('computes the encoded size of a frame for every header version', () => {
     for (const version of [0, 3]) {
       const request = makeRequest({
         api: 'ApiVersions',
@@ -80,7 +80,7 @@ describe('frames', () => {
     }
   });
 
-  test('an answer to ApiVersions has a plain header at any version, others one with tags', () => {
+  test('omits header tags from ApiVersions responses but not from other flexible responses', () => {
     const answer = makeResponse({ api: 'ApiVersions', version: 3, correlationId: 7 }, apiVersionsResponse());
     const fetched = makeResponse({ api: 'Fetch', version: 12, correlationId: 7 }, fetchResponse());
     expect(hex(encodeFrame(answer)).slice(8, 22)).toBe('00000007000001');
@@ -89,7 +89,7 @@ describe('frames', () => {
     expect(decodeFrame(encodeFrame(fetched), { kind: 'response', api: 'Fetch', version: 12 })).toEqual(fetched);
   });
 
-  test('a frame whose length is not its own, or whose body is cut, is refused', () => {
+  test('rejects a frame with a wrong length or a truncated body', () => {
     const frame = makeRequest({
       api: 'Heartbeat',
       version: 4,
@@ -108,7 +108,7 @@ describe('frames', () => {
       }),
     );
   });
-  test('a request of another API or version than expected is refused', () => {
+  test('rejects a request with an unexpected API or version', () => {
     const frame = makeRequest({ api: 'Heartbeat', version: 4, ...facts, body: heartbeatRequest() });
     expect(() => decodeFrame(encodeFrame(frame), { kind: 'request', api: 'Heartbeat', version: 3 })).toThrow(
       DecodeError,
@@ -117,8 +117,8 @@ describe('frames', () => {
   });
 });
 
-describe('text of a message', () => {
-  test('one line: fields in order, batches counted', () => {
+describe('messageText', () => {
+  test('prints fields in order on one line and summarizes batches', () => {
     const partition = produceRequestPartitionProduceData({
       index: 2,
       records: [new Uint8Array(70), new Uint8Array(80)],
@@ -133,7 +133,7 @@ describe('text of a message', () => {
     );
   });
 
-  test('text from elsewhere cannot leave its quotes or its line', () => {
+  test('escapes quotes and line breaks in strings', () => {
     const text = messageText(
       'Heartbeat',
       'request',

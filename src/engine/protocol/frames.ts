@@ -17,13 +17,13 @@ export { LATEST_VERSIONS };
 
 const LENGTH_PREFIX_BYTES = 4;
 
-/** The first version of ControlledShutdown comes without a client id. */
+/** Returns the request header version. ControlledShutdown v0 uses header v0, which has no client id. */
 export function requestHeaderVersion(api: ApiName, version: number): number {
   if (api === 'ControlledShutdown' && version === 0) return 0;
   return version >= REQUEST_CODECS[api].flexibleFrom ? 2 : 1;
 }
 
-/** ApiVersions answers with header version 0 always, so that a client of any version can read it. */
+/** Returns the response header version. ApiVersions always uses 0, so that any client can parse it. */
 export function responseHeaderVersion(api: ApiName, version: number): number {
   return api !== 'ApiVersions' && version >= RESPONSE_CODECS[api].flexibleFrom ? 1 : 0;
 }
@@ -36,7 +36,7 @@ export interface RequestParts<Api extends ApiName> {
   readonly body: RequestBodies[Api];
 }
 
-/** A request as it travels, with its encoded size. */
+/** Builds a request frame with its encoded size. */
 export function makeRequest<Api extends ApiName>(parts: RequestParts<Api>): RequestFrameOf<Api> {
   const { api, version, correlationId, clientId, body } = parts;
   const headerBytes = requestHeaderCodec.size(headerOf(parts), requestHeaderVersion(api, version));
@@ -53,7 +53,7 @@ function headerOf(parts: Omit<RequestParts<ApiName>, 'body'>): RequestHeader {
   });
 }
 
-/** The answer to `request`, with its encoded size. */
+/** Builds the response frame for `request`, with its encoded size. */
 export function makeResponse<Api extends ApiName>(
   request: { readonly api: Api; readonly version: number; readonly correlationId: number },
   body: ResponseBodies[Api],
@@ -64,7 +64,7 @@ export function makeResponse<Api extends ApiName>(
   return { kind: 'response', api, version, correlationId, body, sizeBytes };
 }
 
-/** Encodes with the int32 length in front. */
+/** Encodes a frame with its int32 length prefix. */
 export function encodeFrame(frame: RequestFrame | ResponseFrame): Uint8Array {
   const [header, body] = frame.kind === 'request' ? encodeRequestParts(frame) : encodeResponseParts(frame);
   const prefix = new Uint8Array(LENGTH_PREFIX_BYTES);
@@ -92,14 +92,17 @@ function encodeResponseParts<Api extends ApiName>(frame: {
   return [header, RESPONSE_CODECS[frame.api].encode(frame.body, frame.version)];
 }
 
-/** What one must know to read a frame: a response does not say what it answers. */
+/** The context needed to decode a frame, because a response does not contain its API or version. */
 export interface FrameFacts {
   readonly kind: 'request' | 'response';
   readonly api: ApiName;
   readonly version: number;
 }
 
-/** Decodes what `encodeFrame` wrote. Throws `DecodeError`, also when a request is of another API or version than `facts` say. */
+/**
+ * Decodes the output of `encodeFrame`. Throws `DecodeError` for invalid bytes or a request with an unexpected API or
+ * version.
+ */
 export function decodeFrame(bytes: Uint8Array, facts: FrameFacts): RequestFrame | ResponseFrame {
   const reader = newReader(bytes);
   const length = readInt32(reader);
@@ -120,7 +123,7 @@ function decodeRequest(reader: Reader, facts: FrameFacts): RequestFrame {
   if (headerVersion >= 2) readTags(reader, () => undefined);
   const header = requestHeaderCodec.decode(reader.bytes.subarray(from, reader.at), headerVersion);
   const body = REQUEST_CODECS[api].decode(reader.bytes.subarray(reader.at), version);
-  // The codec of `api` gives the body of `api`; a mapped union cannot say so without naming each API.
+  // The cast is needed because TypeScript cannot correlate `api` with the body type.
   return {
     kind: 'request',
     api,

@@ -13,12 +13,12 @@ import {
   type Writer,
 } from './codec.ts';
 
-/** Jute, ZooKeeper's record format: big-endian, int32 lengths, fields in order, nothing between them. */
+/** A codec for Jute, ZooKeeper's record format: big-endian, int32 lengths, and fields in order without padding. */
 export interface Jute<T> {
-  /** Encoded bytes of a value. */
+  /** Returns the encoded size in bytes. */
   size(value: T): number;
   write(writer: Writer, value: T): void;
-  /** Throws `DecodeError` where the bytes are no such value. */
+  /** Throws `DecodeError` for invalid bytes. */
   read(reader: Reader): T;
 }
 
@@ -26,7 +26,7 @@ export const INT: Jute<number> = { size: () => 4, write: writeInt32, read: readI
 export const LONG: Jute<number> = { size: () => 8, write: writeInt64, read: readInt64 };
 export const BOOLEAN: Jute<boolean> = { size: () => 1, write: writeBool, read: readBool };
 
-/** `ustring`, and `buffer` where its bytes are UTF-8. */
+/** A Jute `ustring`, or a `buffer` that holds UTF-8. */
 export const TEXT: Jute<string> = {
   size: (text) => 4 + utf8Length(text),
   write(writer, text) {
@@ -37,7 +37,10 @@ export const TEXT: Jute<string> = {
   read: (reader) => utf8Decode(readBytes(reader, false)),
 };
 
-/** Data of a znode. Kafka gives its folders none, which is null (-1) and no buffer of 0 bytes: a broker takes that for bad JSON. */
+/**
+ * Znode data. Empty data is encoded as null (-1), as Kafka does for parent znodes. A real broker would reject an empty
+ * buffer as invalid JSON.
+ */
 export const ZNODE_DATA: Jute<string> = {
   size: (text) => TEXT.size(text),
   write(writer, text) {
@@ -57,7 +60,10 @@ export const BUFFER: Jute<Uint8Array> = {
   read: (reader) => readBytes(reader, false),
 };
 
-/** A session id: a long, 16 hex digits with us, as its server id fills the top byte. */
+/**
+ * A session id. It is a long on the wire and 16 hex digits in memory, because the server id in its top byte puts it
+ * above 2^53.
+ */
 export const SESSION: Jute<string> = {
   size: () => 8,
   write(writer, sessionId) {
@@ -94,7 +100,7 @@ export function vector<T>(item: Jute<T>): Jute<readonly T[]> {
   };
 }
 
-/** A record: its fields in the order in which they are written here. */
+/** Returns a codec for a record whose fields are encoded in declaration order. */
 export function record<T extends object>(fields: { readonly [Name in keyof T]-?: Jute<T[Name]> }): Jute<T> {
   const names = Object.keys(fields) as (keyof T)[];
   return {
@@ -110,7 +116,7 @@ export function record<T extends object>(fields: { readonly [Name in keyof T]-?:
   };
 }
 
-/** One of a few words, as the number beside it. */
+/** Returns a codec for a string enum that is encoded as an int. */
 export function word<Word extends string>(numbers: { readonly [Name in Word]: number }): Jute<Word> {
   const words = Object.keys(numbers) as Word[];
   return {
@@ -126,7 +132,7 @@ export function word<Word extends string>(numbers: { readonly [Name in Word]: nu
   };
 }
 
-/** The same value each time: ours are read and thrown away (access lists, of which there is one). */
+/** Returns a codec for a fixed byte sequence, such as the one supported ACL. Reading only verifies it. */
 export function skipped(bytes: Uint8Array): Jute<undefined> {
   return {
     size: () => bytes.length,

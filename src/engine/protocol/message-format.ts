@@ -1,22 +1,22 @@
-/** How a message is written: its fields in order. `generated/message-formats.ts` has them all. */
+/** A message's field layout. `generated/message-formats.ts` has one per message. */
 export interface MessageFormat {
-  /** The first flexible version (KIP-482); null: none is. */
+  /** The first flexible version (KIP-482), or null if there is none. */
   readonly flexibleFrom: number | null;
   readonly fields: readonly FieldFormat[];
 }
 
 export interface FieldFormat {
-  /** As Kafka names it: `LeaderEpoch`. */
+  /** Kafka's field name, such as `LeaderEpoch`. */
   readonly name: string;
   /** `int32`, `string`, `records`, ..., or the name of a struct, which has `fields`. */
   readonly type: string;
   readonly isArray?: true;
-  /** A struct behind a byte that says whether it is there. */
+  /** True for a nullable struct, which is preceded by a presence byte. */
   readonly isOptional?: true;
-  /** Versions that carry it, the last one included. */
+  /** The inclusive range of versions that have this field. */
   readonly from: number;
   readonly to: number;
-  /** From version `taggedFrom` on it stands among the tagged fields, and only when it says something. */
+  /** From version `taggedFrom` on, this is a tagged field, which is omitted when it has its default value. */
   readonly tag?: number;
   readonly taggedFrom?: number;
   readonly fields?: readonly FieldFormat[];

@@ -1,7 +1,7 @@
 import { MAX_LONG } from '../kernel/units.ts';
 import type { ApiName, RequestBodies, ResponseBodies } from './generated/apis.ts';
 
-/** The most bytes of one value that are written out; of more only the number is told. */
+/** Longer byte arrays are shown only by their size. */
 const BYTES_SHOWN = 16;
 
 interface Bodies {
@@ -12,10 +12,10 @@ interface Bodies {
 const SUFFIX = { request: 'Request', response: 'Response' } as const;
 
 /**
- * A message as one line for a reader: `FetchRequest(maxWaitMs=500, topics=[(topic='orders', ...)])`, fields in the order of
- * Kafka's table, strings quoted with quotes and control characters escaped, so that text from elsewhere stays within its quotes and on its line.
+ * Formats a message on one line, such as `FetchRequest(maxWaitMs=500, topics=[(topic='orders', ...)])`. Fields are in
+ * schema order, and quotes and control characters in strings are escaped.
  *
- * `Simplified:` nested structs carry no names, and long bytes are only counted.
+ * `Simplified:` nested structs have no type name, and long byte arrays show only their size.
  */
 export function messageText<Kind extends keyof Bodies, Api extends ApiName>(
   api: Api,
@@ -25,7 +25,7 @@ export function messageText<Kind extends keyof Bodies, Api extends ApiName>(
   return `${api}${SUFFIX[kind]}${valueText(value)}`;
 }
 
-/** Any value of a message: struct, array, bytes, string, number, boolean or null. */
+/** Formats any value of a message. */
 export function valueText(value: unknown): string {
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'string') return quoted(value);
@@ -38,7 +38,7 @@ export function valueText(value: unknown): string {
   return typeof value === 'number' ? numberText(value) : value === true ? 'true' : 'false';
 }
 
-/** Whole record batches are counted together: their bytes are what the inspector of a batch shows. */
+/** Formats an array. Record batches are summarized by count and total size. */
 function arrayText(items: readonly unknown[]): string {
   if (items.length === 0) return '[]';
   if (!items.every((item) => item instanceof Uint8Array)) return `[${items.map(valueText).join(', ')}]`;
@@ -54,7 +54,7 @@ function bytesText(bytes: Uint8Array): string {
   return bytes.length === 0 ? '<0 bytes>' : text;
 }
 
-/** Long.MAX_VALUE cannot be told exactly by a number of ours, yet it is a word of Kafka's. */
+/** Prints `MAX_LONG` as Long.MAX_VALUE, which a JavaScript number cannot represent exactly. */
 function numberText(value: number): string {
   return value >= MAX_LONG ? '9223372036854775807' : String(value);
 }

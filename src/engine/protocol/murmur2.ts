@@ -33,14 +33,14 @@ export function partitionForKey(key: Uint8Array, partitionCount: number): number
   return (murmur2(key) & 0x7fffffff) % partitionCount;
 }
 
-/** Java's String.hashCode: 31 h + UTF-16 unit, 32-bit. */
+/** Returns Java's String.hashCode. */
 export function javaHashCode(text: string): number {
   let hash = 0;
   for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0;
   return hash;
 }
 
-/** Kafka's Utils.abs: like |n|, but 0 for the one number that has no opposite. */
+/** Returns the absolute value, or 0 for Integer.MIN_VALUE, like Kafka's Utils.abs. */
 export function kafkaAbs(value: number): number {
   return value === -2147483648 ? 0 : Math.abs(value);
 }

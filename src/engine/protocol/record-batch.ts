@@ -9,7 +9,7 @@ import type { ErrorName } from './errors.ts';
 import { sizeOfRecordBody } from './record-size.ts';
 import { readVarint, readVarlong, sizeOfVarint, writeVarint, writeVarlong, type Cursor } from './varint.ts';
 
-/** Record batch, magic 2 (DefaultRecordBatch). Header accessors read straight from the bytes, wherever these lie. */
+/** The record batch format with magic 2 (DefaultRecordBatch). The header accessors read directly from the bytes. */
 export const LOG_OVERHEAD_BYTES = 12;
 export const BATCH_OVERHEAD_BYTES = 61;
 const AT = {
@@ -76,7 +76,7 @@ function putInt64(bytes: Uint8Array, at: number, value: number): void {
 }
 
 export const baseOffset = (batch: Uint8Array): number => int64(batch, AT.baseOffset);
-/** The whole batch's size by its own length field. */
+/** Returns the batch's total size according to its length field. */
 export const batchSizeBytes = (batch: Uint8Array): number => LOG_OVERHEAD_BYTES + int32(batch, AT.length);
 export const partitionLeaderEpoch = (batch: Uint8Array): number => int32(batch, AT.leaderEpoch);
 export const magic = (batch: Uint8Array): number => batch[AT.magic] ?? -1;
@@ -96,7 +96,7 @@ export const isLogAppendTime = (batch: Uint8Array): boolean => (attributes(batch
 export const hasDeleteHorizon = (batch: Uint8Array): boolean => (attributes(batch) & 0x40) !== 0;
 export const codecOf = (batch: Uint8Array): CodecName | null => CODEC_NAMES[attributes(batch) & 7] ?? null;
 
-/** Sequence n records after `sequence`; 2147483647 is followed by 0. */
+/** Adds to a sequence number, wrapping from 2147483647 to 0. */
 export function incrementSequence(sequence: number, increment: number): number {
   return sequence > MAX_INT - increment ? increment - (MAX_INT - sequence) - 1 : sequence + increment;
 }
@@ -109,11 +109,11 @@ export interface BatchFields {
   readonly baseSequence?: number;
   readonly isTransactional?: boolean;
   readonly isControl?: boolean;
-  /** LogAppendTime: the time of every record. */
+  /** If set, the batch uses LogAppendTime and every record has this timestamp. */
   readonly logAppendTimeMs?: number;
 }
 
-/** Bytes of a batch of these records without compression. */
+/** Returns the size of an uncompressed batch of these records. */
 export function sizeOfBatch(records: readonly RecordToWrite[]): number {
   const first = records[0]?.timestamp ?? 0;
   let sizeBytes = BATCH_OVERHEAD_BYTES;
@@ -124,7 +124,7 @@ export function sizeOfBatch(records: readonly RecordToWrite[]): number {
   return sizeBytes;
 }
 
-/** Builds a batch (codec none) in a region from `allocate`; its CRC is complete. */
+/** Builds an uncompressed batch, including its CRC, in memory from `allocate`. */
 export function buildBatch(
   records: readonly RecordToWrite[],
   fields: BatchFields,
@@ -206,13 +206,13 @@ function writeField(batch: Uint8Array, from: number, value: Uint8Array | null): 
   return at + value.length;
 }
 
-/** How a batch is compressed; `level` null is the codec's default. */
+/** Compression settings. A null `level` means the codec's default. */
 export interface Compression {
   readonly codec: CodecName;
   readonly level: number | null;
 }
 
-/** Builds a batch as `buildBatch` does, with its records compressed as one piece. */
+/** Builds a batch like `buildBatch` and compresses its records. */
 export function buildCompressedBatch(
   records: readonly RecordToWrite[],
   fields: BatchFields,
@@ -227,7 +227,7 @@ export function buildCompressedBatch(
   );
 }
 
-/** A batch without compression, compressed: header fields stay, size, codec and CRC are new. */
+/** Compresses an uncompressed batch. Only the length, codec and CRC in its header change. */
 export function compressBatch(
   batch: Uint8Array,
   { codec, level }: Compression,
@@ -245,16 +245,19 @@ export function compressBatch(
   return compressed;
 }
 
-/** What a batch keeps and what is new when some of its records go (MemoryRecords.filterTo). */
+/** The contents of a batch after some of its records are filtered out (MemoryRecords.filterTo). */
 export interface Rebuild {
-  /** Records of that batch, in order; at least one. */
+  /** The retained records, in order. There must be at least one. */
   readonly records: readonly BatchRecord[];
-  /** Written into baseTimestamp; null leaves none. */
+  /** The delete horizon, which is stored in baseTimestamp, or null for none. */
   readonly deleteHorizonMs: number | null;
   readonly level: number | null;
 }
 
-/** The batch with fewer records: offsets, epoch, producer, timestamp type and codec stay, so that it may span more offsets than it has records. */
+/**
+ * Rebuilds a batch with fewer records. Its offset range, epoch, producer, timestamp type and codec are preserved, so it
+ * may span more offsets than it has records.
+ */
 export function rebuildBatch(
   batch: Uint8Array,
   { records, deleteHorizonMs, level }: Rebuild,
@@ -290,7 +293,10 @@ export function rebuildBatch(
   return rebuilt;
 }
 
-/** What is left of a producer's last batch once all its records have gone (DefaultRecordBatch.writeEmptyHeader). */
+/**
+ * Returns the header-only batch that replaces a producer's last batch once all its records are removed
+ * (DefaultRecordBatch.writeEmptyHeader).
+ */
 export function emptiedBatch(batch: Uint8Array, allocate: (sizeBytes: number) => Uint8Array): Uint8Array {
   const empty = allocate(BATCH_OVERHEAD_BYTES);
   copyIdentity(empty, batch);
@@ -304,13 +310,13 @@ export function emptiedBatch(batch: Uint8Array, allocate: (sizeBytes: number) =>
 
 const NO_DELTAS = { timestampDelta: 0, offsetDelta: 0 };
 
-/** What a batch is known by: offsets, leader epoch, producer. Its size is the target's. */
+/** Copies a batch's header to `target` and sets the length field to the target's size. */
 function copyIdentity(target: Uint8Array, batch: Uint8Array): void {
   target.set(batch.subarray(0, BATCH_OVERHEAD_BYTES));
   putInt32(target, AT.length, target.length - LOG_OVERHEAD_BYTES);
 }
 
-/** A copy with the leader's base offset and epoch; both stand outside the CRC, so that it stays as it was. */
+/** Returns a copy with the leader's base offset and epoch. The CRC covers neither field, so it stays valid. */
 export function stampBatch(
   batch: Uint8Array,
   stamp: { readonly baseOffset: number; readonly leaderEpoch: number },
@@ -323,7 +329,7 @@ export function stampBatch(
   return copy;
 }
 
-/** Size, magic and CRC of one whole batch; null when all is well (DefaultRecordBatch.ensureValid). */
+/** Validates a batch's size, magic and CRC, and returns the error or null (DefaultRecordBatch.ensureValid). */
 export function batchError(batch: Uint8Array): ErrorName | null {
   if (batch.length < BATCH_OVERHEAD_BYTES || batchSizeBytes(batch) !== batch.length) return 'CORRUPT_MESSAGE';
   if (magic(batch) !== MAGIC) return 'CORRUPT_MESSAGE';
@@ -333,7 +339,7 @@ export function batchError(batch: Uint8Array): ErrorName | null {
 export type BatchRecords =
   { readonly ok: true; readonly records: readonly BatchRecord[] } | { readonly ok: false; readonly detail: string };
 
-/** The records of a batch with their offsets and times, or why its content is corrupt. Only here a compressed batch is opened. */
+/** Decodes a batch's records, or returns why they are corrupt. This is the only place that decompresses a batch. */
 export function readRecords(batch: Uint8Array, codecs: Codecs): BatchRecords {
   const area = recordsArea(batch, codecs);
   if (!area.ok) return area;

@@ -1,14 +1,14 @@
 import { utf8Length } from '../kernel/bytes.ts';
 import { sizeOfVarint, sizeOfVarlong } from './varint.ts';
 
-/** What a record takes in a batch without compression (DefaultRecord), in bytes. */
+/** The fields that determine a record's uncompressed size (DefaultRecord). */
 interface RecordContent {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers: readonly { readonly key: string; readonly value: Uint8Array | null }[];
 }
 
-/** Length, attributes, timestamp and offset of a record, at their largest. */
+/** The maximum size of a record's length, attributes, timestamp and offset. */
 const MAX_RECORD_OVERHEAD_BYTES = 21;
 
 /** Upper bound of what one record adds to a batch (DefaultRecord.recordSizeUpperBound). */
@@ -16,7 +16,7 @@ export function recordSizeUpperBound(record: RecordContent): number {
   return MAX_RECORD_OVERHEAD_BYTES + sizeOfKeyAndValue(record);
 }
 
-/** Exactly what a record of this upper bound adds to a batch without compression (DefaultRecord.sizeInBytes). */
+/** Returns a record's exact uncompressed size, given its upper bound (DefaultRecord.sizeInBytes). */
 export function exactRecordSize(
   upperBound: number,
   deltas: { readonly timestampDelta: number; readonly offsetDelta: number },
@@ -30,7 +30,7 @@ export function exactRecordSize(
   return sizeOfVarint(body) + body;
 }
 
-/** Without the length in front. */
+/** Returns a record's size without its length prefix. */
 export function sizeOfRecordBody(
   record: RecordContent,
   deltas: { timestampDelta: number; offsetDelta: number },

@@ -11,7 +11,7 @@ export interface PlacementRequest {
   readonly brokers: readonly BrokerPlace[];
   readonly partitionCount: number;
   readonly replicationFactor: number;
-  /** Index of the first broker; the shift starts at the same number when `startShift` is absent. */
+  /** The index of the first broker. It is also the default of `startShift`. */
   readonly startIndex: number;
   readonly startShift?: number;
   readonly startPartitionId: number;
@@ -22,14 +22,14 @@ export interface PlacementProblem {
   readonly message: string | null;
 }
 
-/** Some brokers have a rack and some have none: Kafka places no replicas then. */
+/** Returns whether only some brokers have a rack, in which case Kafka rejects the placement. */
 export function hasSomeRacks(brokers: readonly BrokerPlace[]): boolean {
   return brokers.some((broker) => broker.rack !== undefined) && brokers.some((broker) => broker.rack === undefined);
 }
 
 /**
- * Why replicas cannot be placed, as a client is told; null where they can. Racks of some brokers only are an AdminOperationException, which has no code
- * of its own, and clients are not told the text of an unknown error.
+ * Returns the error that a client gets if replicas cannot be placed, or null. Partial rack information is an
+ * AdminOperationException, which clients see as UNKNOWN_SERVER_ERROR without a message.
  */
 export function placementProblem(
   request: Pick<PlacementRequest, 'brokers' | 'partitionCount' | 'replicationFactor'>,
@@ -48,8 +48,8 @@ export function placementProblem(
 }
 
 /**
- * ZooKeeper mode's replica assignment (AdminUtils.assignReplicasToBrokers), where `placementProblem` finds none. Keys are partition ids; the first
- * replica is the preferred leader. Racks are used when brokers have them.
+ * Assigns replicas as in ZooKeeper mode (AdminUtils.assignReplicasToBrokers), using racks if the brokers have them. The
+ * request must have passed `validatePlacement`. Keys are partition ids, and the first replica is the preferred leader.
  */
 export function placeReplicas(request: PlacementRequest): ReadonlyMap<number, readonly number[]> {
   const { brokers, replicationFactor } = request;
@@ -91,7 +91,7 @@ function plainReplicas(order: readonly BrokerPlace[], place: Place): number[] {
   return replicas;
 }
 
-/** The place of replica j after the first; `j` counts on over skipped brokers. */
+/** Returns the broker index of follower candidate `j`. Skipped candidates also count towards `j`. */
 function replicaIndex(brokerCount: number, place: Place, j: number): number {
   return (place.first + 1 + ((place.shift * place.rackCount + j) % (brokerCount - 1))) % brokerCount;
 }
@@ -116,7 +116,10 @@ function idAt(order: readonly BrokerPlace[], index: number): number {
   return (order[index] as BrokerPlace).id;
 }
 
-/** Brokers rack by rack in turn: racks sorted by name, brokers by id (AdminUtils.getRackAlternatedBrokerList). */
+/**
+ * Orders brokers by alternating racks, with racks sorted by name and brokers by id
+ * (AdminUtils.getRackAlternatedBrokerList).
+ */
 function interleaveRacks(brokers: readonly BrokerPlace[]): BrokerPlace[] {
   const racks = [...new Set(brokers.map((broker) => broker.rack ?? ''))].sort(compareTexts);
   const queues = racks.map((rack) => brokers.filter((broker) => broker.rack === rack).sort((a, b) => a.id - b.id));

@@ -1,8 +1,8 @@
 import { DecodeError } from './codec.ts';
 
 /**
- * Zig-zag varints as record batches use them (ByteUtils.writeVarint, writeVarlong). A varlong is a number below 2^53 in
- * magnitude; zig-zag is done on it as high and low word, as there is no 64-bit integer here.
+ * Zig-zag varints as used in record batches (ByteUtils.writeVarint, writeVarlong). A varlong must be below 2^53 in
+ * magnitude, and is processed as two 32-bit words.
  */
 const TWO_32 = 4294967296;
 
@@ -16,7 +16,7 @@ export function sizeOfVarint(value: number): number {
   return size;
 }
 
-/** Writes at `at`, returns the position after it. */
+/** Writes a varint at `at` and returns the position after it. */
 export function writeVarint(bytes: Uint8Array, at: number, value: number): number {
   let rest = ((value << 1) ^ (value >> 31)) >>> 0;
   let end = at;
@@ -28,7 +28,7 @@ export function writeVarint(bytes: Uint8Array, at: number, value: number): numbe
   return end;
 }
 
-/** A position in bytes that readers move on. */
+/** A read position, which the read functions advance. */
 export interface Cursor {
   readonly bytes: Uint8Array;
   at: number;
@@ -51,7 +51,7 @@ export function readVarint(cursor: Cursor): number {
   throw new DecodeError(`a varint of more than 5 bytes at ${cursor.at}`);
 }
 
-/** Zig-zag of a number: n >= 0 becomes 2n, n < 0 becomes -2n - 1; up to 2^54, so kept as two words. */
+/** Maps n >= 0 to 2n and n < 0 to -2n - 1. The result can reach 2^54, so it is returned as two words. */
 function zigZag(value: number): { high: number; low: number } {
   const magnitude = value < 0 ? -value - 1 : value;
   const low = magnitude >>> 0;
@@ -84,7 +84,7 @@ export function writeVarlong(bytes: Uint8Array, at: number, value: number): numb
   return end;
 }
 
-/** Reads a varlong; numbers beyond 2^53 are refused. */
+/** Reads a varlong. Throws `DecodeError` for values beyond 2^53. */
 export function readVarlong(cursor: Cursor): number {
   let low = 0;
   let high = 0;

@@ -29,7 +29,7 @@ const fromHex = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text, 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
 describe('recorded vectors', () => {
-  test('murmur2, partitions and CRC-32C of every recorded key', () => {
+  test('match the murmur2 hash, partition and CRC-32C of every key', () => {
     const rows =
       vectors<{ key: string; murmur2: number; partitionFor3_6_12: [number, number, number]; crc32c: number }[]>(
         'partitioner',
@@ -44,13 +44,13 @@ describe('recorded vectors', () => {
     expect(crc32c(utf8Encode('123456789'))).toBe(0xe3069283);
   });
 
-  test('the group hash is Java’s, with Kafka’s abs', () => {
+  test('match the __consumer_offsets partition of a group id', () => {
     expect(['my-group', 'payments', 'polygenelubricants'].map((group) => kafkaAbs(javaHashCode(group)) % 50)).toEqual([
       12, 13, 0,
     ]);
   });
 
-  test('varints and varlongs, both ways', () => {
+  test('match encoded and decoded varints and varlongs', () => {
     for (const row of vectors<{ value: string; varint?: string; varlong: string }[]>('varints')) {
       const value = Number(row.value);
       if (!Number.isSafeInteger(value)) continue;
@@ -66,7 +66,7 @@ describe('recorded vectors', () => {
     }
   });
 
-  test('replica placement with and without racks', () => {
+  test('match replica placement with and without racks', () => {
     interface Row {
       brokers: BrokerPlace[];
       partitions: number;
@@ -114,7 +114,7 @@ describe('record batches', () => {
   const rows = vectors<Row[]>('record-batches');
   const text = (value: string | null): Uint8Array | null => (value === null ? null : utf8Encode(value));
 
-  test('recorded batches without codec decode to their fields and encode to their bytes', () => {
+  test('decodes recorded uncompressed batches and re-encodes the same bytes', () => {
     let seen = 0;
     for (const row of rows.filter((one) => one.codec === 'none' && one.isControlBatch !== true && row_isPlain(one))) {
       const batch = fromHex(row.hex);
@@ -160,7 +160,7 @@ describe('record batches', () => {
     return row.records !== undefined && row.records.length > 0;
   }
 
-  test('stamping offset and epoch leaves the CRC right; any other flipped byte is found', () => {
+  test('keeps the CRC valid when offset and epoch are stamped, and detects any other changed byte', () => {
     fc.assert(
       fc.property(
         fc.array(

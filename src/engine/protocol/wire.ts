@@ -13,7 +13,7 @@ export interface RequestFrameOf<Api extends ApiName> {
   readonly sizeBytes: number;
 }
 
-/** A Kafka response; answers come in request order on one connection. */
+/** A Kafka response. Responses arrive in request order on each connection. */
 export type ResponseFrame = { [Api in ApiName]: ResponseFrameOf<Api> }[ApiName];
 export interface ResponseFrameOf<Api extends ApiName> {
   readonly kind: 'response';
@@ -24,5 +24,5 @@ export interface ResponseFrameOf<Api extends ApiName> {
   readonly sizeBytes: number;
 }
 
-/** Everything that travels between processes. */
+/** Any message sent between processes. */
 export type WireMessage = RequestFrame | ResponseFrame | ZooKeeperMessage;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { brokerZnode, configZnode, partitionStateZnode, topicZnode } from './znode-texts.ts';
 
-/** What Kafka's own encoders wrote, by name. */
+/** The output of Kafka's own encoders, by name. */
 const RECORDED = new Map(
   readFileSync(new URL('../../testing/goldens/znodes/texts.txt', import.meta.url), 'utf8')
     .split('\n')
@@ -37,7 +37,7 @@ function topic(count: number, reassigning: number): string {
   return topicZnode(TOPIC_ID, partitions);
 }
 
-describe('the texts of znodes are Kafka’s, in the order of its hash maps', () => {
+describe('znode JSON matches Kafka’s, including its hash map order', () => {
   test.each([1, 2, 3, 4, 10, 11, 12, 13, 24, 25, 100, 300])('a topic of %i partitions', (count) => {
     expect(topic(count, 0)).toBe(RECORDED.get(`topic ${count}`));
   });
@@ -46,13 +46,13 @@ describe('the texts of znodes are Kafka’s, in the order of its hash maps', () 
     expect(topic(14, 13)).toBe(RECORDED.get('topic 14 reassigning 13'));
   });
 
-  test.each([0, 1, 2, 5, 11, 12, 14])('%i configurations', (count) => {
+  test.each([0, 1, 2, 5, 11, 12, 14])('a config znode with %i entries', (count) => {
     expect(configZnode(Object.fromEntries(CONFIGS.slice(0, count).map((name) => [name, '1'])))).toBe(
       RECORDED.get(`config ${count}`),
     );
   });
 
-  test('the state of a partition, a broker with and without a rack', () => {
+  test('a partition state, and a broker with and without a rack', () => {
     const state = { leader: 1, leaderEpoch: 4, controllerEpoch: 6, isr: [1, 2] };
     expect(partitionStateZnode({ ...state, recovering: false })).toBe(RECORDED.get('state RECOVERED'));
     expect(partitionStateZnode({ ...state, recovering: true })).toBe(RECORDED.get('state RECOVERING'));

@@ -1,18 +1,20 @@
 import { javaHashCode } from './murmur2.ts';
 
 /**
- * What Kafka writes into znodes, character for character (ZkData). Its JSON comes from hash maps, so the order of names is that of a
- * table; where the names are always the same the order stands here as it was recorded.
+ * Encodes znode JSON exactly as Kafka does (ZkData). Kafka serializes hash maps, so keys appear in hash table order.
+ * Where the keys are fixed, the recorded order is hard-coded.
  */
 
 const SMALLEST_TABLE = 16;
 
-/** The order in which a hash map of Java or Scala hands out its keys: by bucket of a table that doubles when it is three quarters full. */
+/**
+ * Returns keys in the iteration order of a Java or Scala hash map, whose table doubles when it is three quarters full.
+ */
 export function hashOrder(names: readonly string[]): readonly string[] {
   return hashOrderBy(names, javaHashCode);
 }
 
-/** The same for keys that are no texts, by their hashCode. */
+/** Like `hashOrder`, for keys with a custom hashCode. */
 export function hashOrderBy<Key>(keys: readonly Key[], hashCode: (key: Key) => number): readonly Key[] {
   let tableSize = SMALLEST_TABLE;
   while (keys.length >= tableSize * 0.75) tableSize *= 2;
@@ -30,7 +32,7 @@ export function hashOrderBy<Key>(keys: readonly Key[], hashCode: (key: Key) => n
   return ordered;
 }
 
-/** JSON.stringify would put names that are numbers in ascending order. */
+/** Serializes an object in hash order. JSON.stringify would sort numeric keys. */
 function jsonObject(members: readonly { readonly name: string; readonly json: string }[]): string {
   const byName = new Map(members.map((member) => [member.name, member.json]));
   return `{${hashOrder(members.map((member) => member.name))
@@ -66,7 +68,7 @@ export interface StoredPartitionState {
   readonly leaderEpoch: number;
   readonly controllerEpoch: number;
   readonly isr: readonly number[];
-  /** After an unclean election, until the ISR next changes. */
+  /** True from an unclean election until the next ISR change. */
   readonly recovering: boolean;
 }
 

@@ -13,7 +13,7 @@ import {
   FEATURE_DATA,
 } from './znodes.ts';
 
-/** What Kafka's own encoders wrote, by name. */
+/** The output of Kafka's own encoders, by name. */
 const RECORDED = new Map(
   readFileSync(new URL('../../testing/goldens/znodes/texts.txt', import.meta.url), 'utf8')
     .split('\n')
@@ -21,7 +21,7 @@ const RECORDED = new Map(
 );
 const recorded = (name: string): string => RECORDED.get(name) ?? `no ${name}`;
 
-test('what the controller writes into znodes is Kafka’s, character for character', () => {
+test('encodes the controller’s znodes exactly as Kafka does', () => {
   expect(encodeController(1, 1_700_000_000_000)).toBe(recorded('controller'));
   expect(encodeProducerIdBlock({ brokerId: 2, firstId: 1000, lastId: 1999 })).toBe(recorded('producer ids'));
   expect(encodeReassignment([{ topic: 'orders', partition: 3, replicas: [4, 5] }])).toBe(recorded('reassignment'));
@@ -30,14 +30,14 @@ test('what the controller writes into znodes is Kafka’s, character for charact
   );
 });
 
-test('what Kafka writes there is understood', () => {
+test('decodes znodes written by Kafka', () => {
   expect(decodeReassignment(recorded('reassignment'))).toEqual([{ topic: 'orders', partition: 3, replicas: [4, 5] }]);
   expect(decodePartitions(recorded('isr change'))).toEqual([{ topic: 'orders', partition: 3 }]);
   expect(decodePartitions(recorded('preferred election'))).toEqual([{ topic: 'orders', partition: 3 }]);
   expect(decodeLogDirEvent(recorded('log dir event'))).toBe(2);
 });
 
-test('a znode that cannot be read is no topic, no state, and no configuration', () => {
+test('decodes invalid data as no topic, no state and no configs', () => {
   for (const data of ['', '{', '[1]', 'null', '{"version":1}']) {
     expect(decodeTopic(data)).toBeNull();
     expect(decodeLeaderAndIsr(data)).toBeNull();

@@ -3,7 +3,7 @@ import type { BrokerEpoch, BrokerId, ControllerEpoch, HostName, LeaderEpoch } fr
 import type { Assignment } from './assignment.ts';
 import { partitionStateZnode, topicZnode } from './znode-texts.ts';
 
-/** Kafka's znodes (kafka.zk.ZkData): where they are and what their JSON says, for brokers, the controller and whoever looks on. */
+/** The paths and JSON formats of Kafka's znodes (kafka.zk.ZkData). */
 export const CONTROLLER_PATH = '/controller';
 export const CONTROLLER_EPOCH_PATH = '/controller_epoch';
 export const BROKER_IDS_PATH = '/brokers/ids';
@@ -26,32 +26,32 @@ export const CONFIG_CHANGES_PATH = '/config/changes';
 export const TOPIC_CONFIGS_PATH = '/config/topics';
 export const BROKER_CONFIGS_PATH = '/config/brokers';
 export const topicConfigPath = (topic: string): string => `${TOPIC_CONFIGS_PATH}/${topic}`;
-/** Of a broker's id, or of `<default>` for the whole cluster. */
+/** Returns the config path for a broker id, or for `<default>`, the cluster-wide default. */
 export const brokerConfigPath = (entity: string): string => `${BROKER_CONFIGS_PATH}/${entity}`;
 export const deletionPath = (topic: string): string => `${DELETIONS_PATH}/${topic}`;
 
 export interface LeaderAndIsr {
-  /** -1: none. */
+  /** -1 if there is no leader. */
   readonly leader: BrokerId;
   readonly leaderEpoch: LeaderEpoch;
   readonly isr: readonly BrokerId[];
   readonly controllerEpoch: ControllerEpoch;
-  /** After an unclean election, until the ISR next changes. */
+  /** True from an unclean election until the next ISR change. */
   readonly recovering: boolean;
 }
 
 export interface LiveBroker {
   readonly id: BrokerId;
-  /** czxid of its znode. */
+  /** The czxid of the broker's znode. */
   readonly epoch: BrokerEpoch;
   readonly host: HostName;
   readonly port: number;
   readonly rack: string | null;
 }
 
-/** What the znode of a topic says (TopicZNode). */
+/** The contents of a topic's znode (TopicZNode). */
 export interface TopicAssignment {
-  /** Base64, as it stands in the znode. */
+  /** Base64, as in the znode. */
   readonly topicId: string;
   /** By partition id. */
   readonly partitions: readonly Assignment[];
@@ -61,7 +61,7 @@ export function encodeController(brokerId: BrokerId, timestampMs: number): strin
   return JSON.stringify({ version: 2, brokerid: brokerId, timestamp: String(timestampMs), kraftControllerEpoch: -1 });
 }
 
-/** The broker id in `/controller`, or null when it cannot be read. */
+/** Returns the broker id in `/controller`, or null if the data is invalid. */
 export function decodeController(data: string): BrokerId | null {
   const value = parse(data) as { brokerid?: unknown } | null;
   return typeof value?.brokerid === 'number' ? value.brokerid : null;
@@ -114,7 +114,7 @@ export function decodeTopic(data: string): TopicAssignment | null {
   return { topicId: value.topic_id ?? '', partitions };
 }
 
-/** TopicZNode; `partitions` are all of the topic's. */
+/** Encodes a TopicZNode. `partitions` must list all partitions of the topic. */
 export function encodeTopic(
   topicId: string,
   partitions: readonly ({ readonly partition: number } & Assignment)[],
@@ -124,7 +124,10 @@ export function encodeTopic(
 
 const NO_CONFIGS: Readonly<Record<string, string>> = {};
 
-/** What `/config/topics/T` or `/config/brokers/N` sets, `{"version":1,"config":{...}}`; anything else sets nothing (ConfigEntityZNode.decode). */
+/**
+ * Decodes a topic or broker config znode, `{"version":1,"config":{...}}`. Invalid data yields no configs
+ * (ConfigEntityZNode.decode).
+ */
 export function decodeConfigs(data: string): Readonly<Record<string, string>> {
   const config = asObject(asObject(parse(data))?.['config']);
   if (config === null) return NO_CONFIGS;
@@ -145,7 +148,7 @@ export interface StoredReassignment {
   readonly replicas: readonly BrokerId[];
 }
 
-/** `/admin/reassign_partitions`; what is not of that form is left out. */
+/** Decodes `/admin/reassign_partitions`, skipping malformed entries. */
 export function decodeReassignment(data: string): readonly StoredReassignment[] {
   const partitions = (parse(data) as { partitions?: unknown } | null)?.partitions;
   if (!Array.isArray(partitions)) return [];
@@ -158,7 +161,7 @@ export function encodeReassignment(partitions: readonly StoredReassignment[]): s
   return JSON.stringify({ version: 1, partitions });
 }
 
-/** Topics and partitions as `/admin/preferred_replica_election` and `/isr_change_notification` name them. */
+/** Decodes the partition list of `/admin/preferred_replica_election` or an `/isr_change_notification` entry. */
 export function decodePartitions(data: string): readonly { readonly topic: string; readonly partition: number }[] {
   const partitions = (parse(data) as { partitions?: unknown } | null)?.partitions;
   if (!Array.isArray(partitions)) return [];
@@ -167,10 +170,13 @@ export function decodePartitions(data: string): readonly { readonly topic: strin
   );
 }
 
-/** FeatureZNode of inter.broker.protocol.version 3.9: no finalized feature, and features are on. */
+/** The FeatureZNode for inter.broker.protocol.version 3.9: versioning is enabled and no feature is finalized. */
 export const FEATURE_DATA = '{"features":{},"version":2,"status":1}';
 
-/** The broker that an event in `/log_dir_event_notification` is about, or null when it cannot be read (LogDirEventNotificationSequenceZNode). */
+/**
+ * Returns the broker id in a `/log_dir_event_notification` entry, or null if it is invalid
+ * (LogDirEventNotificationSequenceZNode).
+ */
 export function decodeLogDirEvent(data: string): BrokerId | null {
   const value = parse(data) as { broker?: unknown; event?: unknown } | null;
   return typeof value?.broker === 'number' && value.event === 1 ? value.broker : null;
@@ -191,7 +197,7 @@ export function encodeProducerIdBlock(block: ProducerIdBlock): string {
   });
 }
 
-/** The block that was given out last, or null before the first. */
+/** Decodes the last allocated block, or returns null before the first allocation. */
 export function decodeProducerIdBlock(data: string): ProducerIdBlock | null {
   const value = parse(data) as { broker?: number; block_start?: string; block_end?: string } | null;
   if (value === null || value.broker === undefined || value.block_start === undefined || value.block_end === undefined)
@@ -203,7 +209,7 @@ function parse(data: string): unknown {
   try {
     return JSON.parse(data) as unknown;
   } catch {
-    // Kafka treats a znode it cannot parse as absent data and logs it; so does its caller here.
+    // Kafka logs an unparsable znode and treats it as absent.
     return null;
   }
 }

@@ -163,7 +163,7 @@ function messageOf(kind: Kind): fc.Arbitrary<ZooKeeperMessage> {
 const hex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 describe('ZooKeeper’s messages', () => {
-  test.each(KINDS)('%s comes back as it was', (kind) => {
+  test.each(KINDS)('%s round-trips', (kind) => {
     fc.assert(
       fc.property(messageOf(kind), (message) => {
         expect(message.sizeBytes).toBeGreaterThanOrEqual(12);
@@ -173,8 +173,8 @@ describe('ZooKeeper’s messages', () => {
     );
   });
 
-  test('sizes are those of ZooKeeper’s own packets', () => {
-    // Length, xid, type, path, data, one access list entry, flags.
+  test('have the same sizes as ZooKeeper’s packets', () => {
+    // Length, xid, type, path, data, one ACL entry, flags.
     const create = sized({
       kind: 'zkRequest',
       xid: 1,
@@ -192,7 +192,7 @@ describe('ZooKeeper’s messages', () => {
     expect(sized({ kind: 'zabPong', touched: ['0100000000000000'] }).sizeBytes).toBe(20 + 12);
   });
 
-  test('bytes that are cut, lengthened or of no kind are refused', () => {
+  test('are rejected with truncated bytes, trailing bytes or an unknown kind', () => {
     const bytes = encodeZooKeeperMessage(
       sized({
         kind: 'zkRequest',
@@ -206,7 +206,7 @@ describe('ZooKeeper’s messages', () => {
     expect(() => decodeZooKeeperMessage(Uint8Array.of(99))).toThrow(DecodeError);
   });
 
-  test('damaged bytes are read or refused, never more', () => {
+  test('either decode or throw DecodeError when corrupt', () => {
     fc.assert(
       fc.property(fc.constantFrom(...KINDS).chain(messageOf), fc.nat(), fc.nat(255), (message, at, byte) => {
         const bytes = encodeZooKeeperMessage(message);
@@ -223,7 +223,7 @@ describe('ZooKeeper’s messages', () => {
 });
 
 describe('transactions', () => {
-  test('a transaction’s bytes are TxnHeader, its record and the digest', () => {
+  test('encodes a transaction as TxnHeader, body and digest', () => {
     const bytes = encodeTransaction({
       zxid: 0x100000002,
       timeMs: 0x18bcfe56800,
@@ -257,7 +257,7 @@ describe('transactions', () => {
     );
   });
 
-  test('a znode without data has null, as Kafka’s folders have', () => {
+  test('encodes empty znode data as null, as Kafka does for parent znodes', () => {
     const create = (data: string): Uint8Array =>
       encodeTransaction({
         zxid: 1,
@@ -272,7 +272,7 @@ describe('transactions', () => {
     expect(decodeTransaction(create('')).body).toMatchObject({ data: '' });
   });
 
-  test('a multi that failed has what was prepared, then errors', () => {
+  test('encodes a failed multi as its prepared operations followed by errors', () => {
     const bytes = encodeTransaction({
       zxid: 1,
       timeMs: 0,
@@ -297,7 +297,7 @@ describe('transactions', () => {
     );
   });
 
-  test('every transaction comes back as it was', () => {
+  test('round-trips every transaction', () => {
     fc.assert(
       fc.property(transaction, (one) => {
         expect(decodeTransaction(encodeTransaction(one))).toEqual(one);

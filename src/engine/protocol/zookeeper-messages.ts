@@ -25,7 +25,7 @@ const STATE = word<ZabState>({ looking: 0, following: 1, leading: 2 });
 /** Watcher.Event.EventType. */
 const EVENT = word<WatchEventType>({ created: 1, deleted: 2, dataChanged: 3, childrenChanged: 4 });
 
-/** A client may ask anything but what servers ask for it. */
+/** A client operation, which excludes the server-only createSession. */
 const CLIENT_OPERATION: Jute<WireOperation> = {
   size: (operation) => OPERATION.size(operation),
   write: (writer, operation) => OPERATION.write(writer, operation),
@@ -36,7 +36,7 @@ const CLIENT_OPERATION: Jute<WireOperation> = {
   },
 };
 
-/** A message that only says that it was sent. */
+/** The codec for a message with no fields. */
 const NO_FIELDS: Jute<object> = { size: () => 0, write: () => undefined, read: () => ({}) };
 
 const MESSAGES: { readonly [K in Kind]: Jute<Fields<K>> } = {
@@ -69,16 +69,16 @@ const MESSAGES: { readonly [K in Kind]: Jute<Fields<K>> } = {
 };
 const KINDS = Object.keys(MESSAGES) as Kind[];
 
-/** The message with the size that ZooKeeper's own record of it has, length prefix included. */
+/** Adds the size that the message has in ZooKeeper's real wire format, including the length prefix. */
 export function sized<T extends ZooKeeperMessage>(message: Unsized<T>): T {
   return { ...message, sizeBytes: sizeOf(message) } as unknown as T;
 }
 
-/** A client's connection: an int32 length, then a header with xid and type, or xid, zxid and error. */
+/** Client packets have an int32 length, then xid and type (request) or xid, zxid and error (reply). */
 const REQUEST_HEADER_BYTES = 4 + 8;
 const REPLY_HEADER_BYTES = 4 + 16;
 const PASSWORD_BYTES = 4 + 16;
-/** QuorumPacket: type, zxid, length of the data, no authentication. */
+/** A QuorumPacket has a type, a zxid, a data length and empty authentication info. */
 const PACKET_BYTES = 4 + 8 + 4 + 4;
 
 function sizeOf(message: Unsized<ZooKeeperMessage>): number {
@@ -98,7 +98,7 @@ function sizeOf(message: Unsized<ZooKeeperMessage>): number {
     case 'zkWatchEvent':
       return REPLY_HEADER_BYTES + 8 + TEXT.size(message.path);
     case 'zabNotification':
-      // Length, state, leader, zxid, election epoch, peer epoch, version, length of no configuration.
+      // Length, state, leader, zxid, election epoch, peer epoch, version, config length.
       return 4 + 4 + 8 + 8 + 8 + 8 + 4 + 4;
     case 'zabFollowerInfo':
       return PACKET_BYTES + 20;
@@ -106,7 +106,7 @@ function sizeOf(message: Unsized<ZooKeeperMessage>): number {
     case 'zabAckEpoch':
       return PACKET_BYTES + 4;
     case 'zabSnap':
-      // The snapshot follows the packet, and a signature the snapshot.
+      // The packet is followed by the snapshot and a signature.
       return PACKET_BYTES + message.snapshot.length + TEXT.size('BenWasHere');
     case 'zabProposal':
       return PACKET_BYTES + TRANSACTION.size(message.transaction);
@@ -134,8 +134,8 @@ function sizeOf(message: Unsized<ZooKeeperMessage>): number {
 }
 
 /**
- * A message as bytes, for the way between two Workers: its kind, then its fields in jute.
- * `Simplified:` headers are not ZooKeeper's, whose replies can only be read by who knows the question; records inside are.
+ * Encodes a message for transfer between Workers, as its kind followed by its fields in Jute. `Simplified:` the records
+ * match ZooKeeper's but the headers do not, because a real reply can only be decoded with its request.
  */
 export function encodeZooKeeperMessage(message: ZooKeeperMessage): Uint8Array {
   const fields = MESSAGES[message.kind] as Jute<object>;
@@ -145,7 +145,7 @@ export function encodeZooKeeperMessage(message: ZooKeeperMessage): Uint8Array {
   });
 }
 
-/** What `encodeZooKeeperMessage` wrote. Throws `DecodeError` for anything else. */
+/** Decodes the output of `encodeZooKeeperMessage`. Throws `DecodeError` for invalid bytes. */
 export function decodeZooKeeperMessage(bytes: Uint8Array): ZooKeeperMessage {
   return decodeWhole(bytes, (reader) => {
     const kind = KINDS[readInt8(reader)];

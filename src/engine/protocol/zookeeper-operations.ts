@@ -11,10 +11,12 @@ import {
   type WireStat,
 } from './zookeeper-types.ts';
 
-/** What clients ask and are answered, in jute. */
+/** Jute codecs for client operations and their results. */
 export const ERROR: Jute<WireErrorName> = word(ZK_ERROR_CODES);
 
-/** ZooDefs.Ids.OPEN_ACL_UNSAFE: one entry, all permissions, `world` and `anyone`. `Simplified:` there are no other access lists. */
+/**
+ * ZooDefs.Ids.OPEN_ACL_UNSAFE, which grants all permissions to `world:anyone`. `Simplified:` no other ACL is supported.
+ */
 export const OPEN_ACL = skipped(
   concatBytes([
     new Uint8Array([0, 0, 0, 1, 0, 0, 0, 31, 0, 0, 0, 5]),
@@ -24,7 +26,7 @@ export const OPEN_ACL = skipped(
   ]),
 );
 
-/** ZooDefs.OpCode. A create is create2, which answers with the znode's Stat too; getChildren is getChildren2. */
+/** ZooDefs.OpCode. `create` is create2 and `getChildren` is getChildren2, both of which also return the Stat. */
 export const OP_CODES: { readonly [Op in ForwardedOperation['op']]: number } = {
   create: 15,
   delete: 2,
@@ -81,7 +83,7 @@ const CREATE: Jute<Create> = {
   },
 };
 
-/** Between the operations of a multi, and once more after the last. */
+/** Precedes each operation of a multi, and also terminates the list. */
 interface MultiHeader {
   readonly type: number;
   readonly done: boolean;
@@ -91,7 +93,7 @@ const MULTI_HEADER = record<MultiHeader>({ type: INT, done: BOOLEAN, err: INT })
 export const MULTI_HEADER_BYTES = 9;
 const MULTI_END: MultiHeader = { type: -1, done: true, err: -1 };
 
-/** An operation with its code, as behind a request's xid. */
+/** An op code and its operation, as they follow the xid in a request. */
 export const OPERATION: Jute<ForwardedOperation> = {
   size: (operation) => 4 + operationBytes(operation),
   write(writer, operation) {
@@ -209,7 +211,7 @@ function readMulti(reader: Reader): WireOperation[] {
 
 const NO_OWNER = '0000000000000000';
 
-/** A long that is 0 for nobody. */
+/** An ephemeral owner, encoded as 0 if there is none. */
 export const OWNER: Jute<string | null> = {
   size: () => 8,
   write: (writer, owner) => SESSION.write(writer, owner ?? NO_OWNER),
@@ -219,7 +221,7 @@ export const OWNER: Jute<string | null> = {
   },
 };
 
-/** `Simplified:` access lists have no version here; the int is always 0. */
+/** `Simplified:` the ACL version is always 0. */
 export const NO_ACL_VERSION = skipped(new Uint8Array(4));
 export const STAT_BYTES = 68;
 
@@ -261,7 +263,9 @@ const STAT: Jute<WireStat> = {
   },
 };
 
-/** A result's fields in order. Which are there stands in a byte before them: a real client knows it from what it asked. */
+/**
+ * A result's fields, in order. A leading bitmask marks those present, which a real client would infer from its request.
+ */
 const RESULT_FIELDS: { readonly [Name in keyof Required<WireResult>]: Jute<NonNullable<WireResult[Name]>> } = {
   error: ERROR,
   failedIndex: INT,
@@ -305,9 +309,9 @@ function fieldBytes(result: WireResult, name: keyof WireResult): number {
   return isThere(result, name) ? (RESULT_FIELDS[name] as Jute<unknown>).size(result[name]) : 0;
 }
 
-/** Bytes of a result in ZooKeeper's own response record, behind the reply's header. */
+/** Returns the size of a result in ZooKeeper's real response format, without the reply header. */
 export function responseBytes(result: WireResult): number {
-  // A multi that failed answers with an error for each operation.
+  // A failed multi returns an error for each operation.
   if (result.error !== null)
     return result.results === undefined ? 0 : result.results.length * (MULTI_HEADER_BYTES + 4) + MULTI_HEADER_BYTES;
   if (result.results !== undefined)

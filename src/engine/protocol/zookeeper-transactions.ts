@@ -14,7 +14,7 @@ import { INT, LONG, record, SESSION, TEXT, ZNODE_DATA, vector, word, type Jute }
 import { AT_VERSION, ERROR, OPEN_ACL, PATH, SET_DATA, TIMEOUT } from './zookeeper-operations.ts';
 import type { TransactionBody, ZabTransaction } from './zookeeper-types.ts';
 
-/** Types of transactions in TxnHeader; a create keeps the code of the first protocol. */
+/** The transaction types in TxnHeader. A create uses the original op code, not create2. */
 const TRANSACTION_TYPES = {
   error: -1,
   create: 1,
@@ -42,14 +42,14 @@ const HEADER = record<{
   type: TRANSACTION_TYPE,
 });
 const HEADER_BYTES = 32;
-/** TxnDigest: the version of the way it is calculated, and the digest. */
+/** A TxnDigest holds the algorithm version and the digest. */
 const DIGEST_BYTES = 12;
 const DIGEST_VERSION = 2;
 const CLOSE_SESSION = record<{ readonly paths: readonly string[] }>({ paths: vector(TEXT) });
-/** A part of a multi: its type, its bytes with their length. */
+/** Each part of a multi is preceded by its type and length. */
 const PART_HEADER_BYTES = 8;
 
-/** A transaction as it stands in the log and in a PROPOSAL. */
+/** A transaction as encoded in the log and in a PROPOSAL. */
 export const TRANSACTION: Jute<ZabTransaction> = {
   size: (transaction) => HEADER_BYTES + bodyBytes(transaction.body) + (transaction.digest === null ? 0 : DIGEST_BYTES),
   write(writer, transaction) {
@@ -145,7 +145,10 @@ function writeParts(writer: Writer, parts: readonly TransactionBody[]): void {
   }
 }
 
-/** What was prepared before the refusal, the refusal, and RUNTIMEINCONSISTENCY for what nobody looked at. */
+/**
+ * Returns the parts of a failed multi: the prepared operations, the error, and RUNTIMEINCONSISTENCY for each one not
+ * attempted.
+ */
 function failedParts({
   error,
   prepared,

@@ -1,6 +1,6 @@
 import type { Zxid } from '../kernel/units.ts';
 
-/** ZooKeeper's error codes (KeeperException.Code) that a server may answer. */
+/** The error codes that a server can return (KeeperException.Code). */
 export const ZK_ERROR_CODES = {
   RUNTIMEINCONSISTENCY: -2,
   CONNECTIONLOSS: -4,
@@ -16,7 +16,7 @@ export const ZK_ERROR_CODES = {
 } as const;
 export type WireErrorName = keyof typeof ZK_ERROR_CODES;
 
-/** An operation as it travels; the same shape as a user's `ZkOperation`, with the protocol's own three added. */
+/** An operation on the wire: a `ZkOperation`, or `check`, `closeSession` or `setWatches`. */
 export type WireOperation =
   | {
       readonly op: 'create';
@@ -40,7 +40,7 @@ export type WireOperation =
       readonly children: readonly string[];
     };
 
-/** What only servers ask of each other: a new session. */
+/** An operation forwarded to the leader. Only servers send `createSession`. */
 export type ForwardedOperation = WireOperation | { readonly op: 'createSession'; readonly timeoutMs: number };
 
 /** ZooKeeper's Stat. */
@@ -58,35 +58,38 @@ export interface WireStat {
   readonly numChildren: number;
 }
 
-/** An answer: an error, or what the operation gives. Fields that it does not give are not there. */
+/** The result of an operation. Only the fields that the operation returns are present. */
 export interface WireResult {
   readonly error: WireErrorName | null;
-  /** Of a multi that failed: the place of the refused operation. */
+  /** For a failed multi, the index of the operation that failed. */
   readonly failedIndex?: number;
   readonly path?: string;
   readonly data?: string;
   readonly children?: readonly string[];
   readonly stat?: WireStat;
-  /** Of a multi, one for each operation. */
+  /** For a multi, one result per operation. */
   readonly results?: readonly WireResult[];
 }
 
-/** A transaction: idempotent, what every server applies in order of zxid (TxnHeader and its record). */
+/** An idempotent transaction, which every server applies in zxid order (TxnHeader and its record). */
 export interface ZabTransaction {
   readonly zxid: Zxid;
   readonly timeMs: number;
   /** 16 hex digits. */
   readonly sessionId: string;
-  /** The client's xid, so that the server it is connected to can answer it; 0 for what the leader asked for itself. */
+  /** The client's xid, which its server uses to respond. It is 0 for transactions that the leader initiated. */
   readonly xid: number;
   readonly body: TransactionBody;
-  /** TxnDigest: the hash of the whole tree after it, by which every server finds out whether it still has the same. An error has none. */
+  /**
+   * The tree's digest after this transaction (TxnDigest), which servers use to detect divergence. It is null for an
+   * error.
+   */
   readonly digest: number | null;
 }
 
 export type TransactionBody =
   | { readonly type: 'createSession'; readonly timeoutMs: number }
-  /** With xid 0 the session expired, else its client closed it. `paths` are its ephemerals. */
+  /** The session expired if xid is 0. Otherwise its client closed it. `paths` are its ephemerals. */
   | { readonly type: 'closeSession'; readonly paths: readonly string[] }
   | {
       readonly type: 'create';
@@ -100,7 +103,7 @@ export type TransactionBody =
   | { readonly type: 'check'; readonly path: string; readonly version: number }
   | { readonly type: 'multi'; readonly bodies: readonly TransactionBody[] }
   | { readonly type: 'error'; readonly error: WireErrorName }
-  /** A multi of which nothing happens, as the operation after those of `prepared` was refused. */
+  /** A multi that had no effect because the operation after those in `prepared` failed. */
   | {
       readonly type: 'failedMulti';
       readonly error: WireErrorName;
@@ -116,7 +119,7 @@ export interface ZabVote {
 
 export type ZabState = 'looking' | 'following' | 'leading';
 
-/** Every message knows the size of its jute record, length prefix included. */
+/** The size of the message's Jute record, including the length prefix. */
 interface Sized {
   readonly sizeBytes: number;
 }
@@ -132,7 +135,7 @@ export type ZkClientMessage =
   | (Sized & { readonly kind: 'zkPing' });
 
 export type ZkServerMessage =
-  /** A timeout of 0 says that the session is gone. */
+  /** A timeout of 0 means that the session has expired. */
   | (Sized & { readonly kind: 'zkConnected'; readonly timeoutMs: number; readonly sessionId: string })
   | (Sized & { readonly kind: 'zkReply'; readonly xid: number; readonly zxid: Zxid; readonly result: WireResult })
   | (Sized & { readonly kind: 'zkPong'; readonly zxid: Zxid })
@@ -150,7 +153,7 @@ export type ZabMessage =
     })
   | (Sized & { readonly kind: 'zabFollowerInfo'; readonly from: number; readonly acceptedEpoch: number })
   | (Sized & { readonly kind: 'zabLeaderInfo'; readonly epoch: number })
-  /** A current epoch of -1: the epoch was promised before, so this is no vote for it. */
+  /** A current epoch of -1 means that the sender had already accepted this epoch, so it does not count as a vote. */
   | (Sized & { readonly kind: 'zabAckEpoch'; readonly currentEpoch: number; readonly lastZxid: Zxid })
   | ZabPoint<'zabDiff'>
   | ZabPoint<'zabTrunc'>
@@ -176,7 +179,7 @@ export type ZabMessage =
 
 type ZabPoint<Kind extends string> = Sized & { readonly kind: Kind; readonly zxid: Zxid };
 
-/** What ZooKeeper servers and their clients say to each other. */
+/** Any message between ZooKeeper servers and clients. */
 export type ZooKeeperMessage = ZkClientMessage | ZkServerMessage | ZabMessage;
 
 /** A message without its size, which `sized` adds. */

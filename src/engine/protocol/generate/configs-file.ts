@@ -1,4 +1,4 @@
-/** One of Kafka's configs as it defines it; see `goldens/configs/definitions.jsonl`. */
+/** A Kafka config definition, as recorded in `config-definitions.jsonl`. */
 interface Definition {
   readonly of: 'broker' | 'topic' | 'producer' | 'consumer';
   readonly name: string;
@@ -12,7 +12,7 @@ interface Definition {
 
 const TABLES = ['broker', 'topic', 'producer', 'consumer'] as const;
 
-/** `configs/generated/kafka-configs.ts`: Kafka's table of configs as constants, in its order of definition. */
+/** Returns the source of `configs/generated/kafka-configs.ts`, with the configs in Kafka's definition order. */
 export function configsFile(recorded: string): string {
   const definitions = recorded
     .split('\n')

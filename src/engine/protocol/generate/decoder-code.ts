@@ -17,7 +17,7 @@ import {
 } from './fields.ts';
 import type { FieldSchema } from './schema.ts';
 
-/** The function that reads a struct. */
+/** Generates the function that reads a struct. */
 export function readCode(context: Context, name: string, fields: readonly FieldSchema[]): string[] {
   const flexible = flexibleExpression(context);
   const lines = [`function read${name}(reader: Reader, version: number): ${name} {`];

@@ -15,7 +15,7 @@ import {
 } from './fields.ts';
 import { parseVersions, type FieldSchema } from './schema.ts';
 
-/** The functions that say how many bytes a struct takes, and each of its tagged fields. */
+/** Generates the functions that compute the size of a struct and of each tagged field. */
 export function sizeCode(context: Context, name: string, fields: readonly FieldSchema[]): string[] {
   const flexible = flexibleExpression(context);
   const lines = [`function size${name}(value: ${name}, version: number): number {`, '  let size = 0;'];
@@ -81,7 +81,7 @@ function valueSize(context: Context, type: string, value: string, flexible: stri
   return primitive.size === null ? `sizeOf${primitive.suffix}(${value}, ${flexible})` : String(primitive.size);
 }
 
-/** The function that writes a struct. */
+/** Generates the function that writes a struct. */
 export function writeCode(context: Context, name: string, fields: readonly FieldSchema[]): string[] {
   const flexible = flexibleExpression(context);
   const lines = [`function write${name}(writer: Writer, value: ${name}, version: number): void {`];
@@ -143,7 +143,7 @@ function valueWrite(context: Context, type: string, value: string, flexible: str
     : `write${primitive.suffix}(writer, ${value});`;
 }
 
-/** True when a tagged field must be written: it is in this version and not its default. */
+/** Generates the condition for writing a tagged field: it exists in this version and differs from its default. */
 function taggedPresent(context: Context, field: FieldSchema): string {
   const value = `value.${property(field)}`;
   const when = condition(context, parseVersions(field.taggedVersions ?? field.versions));

@@ -1,17 +1,17 @@
 import { intersect, isEmpty, parseVersions, type FieldSchema, type VersionRange } from './schema.ts';
 
-/** What a generated struct needs to know of the message it is part of. */
+/** The enclosing message's details, needed to generate one of its structs. */
 export interface Context {
   readonly message: string;
   readonly valid: VersionRange;
   readonly flexible: VersionRange;
-  /** Struct types by their name in the table. */
+  /** Struct types by their name in the schema. */
   readonly structs: Map<string, readonly FieldSchema[]>;
-  /** Structs that stand as a tagged field somewhere: they need a comparison with their default. */
+  /** The structs used as tagged fields, which need an `isDefault` function. */
   readonly tagged: Set<string>;
 }
 
-/** Types that are not structs: in TypeScript, their bytes where that is fixed, the codec functions, and zero. */
+/** For each primitive type: its TypeScript type, fixed size if any, codec function suffix and zero value. */
 export const PRIMITIVES: Readonly<Record<string, { ts: string; size: number | null; suffix: string; zero: string }>> = {
   bool: { ts: 'boolean', size: 1, suffix: 'Bool', zero: 'false' },
   int8: { ts: 'number', size: 1, suffix: 'Int8', zero: '0' },
@@ -68,7 +68,7 @@ export function lowerFirst(text: string): string {
   return text.charAt(0).toLowerCase() + text.slice(1);
 }
 
-/** A condition on `version`, or null when it always holds. */
+/** Generates a condition on `version`, or returns null if it always holds. */
 export function condition(context: Context, range: VersionRange): string | null {
   const within = intersect(range, context.valid);
   if (isEmpty(within)) return 'false';
@@ -91,7 +91,10 @@ export function untagged(context: Context, field: FieldSchema): string | null {
   return when === null ? `!(${tagged})` : `${when} && !(${tagged})`;
 }
 
-/** The client id of a request header stays a plain string also in flexible versions (KIP-482), so that any broker can read it. */
+/**
+ * Returns the expression for whether a field uses compact encoding. The header's client id never does (KIP-482), so
+ * that any broker can read it.
+ */
 export function fieldFlexible(context: Context, field: FieldSchema, flexible: string): string {
   return context.message === 'RequestHeader' && field.name === 'ClientId' ? 'false' : flexible;
 }

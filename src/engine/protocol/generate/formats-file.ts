@@ -1,7 +1,7 @@
 import { elementType, isArray } from './fields.ts';
 import { isEmpty, parseVersions, type FieldSchema, type MessageSchema } from './schema.ts';
 
-/** The fields of messages in the order in which they stand in their bytes, as data: for who explains bytes instead of reading them. */
+/** Generates the field layout of each message as data, for tools that annotate encoded bytes. */
 export function formatsFile(messages: readonly MessageSchema[], names: readonly string[]): string {
   const lines = [
     "import type { MessageFormat } from '../message-format.ts';",
@@ -34,7 +34,7 @@ function fieldOf(field: FieldSchema, common: ReadonlyMap<string, readonly FieldS
     name: field.name,
     type: elementType(field),
     ...(isArray(field) ? { isArray: true } : {}),
-    // Before a struct that may be null stands a byte that says whether it is.
+    // A nullable struct is preceded by a presence byte.
     ...(fields !== undefined && !isArray(field) && !isEmpty(parseVersions(field.nullableVersions))
       ? { isOptional: true }
       : {}),

@@ -7,8 +7,9 @@ import { messageFile } from './message-file.ts';
 import { parseVersions, type MessageSchema } from './schema.ts';
 
 /**
- * Writes `protocol/generated/` from the table of message fields: one file a message, `apis.ts` with the APIs the engine speaks,
- * `all-messages.ts` with everything (tests and tools); and `configs/generated/` from the table of configs. Run before anything is compiled.
+ * Generates `protocol/generated/` from the message schemas and `configs/generated/` from the config definitions. It
+ * writes one file per message, `apis.ts` for the APIs that the engine uses, and `all-messages.ts` for tests and tools.
+ * Run it before compiling.
  */
 const here = dirname(fileURLToPath(import.meta.url));
 const target = join(here, '../generated');
@@ -16,7 +17,7 @@ const table = join(here, '../spec/messages.json');
 const configsTarget = join(here, '../../configs/generated');
 const configsTable = join(here, '../spec/config-definitions.jsonl');
 
-/** What processes of this engine send each other; the rest of the table stays out of the page. */
+/** The APIs that the engine uses. The other messages stay out of the browser bundle. */
 const ENGINE_APIS = [
   'Produce',
   'Fetch',
@@ -88,7 +89,7 @@ function main(): void {
   process.stdout.write(`protocol: ${messages.length} messages\n`);
 }
 
-/** Leaves an equal file alone, so that a build that watches it, or reads it just now, is not disturbed. */
+/** Skips unchanged files, so that a concurrent or watching build is not disturbed. */
 function writeIfChanged(path: string, text: string): void {
   if (!existsSync(path) || readFileSync(path, 'utf8') !== text) writeFileSync(path, text);
 }

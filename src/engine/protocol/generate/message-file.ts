@@ -13,7 +13,7 @@ import {
 } from './fields.ts';
 import { isEmpty, parseVersions, type FieldSchema, type MessageSchema } from './schema.ts';
 
-/** The TypeScript of one message: interfaces, constructors with defaults, size, write, read, codec. */
+/** Generates the module for one message: its interfaces, constructors and codec. */
 export function messageFile(message: MessageSchema): string {
   const context: Context = {
     message: message.name,
@@ -71,7 +71,7 @@ function collectStructs(context: Context, fields: readonly FieldSchema[]): void 
   }
 }
 
-/** A tagged struct is compared with its default, and so are the structs inside it. */
+/** Marks a tagged struct and its nested structs as needing a comparison with their defaults. */
 function noteTagged(context: Context, field: FieldSchema, tagged: boolean): void {
   const fields = context.structs.get(elementType(field));
   if (!tagged || fields === undefined || isArray(field)) return;

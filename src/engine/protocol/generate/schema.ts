@@ -1,4 +1,4 @@
-/** The table of Kafka's message fields, as `messages.json` has it. */
+/** A message schema from `messages.json`. */
 export interface MessageSchema {
   readonly name: string;
   readonly type: 'request' | 'response' | 'header' | 'data' | 'metadata';
@@ -16,7 +16,7 @@ export interface FieldSchema {
   readonly nullableVersions?: string;
   readonly tag?: number;
   readonly taggedVersions?: string;
-  /** The text `null` is the default null; a JSON null says nothing, as in Kafka's own generator. */
+  /** The string `null` means a default of null. A JSON null means no default, as in Kafka's generator. */
   readonly default?: string | number | boolean | null;
   readonly fields?: readonly FieldSchema[];
 }
@@ -26,7 +26,7 @@ export interface VersionRange {
   readonly high: number;
 }
 
-/** `0-5`, `3+`, `2`, `none`. */
+/** Parses a version range such as `0-5`, `3+`, `2` or `none`. */
 export function parseVersions(text: string | undefined): VersionRange {
   if (text === undefined || text === 'none') return { low: 1, high: 0 };
   if (text.endsWith('+')) return { low: Number(text.slice(0, -1)), high: 32767 };
