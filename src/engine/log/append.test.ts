@@ -28,8 +28,8 @@ function refusalOf(log: LogState, batches: readonly Uint8Array[], disk: TestDisk
   return result.error === null ? 'none' : `${result.error}: ${result.message}`;
 }
 
-describe('a leader appends', () => {
-  test('a batch gets the next offsets and the leader epoch, and its CRC still holds', () => {
+describe('appendAsLeader', () => {
+  test('assigns the next offsets and the leader epoch without invalidating the CRC', () => {
     const disk = newTestDisk();
     const sent = testBatch({ count: 3 });
     const first = appendAsLeader(newTestLog(disk), [testBatch()], { leaderEpoch: 4 }, disk.scope);
@@ -49,11 +49,11 @@ describe('a leader appends', () => {
       { epoch: 4, startOffset: 0 },
       { epoch: 5, startOffset: 1 },
     ]);
-    // The bytes of the request were not touched.
+    // The request's bytes are unchanged.
     expect([baseOffset(sent), partitionLeaderEpoch(sent)]).toEqual([0, -1]);
   });
 
-  test('what is wrong with a batch is refused by its name, and nothing is written', () => {
+  test("rejects each kind of invalid batch with Kafka's error and writes nothing", () => {
     const disk = newTestDisk();
     const log = newTestLog(disk, { 'max.message.bytes': '200', 'segment.bytes': '150' });
     perform(disk);
@@ -85,7 +85,7 @@ describe('a leader appends', () => {
     expect(disk.scope.effects.filter((effect) => effect.type === 'append')).toEqual([]);
   });
 
-  test('records without a key are refused in a compacted topic, old ones where timestamps are bounded', () => {
+  test('rejects keyless records in a compacted topic and timestamps outside the allowed range', () => {
     const disk = newTestDisk();
     const compacted = newTestLog(disk, { 'cleanup.policy': 'compact' });
     const result = appendAsLeader(compacted, [testBatch({ key: null, count: 2 })], { leaderEpoch: 0 }, disk.scope);
@@ -98,7 +98,7 @@ describe('a leader appends', () => {
     expect(refusalOf(bounded, [testBatch({ logAppendTimeMs: TEST_NOW_MS })], disk)).toMatch(/^INVALID_TIMESTAMP/);
   });
 
-  test('with LogAppendTime the batch carries the time of the append, and its CRC is made anew', () => {
+  test('stamps the append time and recomputes the CRC with LogAppendTime', () => {
     const disk = newTestDisk();
     const { info } = appended(
       newTestLog(disk, { 'message.timestamp.type': 'LogAppendTime' }),
@@ -114,7 +114,7 @@ describe('a leader appends', () => {
     ]);
   });
 
-  test('an empty request appends nothing', () => {
+  test('appends nothing for an empty request', () => {
     const disk = newTestDisk();
     const log = newTestLog(disk);
     const result = appendAsLeader(log, [], { leaderEpoch: 3 }, disk.scope);
@@ -123,13 +123,13 @@ describe('a leader appends', () => {
 });
 
 describe('index entries', () => {
-  test('a set is indexed once more than index.interval.bytes were written before it, counted since the last entry', () => {
+  test('are added once more than index.interval.bytes have been written since the last entry', () => {
     const disk = newTestDisk();
     const size = testBatch({ count: 2 }).length;
     let log = newTestLog(disk, { 'index.interval.bytes': String(size) });
     for (let i = 0; i < 6; i++)
       log = appended(log, { count: 2, timestampMs: TEST_NOW_MS + (i === 4 ? 50 : i) }, disk).log;
-    // Two sets are more than the interval, one is not: the third and fifth set are indexed, at where they start.
+    // It takes two batches to exceed the interval, so the start positions of the third and fifth are indexed.
     expect(arrayToList(log.active.offsetIndex)).toEqual([
       { offset: 5, position: 2 * size },
       { offset: 9, position: 4 * size },
@@ -140,7 +140,7 @@ describe('index entries', () => {
     ]);
   });
 
-  test('each batch counts, also of several that a follower gets at once', () => {
+  test('are added per batch when a follower appends several at once', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'index.interval.bytes': '0' });
     log = copied(log, [testBatch({ baseOffset: 0, partitionLeaderEpoch: 0 })], disk);
@@ -157,7 +157,7 @@ describe('index entries', () => {
     expect(arrayToList(log.active.timeIndex)).toEqual([{ timestampMs: TEST_NOW_MS, offset: 0 }]);
   });
 
-  test('index files are there at full size from the start, and absent in a segment just rolled until it is written to', () => {
+  test('go into preallocated files, which a rolled segment creates on its first append', () => {
     const disk = newTestDisk();
     const size = testBatch().length;
     let log = newTestLog(disk, { 'segment.bytes': String(size) });
@@ -182,14 +182,14 @@ describe('index entries', () => {
 const bases = (log: LogState): number[] => segmentList(log).map((segment) => segment.baseOffset);
 
 describe('a segment rolls', () => {
-  test('when the set would not fit segment.bytes', () => {
+  test('when the batches would exceed segment.bytes', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(2 * testBatch().length) });
     for (let i = 0; i < 5; i++) log = appended(log, {}, disk).log;
     expect(bases(log)).toEqual([0, 2, 4]);
   });
 
-  test('by the timestamps of messages, not by the clock', () => {
+  test('by record timestamps, not by the clock', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.ms': '1000' });
     log = appended(log, { timestampMs: 5000 }, disk).log;
@@ -201,7 +201,7 @@ describe('a segment rolls', () => {
     expect(bases(appended(rolled.log, { timestampMs: 10 }, disk).log)).toEqual([0, 2]);
   });
 
-  test('by the clock where records have no timestamp', () => {
+  test('by the clock when records have no timestamp', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.ms': '1000' });
     log = appended(log, { timestampMs: -1 }, disk).log;
@@ -209,28 +209,28 @@ describe('a segment rolls', () => {
     expect(bases(appended(log, { timestampMs: -1 }, disk).log)).toEqual([0, 1]);
   });
 
-  test('when an index has no slot left; the time index keeps one for the roll', () => {
+  test('when an index is full, with one time index slot reserved for the roll', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.index.bytes': '36', 'index.interval.bytes': '0' });
     for (let i = 0; i < 5; i++) log = appended(log, { timestampMs: TEST_NOW_MS + i }, disk).log;
-    // 36 bytes are three time entries; the second and third append fill the two that may be used.
+    // 36 bytes hold three time entries, and the second and third appends fill the two usable ones.
     expect(bases(log)).toEqual([0, 3]);
   });
 
-  test('when an offset is too far from the base: the new segment starts at the first offset of the set', () => {
+  test('at the appended offset when it is too far from the base offset', () => {
     const disk = newTestDisk();
     const log = copied(newTestLog(disk), [testBatch({ baseOffset: 0, partitionLeaderEpoch: 0 })], disk);
     const far = 2147483648;
     expect(bases(copied(log, [testBatch({ baseOffset: far - 1, partitionLeaderEpoch: 0 })], disk))).toEqual([0]);
     expect(bases(copied(log, [testBatch({ baseOffset: far, partitionLeaderEpoch: 0 })], disk))).toEqual([0, far]);
-    // In an empty segment the same makes it anew under the name of the set.
+    // An empty segment also rolls in this case.
     expect(bases(copied(newTestLog(disk), [testBatch({ baseOffset: far, partitionLeaderEpoch: 0 })], disk))).toEqual([
       0,
       far,
     ]);
   });
 
-  test('the rolled segment is flushed in the background, then the recovery point is the new base', () => {
+  test('and is flushed in the background, which advances the recovery point to the new base offset', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(testBatch().length) });
     log = appended(log, {}, disk).log;
@@ -253,7 +253,7 @@ describe('a segment rolls', () => {
     expect([recoveryPoints, log.pendingFlushes]).toEqual([[0, 0, 1], []]);
   });
 
-  test('a flush that fails leaves the recovery point where it was', () => {
+  test('without advancing the recovery point if the flush fails', () => {
     const disk = newTestDisk();
     let log = flushLog(appended(newTestLog(disk), {}, disk).log, disk.scope);
     const operation = flushAwaiting(log, 1) ?? -1;
@@ -262,7 +262,7 @@ describe('a segment rolls', () => {
     expect([log.recoveryPoint, flushAwaiting(log, 1)]).toEqual([0, null]);
   });
 
-  test('flush.messages flushes once as many messages are neither flushed nor on their way', () => {
+  test('independently of flush.messages, which flushes after that many unflushed records', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'flush.messages': '3' });
     const flushesAfter = (count: number): number => {
@@ -273,8 +273,8 @@ describe('a segment rolls', () => {
   });
 });
 
-describe('a follower appends', () => {
-  test('offsets and epochs stay as the leader gave them; going back is refused', () => {
+describe('appendAsFollower', () => {
+  test("keeps the leader's offsets and epochs and rejects offsets below the log end", () => {
     const disk = newTestDisk();
     const log = copied(newTestLog(disk), [testBatch({ baseOffset: 10, count: 2, partitionLeaderEpoch: 3 })], disk);
     expect([log.logEndOffset, log.leaderEpochs]).toEqual([12, [{ epoch: 3, startOffset: 10 }]]);
@@ -288,7 +288,7 @@ describe('a follower appends', () => {
     expect(disorder).toMatchObject({ error: 'OFFSETS_OUT_OF_ORDER' });
   });
 
-  test('max.message.bytes is not asked again, the CRC is', () => {
+  test('checks the CRC but not max.message.bytes', () => {
     const disk = newTestDisk();
     const log = newTestLog(disk, { 'max.message.bytes': '10' });
     const batch = testBatch({ baseOffset: 0, partitionLeaderEpoch: 0 });
@@ -320,7 +320,7 @@ describe('an idempotent producer', () => {
     return log;
   }
 
-  test('an exact repeat of one of the last five batches answers with the old offsets', () => {
+  test('gets the original offsets for a duplicate of one of its last five batches', () => {
     const disk = newTestDisk();
     const log = afterBatches(disk, 6);
     const repeat = produce(log, disk, { sequence: 2, count: 2 });
@@ -330,7 +330,7 @@ describe('an idempotent producer', () => {
     expect(produce(log, disk, { sequence: 2, count: 1 }).error).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER');
   });
 
-  test('a gap, an older epoch, and a new epoch that does not start at 0 are refused', () => {
+  test('is rejected for a sequence gap, an older epoch, or a new epoch that does not start at 0', () => {
     const disk = newTestDisk();
     const log = produce(afterBatches(disk, 1), disk, { sequence: 0, epoch: 3 }).log;
     expect(produce(log, disk, { sequence: 2, epoch: 3 }).error).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER');
@@ -341,7 +341,7 @@ describe('an idempotent producer', () => {
     expect(produce(log, disk, { sequence: 1, epoch: 3 }).error).toBeNull();
   });
 
-  test('an unknown producer starts anywhere, and after 2147483647 comes 0', () => {
+  test('may start at any sequence when unknown, and wraps from 2147483647 to 0', () => {
     const disk = newTestDisk();
     const log = produce(newTestLog(disk), disk, { id: 9, epoch: 4, sequence: 2147483647 }).log;
     const next = produce(log, disk, { id: 9, epoch: 4, sequence: 0 });

@@ -31,18 +31,18 @@ import { appendToSegment, appendToTxnIndex, preallocateIndexes, shouldRoll, type
 import { NO_TIMESTAMP } from './segment-index.ts';
 import type { AbortedTxn } from './txn-index.ts';
 
-/** LogAppendInfo: what became of a set of batches. */
+/** The result of appending a set of batches (LogAppendInfo). */
 export interface AppendInfo {
   readonly firstOffset: Offset;
   readonly lastOffset: Offset;
   readonly maxTimestampMs: EpochMs;
-  /** Time of the append with LogAppendTime (for a duplicate, that of the original's last record), else -1. */
+  /** The append time with LogAppendTime, or the original batch's timestamp for a duplicate. Otherwise -1. */
   readonly logAppendTimeMs: EpochMs;
   readonly logStartOffset: Offset;
   readonly sizeBytes: number;
-  /** The batches as they stand in the log; none for a duplicate. */
+  /** The batches as stored in the log. Empty for a duplicate. */
   readonly batches: readonly Uint8Array[];
-  /** Nothing was written: the batch was appended before, at these offsets. */
+  /** True if nothing was written because the batch already exists at these offsets. */
   readonly duplicate: boolean;
   /** Base offset of the segment this append started, or null. */
   readonly rolledTo: Offset | null;
@@ -50,7 +50,7 @@ export interface AppendInfo {
 
 export type AppendResult =
   | { readonly log: LogState; readonly error: null; readonly info: AppendInfo }
-  /** The log may have changed all the same: Kafka notes the epoch and rolls before it refuses a batch. */
+  /** The log may still have changed, because Kafka assigns the epoch and rolls before it rejects a batch. */
   | {
       readonly log: LogState;
       readonly error: AppendError;
@@ -61,8 +61,8 @@ export type AppendResult =
 const NO_RECORD_ERRORS: readonly RecordError[] = [];
 
 /**
- * Appends what a producer sent (UnifiedLog.appendAsLeader): validates the batch, gives it the offsets from logEndOffset on and the
- * leader's epoch, and drops it if it is a duplicate. The caller's bytes are copied, never written to.
+ * Validates a producer's batch, assigns its offsets and leader epoch, and appends a copy unless it is a duplicate
+ * (UnifiedLog.appendAsLeader).
  */
 export function appendAsLeader(
   log: LogState,
@@ -89,8 +89,8 @@ export function appendAsLeader(
 }
 
 /**
- * Appends what the leader sent, byte for byte (UnifiedLog.appendAsFollower). Offsets below logEndOffset are refused. From a batch on whose epoch is
- * above that of the leader who was asked nothing is taken: it is another leader's (KAFKA-18723).
+ * Appends fetched batches unchanged, rejecting offsets below logEndOffset (UnifiedLog.appendAsFollower). It stops at
+ * the first batch with an epoch above `leaderEpoch`, which belongs to a later leader (KAFKA-18723).
  */
 export function appendAsFollower(
   log: LogState,
@@ -122,7 +122,10 @@ function checkFollowerSet(log: LogState, batches: readonly BatchEntry[], first: 
   return refuse(log, 'UNEXPECTED_APPEND_OFFSET', message);
 }
 
-/** What leader and follower share, in Kafka's order: epochs, segment.bytes, roll, producers, write, flush.messages. */
+/**
+ * Runs the steps common to leader and follower in Kafka's order: assign epochs, check segment.bytes, roll, check
+ * producers, write, and apply flush.messages.
+ */
 function appendSet(
   log: LogState,
   set: BatchSet,
@@ -158,7 +161,7 @@ function appendSet(
   }
 }
 
-/** Looking whether the segment must roll opens its indexes, so that even a duplicate makes their files. */
+/** Creates the index files. Kafka's roll check opens them, so even a duplicate append does this. */
 function openIndexes(log: LogState, scope: LogScope): LogState {
   const active = preallocateIndexes(log.active, scope);
   return active === log.active ? log : changed(copyLog(log), { active });
@@ -185,8 +188,9 @@ type ProducerOutcome =
 const NONE_ABORTED: readonly AbortedTxn[] = [];
 
 /**
- * UnifiedLog.analyzeAndValidateProducerState: only a client's batches can be duplicates or out of sequence, only a follower takes an
- * older epoch. Whether a partition belongs to a transaction its leader has asked before (`transaction.partition.verification.enable`).
+ * Validates batches against producer state (UnifiedLog.analyzeAndValidateProducerState). Only client batches are
+ * checked for duplicates and sequence, and only a follower accepts an older epoch. The leader has already verified that
+ * the partition is in the transaction (`transaction.partition.verification.enable`).
  */
 function noteProducers(
   before: ProducerStore,
@@ -223,7 +227,7 @@ function answerWithoutAppend(
   return refusal === null ? null : { outcome: 'refused', ...refusal };
 }
 
-/** Columns of a set, positions counted from its own start. */
+/** Builds a batch set, with positions relative to its start. */
 function batchSet(batches: readonly Uint8Array[]): BatchSet {
   const entries: BatchEntry[] = [];
   let sizeBytes = 0;

@@ -25,7 +25,7 @@ const ATTRIBUTES_AT = 21;
 const MAX_TIMESTAMP_AT = 35;
 const LOG_APPEND_TIME = 0x08;
 
-/** The columns a segment keeps of a batch that starts at `position`. */
+/** Returns the segment entry for a batch that starts at `position`. */
 export function batchEntry(bytes: Uint8Array, position: number): BatchEntry {
   const firstOffset = baseOffset(bytes);
   return {
@@ -39,7 +39,7 @@ export function batchEntry(bytes: Uint8Array, position: number): BatchEntry {
   };
 }
 
-/** What producer state needs of a batch. */
+/** Extracts the header fields that producer state needs. */
 export function producerHeader(bytes: Uint8Array): ProducerBatchHeader {
   const firstOffset = baseOffset(bytes);
   return {
@@ -55,11 +55,11 @@ export function producerHeader(bytes: Uint8Array): ProducerBatchHeader {
   };
 }
 
-/** Null for a batch without a readable marker, which changes nothing of its producer. */
+/** Returns a control batch's transaction marker, or null if it has no readable one. */
 function markerOf(bytes: Uint8Array): ProducerMarker | null {
   const control = readControlRecord(bytes);
   if (!control.ok || (control.type !== 'ABORT' && control.type !== 'COMMIT')) return null;
-  // A marker has one record, so the batch's largest timestamp is its own.
+  // A marker has one record, so the batch's maximum timestamp is that record's.
   return {
     isAbort: control.type === 'ABORT',
     coordinatorEpoch: control.coordinatorEpoch,
@@ -67,7 +67,10 @@ function markerOf(bytes: Uint8Array): ProducerMarker | null {
   };
 }
 
-/** A copy with the leader's offset and epoch and, for LogAppendTime (not -1), the time of the append, which changes the CRC. */
+/**
+ * Returns a copy with the leader's offset and epoch. Unless `logAppendTimeMs` is -1, it also sets that timestamp and
+ * recomputes the CRC.
+ */
 export function stampForAppend(
   bytes: Uint8Array,
   stamp: { readonly baseOffset: Offset; readonly leaderEpoch: LeaderEpoch; readonly logAppendTimeMs: EpochMs },

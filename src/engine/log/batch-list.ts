@@ -9,7 +9,7 @@ import {
 } from '../kernel/persistent-array.ts';
 import { unboxed, type EpochMs, type LeaderEpoch, type Offset } from '../kernel/units.ts';
 
-/** One record batch in a segment: what is asked often of its header, and its bytes (shared, never rewritten). */
+/** One batch in a segment: its frequently used header fields and its shared, immutable bytes. */
 export interface BatchEntry {
   readonly baseOffset: Offset;
   readonly lastOffset: Offset;
@@ -21,7 +21,7 @@ export interface BatchEntry {
   readonly bytes: Uint8Array;
 }
 
-/** 64 batches as columns. */
+/** 64 batches in columnar form. */
 export interface SealedChunk {
   readonly baseOffsets: Float64Array;
   readonly lastOffsets: Float64Array;
@@ -33,8 +33,8 @@ export interface SealedChunk {
 }
 
 /**
- * The batches of a segment, in order of offset: sealed chunks of 64 and an open one. An append copies at most the open
- * chunk's 63 references; versions share everything sealed.
+ * A segment's batches in offset order, as sealed chunks of 64 plus an open chunk. Versions share the sealed chunks, so
+ * an append copies at most 63 references.
  */
 export interface BatchList {
   readonly length: number;
@@ -52,7 +52,7 @@ export function emptyBatches(): BatchList {
   return EMPTY;
 }
 
-/** A list made in one go, as a start does: entries in order of offset, each right behind the one before. */
+/** Builds a list from entries in offset order. */
 export function batchesFrom(entries: readonly BatchEntry[]): BatchList {
   const sealed: SealedChunk[] = [];
   let from = 0;
@@ -61,7 +61,7 @@ export function batchesFrom(entries: readonly BatchEntry[]): BatchList {
   return { length: entries.length, sealed: arrayFrom(sealed), open: entries.slice(from) };
 }
 
-/** A version with `entry` at the end. Its offsets must lie above the last ones and its position right behind them. */
+/** Returns the list with `entry` appended. Its offsets and position must follow the last entry's. */
 export function pushBatch(list: BatchList, entry: BatchEntry): BatchList {
   assert(list.length === 0 || entry.baseOffset > lastOffsetAt(list, list.length - 1), 'a batch above the last one');
   const open = list.open.slice();
@@ -70,7 +70,7 @@ export function pushBatch(list: BatchList, entry: BatchEntry): BatchList {
   return { length: list.length + 1, sealed: arrayPush(list.sealed, sealChunk(open)), open: EMPTY.open };
 }
 
-/** The first `length` batches. */
+/** Returns a list of the first `length` batches. */
 export function truncateBatches(list: BatchList, length: number): BatchList {
   assert(length >= 0 && length <= list.length, `a length within [0, ${list.length}], got ${length}`);
   if (length === list.length) return list;
@@ -117,10 +117,10 @@ export function bytesAt(list: BatchList, index: number): Uint8Array {
   return required(chunk.bytes[index & CHUNK_MASK], 'bytes of a sealed batch');
 }
 
-/** Index of the first batch whose last offset is `offset` or more; the length if there is none. */
+/** Returns the index of the first batch whose last offset is at least `offset`, or the length if there is none. */
 export function indexOfOffset(list: BatchList, offset: Offset): number {
   const { open } = list;
-  // Nearly everybody asks about the end of the log, which the open chunk holds.
+  // Most lookups are near the log end, which is in the open chunk.
   const newest = open[open.length - 1];
   if (newest !== undefined && newest.lastOffset < offset) return list.length;
   let low = 0;
@@ -136,7 +136,7 @@ export function indexOfOffset(list: BatchList, offset: Offset): number {
   return low;
 }
 
-/** Index of the first batch that starts at `position` or behind it; the length if there is none. */
+/** Returns the index of the first batch that starts at or after `position`, or the length if there is none. */
 export function indexOfPosition(list: BatchList, position: number): number {
   let low = 0;
   let high = list.length;
@@ -148,7 +148,7 @@ export function indexOfPosition(list: BatchList, position: number): number {
   return low;
 }
 
-/** `indexOfOffset` for an offset above the first batch of the open chunk and not above its last; most are near its end. */
+/** Finds an offset that is known to be in the open chunk, scanning from the end, where most lookups fall. */
 function indexInOpen(list: BatchList, offset: Offset): number {
   let at = list.open.length - 1;
   while (at > 0 && (list.open[at - 1]?.lastOffset ?? 0) >= offset) at -= 1;
@@ -163,13 +163,15 @@ function column(values: Float64Array | Int32Array, at: number): number {
   return unboxed(values[at] ?? 0);
 }
 
-/** By the bytes of their first batch. A follower in the same thread, and a start that reads its log again, come to the very same batches. */
+/**
+ * Sealed chunks by their first batch's bytes, so that followers in the same thread and reloaded logs can share them.
+ */
 const SEALED = new WeakMap<Uint8Array, SealedChunk>();
 
 function sealChunk(entries: readonly BatchEntry[]): SealedChunk {
   const first = required(entries[0], 'a batch to seal').bytes;
   const known = SEALED.get(first);
-  // The other columns are what the bytes say.
+  // The other columns are derived from the bytes.
   if (
     known !== undefined &&
     entries.every((entry, at) => entry.bytes === known.bytes[at] && entry.position === known.positions[at])

@@ -1,4 +1,4 @@
-/** Big-endian integers as Kafka's files hold them. Int64 values lie within 2^53. */
+/** Big-endian integers as stored in Kafka's files. Int64 values must be below 2^53. */
 const TWO_32 = 4294967296;
 
 export function writeInt16(target: Uint8Array, at: number, value: number): void {

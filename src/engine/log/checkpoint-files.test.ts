@@ -26,7 +26,7 @@ const PATH = 'replication-offset-checkpoint';
 const text = (bytes: Uint8Array | null): string => new TextDecoder().decode(bytes ?? undefined);
 
 describe('offset checkpoints', () => {
-  test('the text is version, count and a line an entry, sorted by topic and partition', () => {
+  test('encodes the version, the count and one line per entry, sorted by topic and partition', () => {
     const entries = [
       { topic: 'orders', partition: 10, offset: 998 },
       { topic: 'orders', partition: 2, offset: 1042 },
@@ -50,11 +50,11 @@ describe('offset checkpoints', () => {
       '0\n2\norders 0 5\n',
       'Expected [2] entries in checkpoint file [replication-offset-checkpoint], but found only [1]',
     ],
-  ])('%j is refused', (content, message) => {
+  ])('rejects %j', (content, message) => {
     expect(decodeOffsetCheckpoint(content, PATH)).toEqual({ ok: false, message });
   });
 
-  test('a missing or an empty file has no entries', () => {
+  test('reads a missing or empty file as no entries', () => {
     expect(readOffsetCheckpoint(emptyTree(), PATH)).toEqual({ ok: true, entries: [] });
     expect(readOffsetCheckpoint(replaceFile(emptyTree(), PATH, new Uint8Array(0)), PATH)).toEqual({
       ok: true,
@@ -62,7 +62,7 @@ describe('offset checkpoints', () => {
     });
   });
 
-  test('a file is written beside itself, flushed, and put in place', () => {
+  test('writes a temporary file, flushes it and renames it', () => {
     const disk = newTestDisk();
     writeOffsetCheckpoint(PATH, [{ topic: 't', partition: 0, offset: 1 }], disk.scope);
     expect(perform(disk).map((effect) => effect.type)).toEqual(['replace', 'flush', 'rename']);
@@ -72,7 +72,7 @@ describe('offset checkpoints', () => {
 });
 
 describe('other files', () => {
-  test('leader-epoch-checkpoint', () => {
+  test('encodes and decodes leader-epoch-checkpoint', () => {
     const entries = [
       { epoch: 0, startOffset: 0 },
       { epoch: 4, startOffset: 311 },
@@ -82,7 +82,7 @@ describe('other files', () => {
     expect(decodeEpochCheckpoint('0\n1\n0\n', 'p').ok).toBe(false);
   });
 
-  test('partition.metadata holds the topic id as Kafka prints it', () => {
+  test("stores the topic id in partition.metadata in Kafka's Base64 form", () => {
     const uuid = uuidFromBase64('cvXMsO8qR52gAHeD9V7_cw') ?? '';
     expect(uuid).toMatch(/^72f5ccb0ef2a479da0007783f55eff73$/);
     expect(uuidToBase64(uuid)).toBe('cvXMsO8qR52gAHeD9V7_cw');
@@ -94,7 +94,7 @@ describe('other files', () => {
     ).toMatchObject({ ok: false });
   });
 
-  test('meta.properties of version 0, and what a foreign one is told', () => {
+  test('round-trips meta.properties version 0 and rejects one from another broker or cluster', () => {
     const properties = { brokerId: 1, clusterId: 'cvXMsO8qR52gAHeD9V7_cw' };
     const encoded = encodeMetaProperties(properties, 1_700_000_000_000);
     expect(encoded).toBe(
@@ -112,7 +112,7 @@ describe('other files', () => {
     );
   });
 
-  test('dates as Java prints them, in UTC', () => {
+  test('formats dates like Java, in UTC', () => {
     for (const atMs of [0, 951_782_400_000, 951_868_800_000, 4_107_542_399_000, 1_709_164_800_000, -86_400_000]) {
       const date = new Date(atMs).toUTCString();
       const [weekday, day, month, year, clock] = date.replace(',', '').split(' ');
@@ -120,7 +120,7 @@ describe('other files', () => {
     }
   });
 
-  test('the mark of a clean stop is taken away as soon as it is seen', () => {
+  test('writes, detects and removes the clean shutdown marker', () => {
     const disk = newTestDisk();
     expect(hasCleanShutdownFile(disk.files, '')).toBe(false);
     writeCleanShutdownFile('', disk.scope);
@@ -132,7 +132,7 @@ describe('other files', () => {
     expect(fileExists(disk.files, '.kafka_cleanshutdown')).toBe(false);
   });
 
-  test('names of files and folders', () => {
+  test('formats segment file names and parses partition directory names', () => {
     expect(filenamePrefix(368769)).toBe('00000000000000368769');
     expect(parseLogDirName('__consumer_offsets-12')).toEqual({ topic: '__consumer_offsets', partition: 12 });
     expect(parseLogDirName('a-b-0')).toEqual({ topic: 'a-b', partition: 0 });

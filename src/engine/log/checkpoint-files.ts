@@ -4,7 +4,7 @@ import { MAX_INT, type Offset, type PartitionId } from '../kernel/units.ts';
 import type { EpochEntry } from './epoch-cache.ts';
 import { LOG_OWNER, UNAWAITED_OPERATION, type LogScope } from './log-scope.ts';
 
-/** CheckpointFile's text: version, count, one entry a line. Only version 0 exists. */
+/** The only version of CheckpointFile's format, which is the version, a count and one entry per line. */
 const VERSION = 0;
 
 export interface PartitionOffset {
@@ -13,13 +13,13 @@ export interface PartitionOffset {
   readonly offset: Offset;
 }
 
-/** Entries of a checkpoint, or what Kafka says of a file it cannot read (IOException's message). */
+/** A checkpoint's entries, or Kafka's IOException message if the file is malformed. */
 export type CheckpointRead<Entry> =
   { readonly ok: true; readonly entries: readonly Entry[] } | { readonly ok: false; readonly message: string };
 
 /**
- * Text of `replication-offset-checkpoint`, `recovery-point-offset-checkpoint`, `log-start-offset-checkpoint` and
- * `cleaner-offset-checkpoint`. Lines are sorted by topic and partition (Kafka's are in map order).
+ * Encodes `replication-offset-checkpoint`, `recovery-point-offset-checkpoint`, `log-start-offset-checkpoint` or
+ * `cleaner-offset-checkpoint`. Lines are sorted by topic and partition, whereas Kafka uses map order.
  */
 export function encodeOffsetCheckpoint(entries: readonly PartitionOffset[]): string {
   const sorted = entries.slice().sort(comparePartitions);
@@ -36,7 +36,7 @@ export function decodeOffsetCheckpoint(text: string, path: string): CheckpointRe
   });
 }
 
-/** Text of `leader-epoch-checkpoint`, in ascending order of epoch. */
+/** Encodes `leader-epoch-checkpoint`, in ascending epoch order. */
 export function encodeEpochCheckpoint(entries: readonly EpochEntry[]): string {
   return encodeLines(entries.map((entry) => `${entry.epoch} ${entry.startOffset}`));
 }
@@ -62,7 +62,7 @@ export function readOffsetCheckpoint(files: FileTree, path: string): CheckpointR
   return decodeOffsetCheckpoint(readText(files, path) ?? '', path);
 }
 
-/** Replaces a file so that a crash leaves the old or the new one: write `<path>.tmp`, flush it, rename it over `path`. */
+/** Replaces a file atomically by writing `<path>.tmp`, flushing it and renaming it. */
 export function writeTextAtomically(path: string, text: string, scope: Pick<LogScope, 'effects'>): void {
   const temporary = `${path}.tmp`;
   scope.effects.push({ type: 'replace', path: temporary, bytes: utf8Encode(text) });
@@ -78,7 +78,7 @@ export function writeOffsetCheckpoint(
   writeTextAtomically(path, encodeOffsetCheckpoint(entries), scope);
 }
 
-/** By topic (code units), then partition number. */
+/** Compares by topic in code-unit order, then by partition. */
 export function comparePartitions(
   a: { readonly topic: string; readonly partition: PartitionId },
   b: { readonly topic: string; readonly partition: PartitionId },
@@ -129,7 +129,7 @@ function malformed(path: string, line: string): { readonly ok: false; readonly m
   return { ok: false, message: `Malformed line in checkpoint file [${path}]: ${line}` };
 }
 
-/** As Java parses an int or a long: anything beyond its range is no number. `Simplified:` longs end at 2^53. */
+/** Parses an int or long like Java, returning null if it is out of range. `Simplified:` longs are limited to 2^53. */
 function parseInteger(
   text: string | undefined,
   range: { readonly from: number; readonly to: number } = INT_RANGE,

@@ -10,9 +10,9 @@ import { takeSnapshot } from './producer-store.ts';
 import { flushSegment, sealIndexes, type Segment } from './segment.ts';
 
 /**
- * Clean stop of one log (LogManager.shutdown, UnifiedLog.close): everything is flushed, a producer snapshot is written at the end and
- * the indexes are trimmed. The recovery point becomes the end at once, for the checkpoint that is written next.
- * `Simplified:` the flush is asked for after the indexes are trimmed, so that one flush does for both.
+ * Closes a log cleanly: writes a producer snapshot, trims the indexes and flushes (LogManager.shutdown,
+ * UnifiedLog.close). The recovery point moves to the log end immediately, for the checkpoint that follows.
+ * `Simplified:` the indexes are trimmed before the flush, so one flush is enough.
  */
 export function closeLog(log: LogState, scope: LogScope): LogState {
   const { store, path } = takeSnapshot(log.producers, log.dir, scope);
@@ -30,7 +30,10 @@ export type TopicIdAssignment =
   | { readonly log: LogState; readonly error: null }
   | { readonly log: LogState; readonly error: 'INCONSISTENT_TOPIC_ID'; readonly message: string };
 
-/** Gives the log its topic id and writes `partition.metadata`; another id than the one it has is refused (UnifiedLog.assignTopicId). */
+/**
+ * Sets the log's topic id and writes `partition.metadata`. An id that differs from an existing one is rejected
+ * (UnifiedLog.assignTopicId).
+ */
 export function assignTopicId(log: LogState, topicId: Uuid, scope: Pick<LogScope, 'effects'>): TopicIdAssignment {
   if (log.topicId === topicId) return { log, error: null };
   if (log.topicId !== null) {
@@ -42,8 +45,8 @@ export function assignTopicId(log: LogState, topicId: Uuid, scope: Pick<LogScope
 }
 
 /**
- * Gives the folder of a deleted log a name that no log has, and returns it; its files go later (UnifiedLog.renameDir). A log of the same
- * name can be made at once.
+ * Renames a deleted log's directory to a unique name and returns it (UnifiedLog.renameDir). The files are removed
+ * later, but the name can be reused immediately.
  */
 export function retireLog(log: LogState, scope: LogScope): string {
   const parent = log.dir.slice(0, log.dir.length - logName(log).length);
@@ -58,7 +61,10 @@ export function recoveryPointEntry(log: LogState): PartitionOffset {
   return { topic: log.topic, partition: log.partition, offset: log.recoveryPoint };
 }
 
-/** The log's line in `log-start-offset-checkpoint`, or null: only a start above the first segment's base is noted. */
+/**
+ * Returns the log's entry for `log-start-offset-checkpoint`, or null unless the start offset is above the first
+ * segment's base.
+ */
 export function logStartEntry(log: LogState): PartitionOffset | null {
   const first = segmentAt(log, 0) ?? log.active;
   return log.logStartOffset > first.baseOffset

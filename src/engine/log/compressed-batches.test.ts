@@ -10,7 +10,7 @@ import { newTestDisk, newTestLog, perform, reload, testBatch, type TestDisk } fr
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
-/** A disk whose log counts what it has compressed and opened. */
+/** Returns a test disk that counts codec calls. */
 function countingDisk(): { readonly disk: TestDisk; readonly calls: { compress: number; decompress: number } } {
   const calls = { compress: 0, decompress: 0 };
   const counting: Codecs = {
@@ -43,7 +43,7 @@ function readAll(log: LogState): readonly Uint8Array[] {
   return read.error === null ? read.batches : [];
 }
 
-test('a leader opens a compressed batch once, to look at its records; followers, readers and restarts take it as it is', () => {
+test('only the leader decompresses a batch, once, and followers, reads and restarts leave it unchanged', () => {
   const sent = compressBatch(testBatch({ count: 50 }), { codec: 'lz4', level: null }, { codecs, allocate });
   const leader = countingDisk();
   const written = appendAsLeader(newTestLog(leader.disk), [sent], { leaderEpoch: 3 }, leader.disk.scope);
@@ -57,11 +57,11 @@ test('a leader opens a compressed batch once, to look at its records; followers,
   const restarted = [true, false].map((cleanShutdown) => readAll(reload(follower.disk, { cleanShutdown }).log));
   expect([readAll(copied), ...restarted]).toEqual([served, served, served]);
   expect(follower.calls).toEqual({ compress: 0, decompress: 0 });
-  // Beyond the CRC, which begins at the attributes, nothing of what was sent is another.
+  // Everything from the magic byte on is unchanged.
   expect([served[0]?.subarray(16), partitionLeaderEpoch(served[0] ?? sent)]).toEqual([sent.subarray(16), 3]);
 });
 
-test('a topic that asks for another codec has each batch compressed once, by its leader', () => {
+test('the leader recompresses a batch once if the topic requires another codec', () => {
   const sent = compressBatch(testBatch({ count: 50 }), { codec: 'gzip', level: null }, { codecs, allocate });
   const { disk, calls } = countingDisk();
   const written = appendAsLeader(

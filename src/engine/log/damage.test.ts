@@ -27,12 +27,12 @@ const SEGMENT_0 = 'orders-0/00000000000000000000.log';
 const SIZE = testBatch().length;
 /** Two segments of eight batches; every third batch of a segment has an index entry. */
 const CONFIGS = { 'segment.bytes': String(8 * SIZE), 'index.interval.bytes': String(2 * SIZE) };
-/** Places in a batch's header. */
+/** Byte positions in a batch header. */
 const BASE_OFFSET_AT = 7;
 const LENGTH_AT = 8;
 const MAGIC_AT = 16;
 
-/** Sixteen batches of one record, stopped in order unless told otherwise; then one byte goes wrong. */
+/** Builds a log of 16 single-record batches, closes it, corrupts one byte and reloads it. */
 function damagedLog(
   at: { readonly batch: number; readonly byte: number },
   start: { cleanShutdown?: boolean; recoveryPoint?: number } = {},
@@ -50,7 +50,7 @@ function damagedLog(
   return [updateHighWatermark(loaded, loaded.logEndOffset), disk];
 }
 
-/** What a read from an offset gives: the offsets of its batches, or the error. */
+/** Returns the offset range that a read yields, or its error. */
 function read(log: LogState, startOffset: number): string {
   const result = readLog(log, { startOffset, maxBytes: 100 * SIZE, upperBound: log.logEndOffset, minOneMessage: true });
   const [first, last] = result.error === null ? [result.batches[0], result.batches.at(-1)] : [];
@@ -59,8 +59,8 @@ function read(log: LogState, startOffset: number): string {
   );
 }
 
-describe('a batch whose header is damaged, below the recovery point', () => {
-  test('by its length: the file stays, reads end before it, and go on at the next entry of the index', () => {
+describe('a corrupt batch header below the recovery point', () => {
+  test('in the length field blocks reads until the next index entry and leaves the file intact', () => {
     const [log, disk] = damagedLog({ batch: 4, byte: LENGTH_AT });
     expect([log.logEndOffset, fileSize(disk, SEGMENT_0)]).toEqual([16, 8 * SIZE]);
     expect([0, 3, 4, 5, 6, 7, 8].map((offset) => read(log, offset))).toEqual([
@@ -77,22 +77,22 @@ describe('a batch whose header is damaged, below the recovery point', () => {
   test.each([
     ['magic', MAGIC_AT],
     ['base offset', BASE_OFFSET_AT],
-  ])('by its %s: only this one is lost, as its length leads to the next', (_, byte) => {
+  ])('in the %s field loses only that batch', (_, byte) => {
     const [log] = damagedLog({ batch: 4, byte });
     expect([3, 4, 5].map((offset) => read(log, offset))).toEqual(['3-3', 'CORRUPT_MESSAGE', '5-7']);
   });
 
-  test('the last ones of a segment: reads go on in the next segment', () => {
+  test('at the end of a segment does not affect the next segment', () => {
     const [log] = damagedLog({ batch: 7, byte: LENGTH_AT });
     expect([5, 7, 8].map((offset) => read(log, offset))).toEqual(['5-6', 'CORRUPT_MESSAGE', '8-15']);
   });
 
-  test('it is the same after an unclean stop', () => {
+  test('behaves the same after an unclean shutdown', () => {
     const [log] = damagedLog({ batch: 4, byte: LENGTH_AT }, { cleanShutdown: false, recoveryPoint: 8 });
     expect([3, 4, 6].map((offset) => read(log, offset))).toEqual(['3-3', 'CORRUPT_MESSAGE', '6-7']);
   });
 
-  test('a search by time that comes to it is answered likewise', () => {
+  test('fails a timestamp search that reaches it', () => {
     const [log] = damagedLog({ batch: 4, byte: LENGTH_AT });
     const searched = [3, 4, 5, 7, 9].map((ms) => offsetForTimestamp(log, TEST_NOW_MS + ms, NO_CODECS));
     expect(searched.map((found) => (typeof found === 'object' ? found?.offset : found))).toEqual([
@@ -104,7 +104,7 @@ describe('a batch whose header is damaged, below the recovery point', () => {
     ]);
   });
 
-  test('a cut at it takes it away; the cleaner leaves such a log alone', () => {
+  test('is removed by truncation and blocks compaction', () => {
     const [log, disk] = damagedLog({ batch: 4, byte: LENGTH_AT });
     const { log: cut } = truncateTo(log, 4, disk.scope);
     perform(disk);
@@ -116,7 +116,7 @@ describe('a batch whose header is damaged, below the recovery point', () => {
   });
 });
 
-test('at the end of the log it is cut after a clean stop too: nothing could be written behind it', () => {
+test('is truncated at the log end even after a clean shutdown', () => {
   const disk = newTestDisk();
   let log = newTestLog(disk);
   for (let i = 0; i < 3; i++) log = appended(log, {}, disk).log;

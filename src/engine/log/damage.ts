@@ -1,6 +1,6 @@
 import type { Offset } from '../kernel/units.ts';
 
-/** Bytes [position, end) of a `.log` in which no batch can be made out, and the offsets [from, to) that are lost with them. */
+/** An unparsable byte range [position, end) of a `.log`, and the offsets [from, to) that it makes unreadable. */
 export interface DamagedStretch {
   readonly position: number;
   readonly end: number;
@@ -10,22 +10,22 @@ export interface DamagedStretch {
 
 export const NO_DAMAGE: readonly DamagedStretch[] = [];
 
-/** The stretch that an offset was lost with, or undefined. */
+/** Returns the corrupt range that contains an offset, or undefined. */
 export function damageAt(damaged: readonly DamagedStretch[], offset: Offset): DamagedStretch | undefined {
   return damaged.length === 0 ? undefined : damaged.find(({ from, to }) => offset >= from && offset < to);
 }
 
-/** Where the first stretch behind a position begins; `Infinity` without one. */
+/** Returns the start of the first corrupt range at or after a position, or `Infinity`. */
 export function nextDamageFrom(damaged: readonly DamagedStretch[], position: number): number {
   return damaged.find((stretch) => stretch.position >= position)?.position ?? Infinity;
 }
 
-/** Whether a position lies in a stretch. */
+/** Returns whether a position is in a corrupt range. */
 export function isDamagedPosition(damaged: readonly DamagedStretch[], position: number): boolean {
   return damaged.some((stretch) => position >= stretch.position && position < stretch.end);
 }
 
-/** What is left of the stretches when the file is cut. */
+/** Returns the corrupt ranges that remain after truncating the file. */
 export function truncateDamage(damaged: readonly DamagedStretch[], sizeBytes: number): readonly DamagedStretch[] {
   return damaged.length === 0 ? damaged : damaged.filter((stretch) => stretch.end <= sizeBytes);
 }

@@ -14,14 +14,14 @@ const pairsOf = (cache: EpochCache): (readonly [number, number])[] =>
   cache.map((entry) => [entry.epoch, entry.startOffset]);
 
 describe('the epoch cache', () => {
-  test('of several epochs without a record only the last stays', () => {
+  test('keeps only the last of several epochs that have no records', () => {
     expect(pairsOf(cacheOf([0, 0], [1, 4], [2, 4], [3, 4]))).toEqual([
       [0, 0],
       [3, 4],
     ]);
   });
 
-  test('the latest epoch again changes nothing, unless it starts lower', () => {
+  test('ignores the latest epoch again unless its start offset is lower', () => {
     const cache = cacheOf([0, 0], [2, 10]);
     expect(assignEpochStart(cache, { epoch: 2, startOffset: 15 })).toBe(cache);
     expect(pairsOf(assignEpochStart(cache, { epoch: 2, startOffset: 7 }))).toEqual([
@@ -30,7 +30,7 @@ describe('the epoch cache', () => {
     ]);
   });
 
-  test('an older epoch takes the newer ones out', () => {
+  test('removes entries that conflict with a new one', () => {
     expect(pairsOf(cacheOf([0, 0], [3, 10], [5, 20], [4, 30]))).toEqual([
       [0, 0],
       [3, 10],
@@ -39,7 +39,7 @@ describe('the epoch cache', () => {
     expect(pairsOf(cacheOf([2, 8], [6, 3]))).toEqual([[6, 3]]);
   });
 
-  test('answers to OffsetsForLeaderEpoch', () => {
+  test('returns the end offsets for OffsetsForLeaderEpoch', () => {
     const cache = cacheOf([2, 10], [4, 20], [7, 30]);
     const answer = (epoch: number): readonly number[] => {
       const end = endOffsetFor(cache, epoch, 42);
@@ -54,7 +54,7 @@ describe('the epoch cache', () => {
     expect(endOffsetFor([], 0, 42)).toEqual({ leaderEpoch: -1, endOffset: -1 });
   });
 
-  test('cuts at the end drop entries that start there, cuts at the start move the one that holds it', () => {
+  test('drops entries when truncated from the end and moves the first one when truncated from the start', () => {
     const cache = cacheOf([2, 10], [4, 20], [7, 30]);
     expect(pairsOf(truncateEpochsFromEnd(cache, 20))).toEqual([[2, 10]]);
     expect(truncateEpochsFromEnd(cache, 31)).toBe(cache);
@@ -70,7 +70,7 @@ describe('the epoch cache', () => {
     expect(truncateEpochsFromStart(cache, 5)).toBe(cache);
   });
 
-  test('the epoch of an offset', () => {
+  test('finds the epoch of an offset', () => {
     const cache = cacheOf([2, 10], [4, 20]);
     expect([9, 10, 19, 20, 99].map((offset) => epochForOffset(cache, offset))).toEqual([-1, 2, 2, 4, 4]);
   });

@@ -7,12 +7,15 @@ export interface EpochEntry {
   readonly startOffset: Offset;
 }
 
-/** LeaderEpochFileCache: epochs and start offsets, both strictly ascending. A change gives a new array; no change the same one. */
+/**
+ * Epochs and start offsets, both strictly ascending (LeaderEpochFileCache). Updates return the same array if nothing
+ * changes.
+ */
 export type EpochCache = readonly EpochEntry[];
 
 export const UNDEFINED_OFFSET = -1;
 
-/** An epoch and where it ends; both -1 when nothing is known. */
+/** An epoch and its end offset. Both are -1 if unknown. */
 export interface EpochEnd {
   readonly leaderEpoch: LeaderEpoch;
   readonly endOffset: Offset;
@@ -23,8 +26,8 @@ export function latestEpoch(cache: EpochCache): LeaderEpoch {
 }
 
 /**
- * Notes that `epoch` starts at `startOffset`, unless the latest entry is this epoch with a start at or below it. Entries that
- * would no longer ascend go first, so of several epochs without a record only the last stays.
+ * Records an epoch's start offset, unless it is already the latest entry with the same or a lower offset. Entries that
+ * would break the ascending order are removed, so only the last of several empty epochs remains.
  */
 export function assignEpochStart(cache: EpochCache, entry: EpochEntry): EpochCache {
   const last = cache[cache.length - 1];
@@ -38,14 +41,14 @@ export function assignEpochStart(cache: EpochCache, entry: EpochEntry): EpochCac
   return [...cache.slice(0, kept), entry];
 }
 
-/** Without the entries that start at `endOffset` or later. */
+/** Removes the entries that start at or after `endOffset`. */
 export function truncateEpochsFromEnd(cache: EpochCache, endOffset: Offset): EpochCache {
   let kept = cache.length;
   while (kept > 0 && (cache[kept - 1]?.startOffset ?? 0) >= endOffset) kept -= 1;
   return kept === cache.length ? cache : cache.slice(0, kept);
 }
 
-/** Without the epochs that end at or below `startOffset`; the one that holds it is moved to start there. */
+/** Removes the epochs that end at or below `startOffset`, and moves the epoch that contains it to start there. */
 export function truncateEpochsFromStart(cache: EpochCache, startOffset: Offset): EpochCache {
   let passed = 0;
   while (passed < cache.length && (cache[passed]?.startOffset ?? 0) <= startOffset) passed += 1;
@@ -56,8 +59,9 @@ export function truncateEpochsFromStart(cache: EpochCache, startOffset: Offset):
 }
 
 /**
- * Where `requested` ends: (e, logEndOffset) for the latest epoch; else the largest known epoch at or below it with the start of
- * the first one above; (requested, that start) when all known epochs are above; undefined when none is above.
+ * Returns the largest known epoch at or below `requested` and its end offset, which is the next epoch's start or the
+ * log end. If all known epochs are higher, it returns `requested` with the first one's start. If all are lower, both
+ * values are -1.
  */
 export function endOffsetFor(cache: EpochCache, requested: LeaderEpoch, logEndOffset: Offset): EpochEnd {
   const undefinedEnd = { leaderEpoch: NO_EPOCH, endOffset: UNDEFINED_OFFSET };

@@ -1,7 +1,10 @@
 import { assert } from '../kernel/assert.ts';
 import { MAX_INT, type Offset, type PartitionId, type Uuid } from '../kernel/units.ts';
 
-/** Names in a log dir and in a partition's folder (LogFileUtils, LocalLog, LeaderEpochCheckpointFile, PartitionMetadataFile). */
+/**
+ * File names in a log dir and a partition directory (LogFileUtils, LocalLog, LeaderEpochCheckpointFile,
+ * PartitionMetadataFile).
+ */
 export const LOG_SUFFIX = '.log';
 export const INDEX_SUFFIX = '.index';
 export const TIME_INDEX_SUFFIX = '.timeindex';
@@ -22,30 +25,30 @@ export const LOCK_FILE = '.lock';
 
 const OFFSET_DIGITS = 20;
 
-/** `00000000000000368769` for 368769. */
+/** Pads an offset to 20 digits, such as `00000000000000368769`. */
 export function filenamePrefix(offset: Offset): string {
   assert(offset >= 0, `an offset of 0 or more, got ${offset}`);
   return String(offset).padStart(OFFSET_DIGITS, '0');
 }
 
-/** The offset a file is named after, or null when its name starts with no number (`leader-epoch-checkpoint`). */
+/** Returns the offset in a file name, or null for a name such as `leader-epoch-checkpoint`. */
 export function offsetOfFileName(name: string): Offset | null {
   const dot = name.indexOf('.');
   const digits = dot < 0 ? name : name.slice(0, dot);
   return /^\d+$/.test(digits) ? Number(digits) : null;
 }
 
-/** `orders-0`, the folder of one partition. */
+/** Returns a partition's directory name, such as `orders-0`. */
 export function logDirName(topic: string, partition: PartitionId): string {
   let names = dirNames.get(topic);
   if (names === undefined) dirNames.set(topic, (names = []));
   return (names[partition] ??= `${topic}-${partition}`);
 }
 
-/** Names asked for with every request; a cache of pure values. */
+/** Directory names are cached because every request needs them. */
 const dirNames = new Map<string, string[]>();
 
-/** Topic and partition of a folder name, or null for a name that no partition has (`orders-0.1b2…-delete` included). */
+/** Parses a partition directory name. Returns null for any other name, including `orders-0.1b2…-delete`. */
 export function parseLogDirName(name: string): { readonly topic: string; readonly partition: PartitionId } | null {
   const match = /^(.+)-(\d+)$/.exec(name);
   const topic = match?.[1];
@@ -58,13 +61,13 @@ export function parseLogDirName(name: string): { readonly topic: string; readonl
 const DELETE_DIR_SUFFIX = '-delete';
 const LONGEST_NAME = 255;
 
-/** The name that a folder gets when its log is deleted, never one that was there before; a long topic is cut (LocalLog.logDeleteDirName). */
+/** Returns the unique directory name for a deleted log, shortening a long topic name (LocalLog.logDeleteDirName). */
 export function deletedDirName(topic: string, partition: PartitionId, uniqueId: Uuid): string {
   const suffix = `-${partition}.${uniqueId}${DELETE_DIR_SUFFIX}`;
   return topic.slice(0, LONGEST_NAME - suffix.length) + suffix;
 }
 
-/** Whether a folder waits to be deleted for good. */
+/** Returns whether a directory is marked for deletion. */
 export function isDeletedDir(name: string): boolean {
   return name.endsWith(DELETE_DIR_SUFFIX);
 }
@@ -72,8 +75,8 @@ export function isDeletedDir(name: string): boolean {
 const MARKED_DIR = /^\S+-\S+\.\S+-(delete|future|stray)$/;
 
 /**
- * What Kafka says of a folder in a log dir that is no partition's, nor one marked for deletion, a move or as stray; the broker does not
- * start then. Null for a folder that may be there (LocalLog.parseTopicPartitionName).
+ * Returns Kafka's fatal startup error for a directory that is neither a partition's nor marked as deleted, future or
+ * stray. Returns null for a valid name (LocalLog.parseTopicPartitionName).
  */
 export function logDirProblem(name: string): string | null {
   const isMarked = /-(delete|future|stray)$/.test(name);

@@ -5,23 +5,26 @@ import type { LogScope } from './log-scope.ts';
 import { copyLog, floorSegmentIndex, segmentAt, segmentCount, type LogState, type PendingFlush } from './log-state.ts';
 import { flushSegment } from './segment.ts';
 
-/** Flush operations of log n are numbered from n * 2^20, so that `diskDone` finds its log. Operation 0 is nobody's. */
+/**
+ * The flush operations of log n are numbered from n * 2^20, so that a `diskDone` identifies its log. Operation 0
+ * belongs to no log.
+ */
 const OPERATIONS_PER_LOG = 1048576;
 
-/** The log that an operation of a `diskDone` with owner `log` belongs to; 0 for operations that nobody waits for. */
+/** Returns the id of the log that a flush operation belongs to, or 0 for an unawaited flush. */
 export function logIdOfOperation(operation: number): number {
   return Math.floor(operation / OPERATIONS_PER_LOG);
 }
 
-/** Flushes everything written so far (UnifiedLog.flush); the recovery point follows when the device is done. */
+/** Flushes the entire log (UnifiedLog.flush). The recovery point advances when the flush completes. */
 export function flushLog(log: LogState, scope: LogScope): LogState {
   return flushUpTo(log, log.logEndOffset, scope);
 }
 
 /**
- * Asks the device for all segments from the recovery point's to the last one that starts below `offset`. When all are done,
- * the recovery point becomes `offset`. Nothing happens if that much was asked for already. After a roll it is a task of the scheduler's, which
- * `flush.messages` does not count on.
+ * Flushes the segments from the recovery point up to `offset`, unless that is already requested. The recovery point
+ * becomes `offset` on completion. A flush caused by a roll runs in the background and does not count for
+ * `flush.messages`.
  */
 export function flushUpTo(log: LogState, offset: Offset, scope: LogScope, by: PendingFlush['by'] = 'append'): LogState {
   if (offset <= requestedRecoveryPoint(log)) return log;
@@ -39,14 +42,17 @@ export function flushUpTo(log: LogState, offset: Offset, scope: LogScope, by: Pe
   });
 }
 
-/** The recovery point once all flushes under way are done. */
+/** Returns the recovery point that results once all pending flushes complete. */
 export function requestedRecoveryPoint(log: LogState): Offset {
   let offset = log.recoveryPoint;
   for (const pending of log.pendingFlushes) offset = Math.max(offset, pending.recoveryPoint);
   return offset;
 }
 
-/** Messages that are neither on the device nor on their way there by an append (LocalLog.unflushedMessages). */
+/**
+ * Returns the number of records that are neither flushed nor covered by a pending append flush
+ * (LocalLog.unflushedMessages).
+ */
 export function unflushedCount(log: LogState): number {
   let offset = log.recoveryPoint;
   for (const pending of log.pendingFlushes)
@@ -54,13 +60,16 @@ export function unflushedCount(log: LogState): number {
   return log.logEndOffset - offset;
 }
 
-/** The operation whose completion makes everything below `offset` durable, or null if it is durable or was never asked for. */
+/** Returns the pending flush that makes everything below `offset` durable, or null if none is needed or pending. */
 export function flushAwaiting(log: LogState, offset: Offset): number | null {
   if (offset <= log.recoveryPoint) return null;
   return log.pendingFlushes.find((pending) => pending.recoveryPoint >= offset)?.operation ?? null;
 }
 
-/** One file of a flush is done. An error leaves the recovery point where it is; the broker takes the log dir offline. */
+/**
+ * Handles the completion of one file of a flush. On an error the recovery point stays, and the broker takes the log dir
+ * offline.
+ */
 export function onFlushDone(log: LogState, operation: number, error: DiskError | null, scope: LogScope): LogState {
   const done = log.pendingFlushes.find((pending) => pending.operation === operation);
   if (done === undefined) return log;

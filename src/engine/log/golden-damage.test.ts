@@ -19,16 +19,16 @@ import {
 } from '../../testing/golden-segments.ts';
 import { appended, fileBytes, newTestDisk, perform, type TestDisk } from './test-support.ts';
 
-/** `npm run test:fuzz` damages every byte; the suite a sample of them. */
+/** `npm run test:fuzz` corrupts every byte, and the normal suite only a sample. */
 const EVERY_BYTE = import.meta.env.MODE === 'fuzz';
 const STRIDE = EVERY_BYTE ? 1 : 127;
-/** Header fields in front of the magic byte: base offset, length and leader epoch lie outside the CRC. */
+/** The base offset, length and leader epoch precede the magic byte and are not covered by the CRC. */
 const OUTSIDE_CRC = 16;
 
 interface Damage {
   readonly name: string;
   readonly at: number;
-  /** What is done to the byte; null cuts the file there. */
+  /** The XOR mask for the byte, or null to truncate the file there. */
   readonly flip: number | null;
 }
 
@@ -54,15 +54,12 @@ function load(disk: TestDisk, config: LogConfig, cleanShutdown: boolean): LoadRe
   return loaded;
 }
 
-/** Everything but what lies outside the CRC, in hexadecimal. */
+/** Returns a batch's bytes from the magic byte on, as a string. */
 function body(batch: Uint8Array): string {
   return Buffer.from(batch.subarray(OUTSIDE_CRC)).toString('latin1');
 }
 
-/**
- * What must hold of a log whatever its files went through. By `assert`, as an `expect` takes ten times as long as what it looks at, and there are
- * millions of them.
- */
+/** Checks the invariants of a loaded log. It uses `assert` because `expect` is too slow for millions of checks. */
 function checkSound(
   log: LogState,
   disk: TestDisk,
@@ -76,7 +73,7 @@ function checkSound(
   for (const batch of batchesBetween(log, 0, Infinity)) {
     assert(baseOffset(batch) >= end, `a batch at ${end} or behind it, got ${baseOffset(batch)}`);
     end = lastOffset(batch) + 1;
-    // A wrong record never comes back as a right one: it is one that was recorded, or its checksum tells.
+    // Each batch must be one that was recorded, or else fail its checksum.
     const isKnown = whole.bodies.has(body(batch));
     assert(
       isKnown || (!whole.crcsWereChecked && batchError(batch) === 'CORRUPT_MESSAGE'),
@@ -94,7 +91,10 @@ function checkSound(
   assert(lastStableOffset(committed) <= committed.highWatermark, 'a last stable offset up to the high watermark');
 }
 
-/** Reads to the end as a consumer that steps over what is corrupt: that is only where a start found damage. */
+/**
+ * Reads to the end like a consumer that skips corrupt ranges, and asserts that errors occur only in the ranges found at
+ * load.
+ */
 function readThrough(log: LogState): void {
   const stretches = segmentList(log).flatMap((segment) => segment.damaged);
   for (let offset = log.logStartOffset; offset < log.logEndOffset;) {
@@ -112,7 +112,7 @@ function readThrough(log: LogState): void {
   }
 }
 
-/** Loads the damaged folder, looks at what came of it, writes on, stops in order and starts again. */
+/** Loads the corrupt directory, checks the log, appends to it, closes it and loads it again. */
 function live(
   config: LogConfig,
   files: FileTree,
@@ -144,9 +144,9 @@ function* damages(name: string, sizeBytes: number): Generator<Damage> {
   }
 }
 
-describe('recorded folders with one byte wrong, or a file cut', () => {
+describe('recorded logs with a corrupt byte or a truncated file', () => {
   test.each(GOLDEN_FOLDERS)(
-    '%s opens as a sound log or is refused in words, after a clean stop and after none',
+    '%s loads as a valid log or fails with a message, after a clean or unclean shutdown',
     (folder) => {
       const files = goldenTree(folder, () => true);
       const config = goldenConfig(folder);

@@ -41,7 +41,7 @@ function expectSameFile(disk: TestDisk, folder: string, name: string): void {
 
 describe('segments recorded from a real broker', () => {
   test.each([...CODEC_FOLDERS, 'g-compact-0-before', 'g-txn-0'])(
-    "appending the batches of %s gives the broker's files",
+    "appending the batches of %s reproduces the broker's files",
     (folder) => {
       const disk = newTestDisk();
       let log = createLog({ topic: 'orders', partition: 0, logId: 1, config: goldenConfig(folder) }, disk.scope);
@@ -67,24 +67,21 @@ describe('segments recorded from a real broker', () => {
     const lastTimeIndex = `${active}.timeindex`;
     for (const name of goldenNames(folder).filter((each) => each.endsWith('index') && each !== lastTimeIndex))
       expectSameFile(disk, folder, name);
-    // Recovery notes the largest timestamp of every segment; the recorded active segment had not been closed yet.
+    // Recovery indexes the maximum timestamp of every segment, but the recorded active segment was not closed.
     expect(hex(fileBytes(disk, `${GOLDEN_DIR}/${lastTimeIndex}`))).toMatch(
       new RegExp(`^${hex(goldenFile(folder, lastTimeIndex)) ?? ''}([0-9a-f]{24})?$`),
     );
   });
 
-  test.each(CODEC_FOLDERS)(
-    'loading %s after a clean stop and closing it again leaves its files as they were, with a snapshot at the end',
-    (folder) => {
-      const disk = newTestDisk(goldenTree(folder, () => true));
-      const log = closeLog(loadGolden(disk, folder, true), disk.scope);
-      perform(disk);
-      const before = goldenNames(folder);
-      for (const name of before) expectSameFile(disk, folder, name);
-      const names = listPaths(disk.files, `${GOLDEN_DIR}/`).map((path) => path.slice(GOLDEN_DIR.length + 1));
-      expect(names.filter((name) => !before.includes(name))).toEqual([
-        `${String(log.logEndOffset).padStart(20, '0')}.snapshot`,
-      ]);
-    },
-  );
+  test.each(CODEC_FOLDERS)('loading and closing %s leaves its files unchanged and adds a final snapshot', (folder) => {
+    const disk = newTestDisk(goldenTree(folder, () => true));
+    const log = closeLog(loadGolden(disk, folder, true), disk.scope);
+    perform(disk);
+    const before = goldenNames(folder);
+    for (const name of before) expectSameFile(disk, folder, name);
+    const names = listPaths(disk.files, `${GOLDEN_DIR}/`).map((path) => path.slice(GOLDEN_DIR.length + 1));
+    expect(names.filter((name) => !before.includes(name))).toEqual([
+      `${String(log.logEndOffset).padStart(20, '0')}.snapshot`,
+    ]);
+  });
 });

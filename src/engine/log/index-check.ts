@@ -18,8 +18,8 @@ export interface IndexSizes {
 }
 
 /**
- * What is wrong with a segment's indexes, or null. First what Kafka's sanityCheck says of them, in its words; then whether each entry
- * agrees with the batches. `Simplified:` Kafka 3.9 does not check them when it starts and reads through a corrupt one.
+ * Returns the first error in a segment's indexes, or null. It runs Kafka's sanityCheck and then compares each entry
+ * with the batches. `Simplified:` Kafka 3.9 does not check indexes at startup and would use a corrupt one.
  */
 export function indexProblem(segment: Segment, sizes: IndexSizes): string | null {
   return (
@@ -70,7 +70,7 @@ function oddSize(
   return `${kind} file ${file.path} is corrupt, found ${file.sizeBytes} bytes which is neither positive nor a multiple of ${file.entryBytes}`;
 }
 
-/** Entries ascend, and each names the start of a batch at or before the one that holds its offset. */
+/** Checks that entries ascend and that each points to a batch start at or before the batch with its offset. */
 function offsetIndexMismatch({ offsetIndex, batches, damaged, paths }: Segment): string | null {
   for (let i = 0; i < offsetIndex.length; i++) {
     const entry = arrayGet(offsetIndex, i);
@@ -91,7 +91,7 @@ function pointsToBatch(batches: BatchList, entry: { readonly offset: number; rea
   return holder < batches.length && holder >= at;
 }
 
-/** Timestamps ascend, and each is that of the batch which ends at the entry's offset. */
+/** Checks that timestamps ascend and that each matches the batch that ends at the entry's offset. */
 function timeIndexMismatch({ timeIndex, batches, damaged, paths }: Segment): string | null {
   for (let i = 0; i < timeIndex.length; i++) {
     const entry = arrayGet(timeIndex, i);

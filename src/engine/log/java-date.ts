@@ -4,7 +4,7 @@ const DAY_MS = 86_400_000;
 const WEEKDAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** java.util.Date's text of an instant, always in UTC: `Tue Nov 14 22:13:20 UTC 2023`. */
+/** Formats an instant like java.util.Date in UTC: `Tue Nov 14 22:13:20 UTC 2023`. */
 export function javaDateText(atMs: EpochMs): string {
   const days = Math.floor(atMs / DAY_MS);
   const seconds = Math.floor((atMs - days * DAY_MS) / 1000);

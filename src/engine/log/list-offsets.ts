@@ -14,7 +14,7 @@ export const MAX_TIMESTAMP = -3;
 export const EARLIEST_LOCAL_TIMESTAMP = -4;
 export const LATEST_TIERED_TIMESTAMP = -5;
 
-/** FileRecords.TimestampAndOffset: timestamp and epoch are -1 where Kafka gives none. */
+/** FileRecords.TimestampAndOffset. A missing timestamp or epoch is -1. */
 export interface TimestampAndOffset {
   readonly timestampMs: EpochMs;
   readonly offset: Offset;
@@ -22,9 +22,9 @@ export interface TimestampAndOffset {
 }
 
 /**
- * The offset of a timestamp (UnifiedLog.fetchOffsetByTimestamp): earliest, latest (the log's end; a broker bounds it by the high
- * watermark), largest timestamp, or the first record at or after `timestampMs` and not below logStartOffset. Null when there is none,
- * CORRUPT_MESSAGE when the search ends at a damaged batch.
+ * Looks up an offset for ListOffsets (UnifiedLog.fetchOffsetByTimestamp). A normal timestamp finds the first record at
+ * or after it. LATEST_TIMESTAMP returns the log end, which the broker caps at the high watermark. Returns null if
+ * nothing matches, and CORRUPT_MESSAGE if the search reaches a corrupt range.
  */
 export function offsetForTimestamp(
   log: LogState,
@@ -46,7 +46,7 @@ export function offsetForTimestamp(
   }
 }
 
-/** The first known epoch, if it reaches back to logStartOffset. */
+/** Returns the first known epoch if it covers logStartOffset, or -1. */
 function earliestEpoch(log: LogState): LeaderEpoch {
   const first = log.leaderEpochs[0];
   return first !== undefined && first.startOffset <= log.logStartOffset ? first.epoch : NO_EPOCH;
@@ -55,7 +55,7 @@ function earliestEpoch(log: LogState): LeaderEpoch {
 function offsetOfMaxTimestamp(log: LogState, codecs: Codecs): TimestampAndOffset | null {
   let newest = log.active;
   for (const segment of segmentList(log)) if (segment.maxTimestampMs > newest.maxTimestampMs) newest = segment;
-  // Of segments with the same largest timestamp the first counts.
+  // If several segments share the maximum timestamp, the first one wins.
   const first = segmentList(log).find((segment) => segment.maxTimestampMs === newest.maxTimestampMs) ?? newest;
   for (let i = 0; i < first.batches.length; i++) {
     if (maxTimestampAt(first.batches, i) !== first.maxTimestampMs) continue;
@@ -86,7 +86,10 @@ function searchTimestamp(
   return damagedAt === Infinity ? null : 'CORRUPT_MESSAGE';
 }
 
-/** Where a search begins: all batches before it are older, by the time index, or below the log's start (LogSegment.findOffsetByTimestamp). */
+/**
+ * Returns where a timestamp search starts. All earlier batches are older or below the log start
+ * (LogSegment.findOffsetByTimestamp).
+ */
 function scanStart(
   segment: Segment,
   timestampMs: EpochMs,
@@ -98,7 +101,10 @@ function scanStart(
   return { position, first: Math.max(indexOfPosition(batches, position), indexOfOffset(batches, startOffset)) };
 }
 
-/** In a batch that cannot be opened the last offset stands for the record, as the header tells the largest timestamp only. */
+/**
+ * Returns the first matching record. For an unreadable batch it falls back to the header's last offset and maximum
+ * timestamp.
+ */
 function firstRecord(
   batch: BatchEntry,
   codecs: Codecs,

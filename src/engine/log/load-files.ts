@@ -16,7 +16,7 @@ import type { LogScope } from './log-scope.ts';
 import { scanBatches } from './scan.ts';
 import { emptyIndex } from './segment-index.ts';
 
-/** A folder's files, and the tree they are in. */
+/** A partition directory, its file names, and the file tree that holds them. */
 export interface Folder {
   readonly dir: string;
   readonly files: FileTree;
@@ -24,8 +24,9 @@ export interface Folder {
 }
 
 /**
- * Finishes what a crash interrupted (LogLoader, first three passes): `.deleted` and `.cleaned` files go; a `.swap` that an unfinished
- * split left goes too; the other `.swap` files take the place of the segments in their range. Returns the folder as it is then.
+ * Cleans up after an interrupted operation (LogLoader's first three passes) and returns the resulting directory. It
+ * deletes `.deleted` and `.cleaned` files and the `.swap` files of an unfinished split. Other `.swap` files replace the
+ * segments in their range.
  */
 export function settleTemporaryFiles(folder: Folder, scope: Pick<LogScope, 'effects'>): Folder {
   const { dir, names } = folder;
@@ -68,7 +69,7 @@ function removeFiles(folder: Folder, doomed: (name: string) => boolean, scope: P
   return { dir: folder.dir, files, names: folder.names.filter((name) => !doomed(name)) };
 }
 
-/** Offsets that the swapped-in segments cover, empty when there are none. */
+/** Returns the offset range of the `.swap` segments, which is empty if there are none. */
 function swapRange(folder: Folder, swaps: readonly string[]): { readonly from: Offset; readonly to: Offset } {
   let from = MAX_LONG;
   let to = -1;

@@ -45,27 +45,27 @@ import { decodeTxnIndex } from './txn-index.ts';
 export interface LoadOptions {
   readonly topic: string;
   readonly partition: PartitionId;
-  /** What stands before the folder's name in paths: the log dir with a slash, where there are several; else empty. */
+  /** The path prefix: the log dir and a slash if the broker has several log dirs, and otherwise empty. */
   readonly parent?: string;
-  /** Number of this log within its broker, from 1, never used twice in one life of the process. */
+  /** The log's id within its broker. Ids start at 1 and are not reused while the process runs. */
   readonly logId: number;
   readonly config: LogConfig;
-  /** Whether `.kafka_cleanshutdown` was there. */
+  /** Whether `.kafka_cleanshutdown` existed. */
   readonly cleanShutdown: boolean;
   /** From the checkpoint files; 0 when they have no entry. */
   readonly recoveryPoint: Offset;
   readonly logStartOffset: Offset;
 }
 
-/** What recovery found; all zero and empty after a clean stop. */
+/** What recovery did. All fields are zero or empty if nothing needed recovery. */
 export interface Recovered {
-  /** Base offsets of the segments that were read through. */
+  /** The base offsets of the recovered segments. */
   readonly segments: readonly Offset[];
-  /** Bytes cut off at the first bad batch, with those of the later segments that went with it. */
+  /** The bytes discarded from the first invalid batch on, including later segments. */
   readonly discardedBytes: number;
-  /** The first bad batch: where it stood, and why it was bad. Null when nothing was cut. */
+  /** The position of the first invalid batch and why it was invalid, or null if nothing was truncated. */
   readonly cut: { readonly reason: CutReason; readonly segmentBaseOffset: Offset; readonly position: number } | null;
-  /** Why segments had to be read through for their indexes' sake, in Kafka's words. */
+  /** The index errors that forced segments to be recovered. */
   readonly indexProblems: readonly string[];
 }
 
@@ -73,14 +73,17 @@ const NOTHING_RECOVERED: Recovered = { segments: [], discardedBytes: 0, cut: nul
 
 export type LoadResult = { readonly ok: true; readonly log: LogState; readonly recovered: Recovered } | LoadRefusal;
 
-/** IOException: Kafka takes the log dir offline (KAFKA_STORAGE_ERROR). KafkaException, or another that nobody catches: the broker does not start. */
+/**
+ * A failure to load a log. An IOException takes the log dir offline (KAFKA_STORAGE_ERROR), and a KafkaException stops
+ * the broker from starting.
+ */
 export interface LoadRefusal {
   readonly ok: false;
   readonly exception: 'IOException' | 'KafkaException';
   readonly message: string;
 }
 
-/** A log without files yet: as `loadLog` of an empty folder (LogManager.getOrCreateLog). */
+/** Creates a new log by loading an empty directory (LogManager.getOrCreateLog). */
 export function createLog(
   options: Pick<LoadOptions, 'topic' | 'partition' | 'parent' | 'logId' | 'config'>,
   scope: LogScope,
@@ -91,9 +94,9 @@ export function createLog(
 }
 
 /**
- * Opens the log of one partition from its files (LogLoader.load): settles temporary files, opens the segments, recovers those from
- * the recovery point on unless the stop was clean, and brings epoch cache and producer state in line with what is left.
- * The high watermark starts at logStartOffset; the caller sets the checkpointed one.
+ * Loads a partition's log (LogLoader.load). It cleans up temporary files, opens the segments, recovers from the
+ * recovery point after an unclean shutdown, and rebuilds the epoch cache and producer state. The high watermark starts
+ * at logStartOffset, and the caller sets the checkpointed one.
  */
 export function loadLog(files: FileTree, options: LoadOptions, scope: LogScope): LoadResult {
   const dir = (options.parent ?? '') + logDirName(options.topic, options.partition);
@@ -120,7 +123,7 @@ interface Loading extends LoadOptions {
   readonly leaderEpochs: EpochCache;
   readonly snapshots: readonly Snapshot[];
   readonly recovered: Recovered;
-  /** Segments that are not part of the log any more; their files are renamed when the state exists. */
+  /** Segments dropped from the log. Their files are renamed once the log state exists. */
   readonly doomed: readonly Segment[];
 }
 
@@ -131,7 +134,7 @@ function readEpochs(
 ): { readonly ok: true; readonly entries: EpochCache } | LoadRefusal {
   const path = `${dir}/${LEADER_EPOCH_CHECKPOINT}`;
   const text = readText(files, path);
-  // Kafka creates the file empty as soon as it looks for it.
+  // Kafka creates an empty file if none exists.
   if (text === null) scope.effects.push({ type: 'append', path, bytes: EMPTY_BYTES });
   readWhole(files, path, scope);
   const read = decodeEpochCheckpoint(text ?? '', path);
@@ -150,7 +153,7 @@ function readEpochs(
   return { ok: true, entries };
 }
 
-/** All segments in order of their names; a message where Kafka gives up. */
+/** Opens all segments in offset order, or returns Kafka's message for a fatal error. */
 function openSegments(
   folder: Folder,
   options: LoadOptions & { readonly leaderEpochs: EpochCache },
@@ -189,7 +192,7 @@ function openSegments(
   return loading;
 }
 
-/** Base of the segment that holds an offset: the first one that an unclean start reads through. */
+/** Returns the base offset of the segment that holds `offset`. */
 function floorBase(bases: readonly Offset[], offset: Offset): Offset {
   let floor = 0;
   for (const base of bases) if (base <= offset) floor = base;
@@ -225,11 +228,13 @@ function snapshotsOf({ dir, files, names }: Folder): readonly Snapshot[] {
 
 type OpenedSegment =
   | { readonly how: 'asItIs'; readonly segment: Segment }
-  /** `problem` tells of an index; null when it is the `.log` that must be read through. */
+  /** The index error, or null if the `.log` itself needs recovery. */
   | { readonly how: 'toRecover'; readonly segment: Segment; readonly problem: string | null }
   | { readonly how: 'refused'; readonly message: string };
 
-/** The segment as its files have it, unless an index is missing or corrupt: then it must be recovered (LogSegment.sanityCheck). */
+/**
+ * Opens a segment from its files, or marks it for recovery if an index is missing or corrupt (LogSegment.sanityCheck).
+ */
 function openSegment(
   files: FileTree,
   empty: Segment,
@@ -252,7 +257,7 @@ function openSegment(
   const timeIndexBytes = readFile(files, paths.timeIndex);
   if (timeIndexBytes === null) scope.effects.push({ type: 'resize', path: paths.timeIndex, sizeBytes: 0 });
   const file = readFile(files, paths.log) ?? EMPTY_BYTES;
-  // What recovery will read through is not looked at before.
+  // A segment that will be recovered is not scanned here.
   const offsetIndex = decodeOffsetIndex(indexBytes, baseOffset);
   const { batches, sizeBytes, damaged } = start.recoveredLater
     ? { batches: emptyBatches(), sizeBytes: file.length, damaged: NO_DAMAGE }
@@ -277,7 +282,7 @@ function openSegment(
     timeIndex: fileSizeBytes(files, paths.timeIndex),
   });
   if (problem !== null) return { how: 'toRecover', segment, problem };
-  // The next append must not land behind garbage, as it would in Kafka.
+  // Unlike in Kafka, trailing garbage triggers recovery, so that the next append does not land after it.
   if (sizeBytes < file.length) return { how: 'toRecover', segment, problem: null };
   return { how: 'asItIs', segment: opened };
 }
@@ -286,7 +291,10 @@ function fileSizeBytes(files: FileTree, path: string): number {
   return mapGet(files, path)?.sizeBytes ?? 0;
 }
 
-/** Recovers a segment and leaves a producer snapshot behind it, so that the next one can start from there (LogLoader.recoverSegment). */
+/**
+ * Recovers a segment and writes a producer snapshot at its end for the next one to start from
+ * (LogLoader.recoverSegment).
+ */
 function recoverOne(
   loading: Loading,
   at: { readonly segment: Segment; readonly position: number; readonly nextBaseOffset: Offset },
@@ -335,7 +343,7 @@ function recoverOne(
   };
 }
 
-/** After an unclean stop: every segment from the one that holds the recovery point; when one lost bytes, all later ones go. */
+/** Recovers the segments from the recovery point on. If one is truncated, all later ones are discarded. */
 function recoverUnflushed(loading: Loading, files: FileTree, scope: LogScope): Loading {
   let current = loading;
   const below = current.segments.filter((segment) => segment.baseOffset <= loading.recoveryPoint).length;
@@ -368,7 +376,7 @@ function finish(
   const last = loading.segments[loading.segments.length - 1];
   const keep = last !== undefined && nextOffset(last) >= loading.logStartOffset;
   if (last !== undefined) readEnd(last, scope);
-  // Segments that end below logStartOffset mean that newer files are gone: nothing of them can be used.
+  // If the log ends below logStartOffset, its newer files were lost and none of its segments can be used.
   const segments = keep ? loading.segments : [];
   const doomed = keep ? loading.doomed : [...loading.segments, ...loading.doomed];
   const log = initialState(loading, { segments, topicId: found.topicId }, scope);
@@ -426,7 +434,10 @@ function initialState(
   };
 }
 
-/** The file may hold epochs beyond the end (its cuts are not awaited) and below the start. */
+/**
+ * Trims the epochs to the log's range. The checkpoint can hold later epochs, because its rewrite on truncation is not
+ * awaited.
+ */
 function settleEpochs(log: LogState, logStartOffsetCheckpoint: Offset, keep: boolean): EpochCache {
   const upToEnd = truncateEpochsFromEnd(keep ? log.leaderEpochs : [], log.logEndOffset);
   return truncateEpochsFromStart(upToEnd, logStartOffsetCheckpoint);

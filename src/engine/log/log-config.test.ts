@@ -42,11 +42,11 @@ describe('topic configs', () => {
       { 'compression.gzip.level': '0' },
       'Invalid value 0 for configuration compression.gzip.level: Value must be between 1 and 9 or equal to -1',
     ],
-  ])('%j is refused', (overrides, message) => {
+  ])('rejects %j', (overrides, message) => {
     expect(validateTopicConfigs(overrides)).toMatchObject({ error: 'INVALID_CONFIG', message });
   });
 
-  test('sound values pass, blanks around them too', () => {
+  test('accepts valid values with surrounding whitespace', () => {
     expect(
       validateTopicConfigs({
         'segment.bytes': ' 1000 ',
@@ -57,7 +57,7 @@ describe('topic configs', () => {
     ).toBeNull();
   });
 
-  test("Kafka's defaults", () => {
+  test("uses Kafka's defaults", () => {
     expect(resolveLogConfig({}, {})).toMatchObject({
       segmentBytes: 1073741824,
       segmentMs: 604800000,
@@ -77,7 +77,7 @@ describe('topic configs', () => {
     });
   });
 
-  test("an override wins over the broker, and of the broker's configs the finer unit wins", () => {
+  test('prefers a topic override to the broker config, and the broker synonym with the finer unit', () => {
     const broker = {
       'log.segment.bytes': '5000',
       'log.retention.hours': '2',
@@ -93,7 +93,7 @@ describe('topic configs', () => {
     });
   });
 
-  test('a compacted topic also rolls by max.compaction.lag.ms', () => {
+  test('also rolls a compacted topic by max.compaction.lag.ms', () => {
     const overrides = { 'segment.ms': '1000', 'max.compaction.lag.ms': '50' };
     expect(maxSegmentMs(resolveLogConfig({}, overrides))).toBe(1000);
     expect(maxSegmentMs(resolveLogConfig({}, { ...overrides, 'cleanup.policy': 'compact' }))).toBe(50);

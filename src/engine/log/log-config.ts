@@ -13,7 +13,10 @@ import { judgeConfig } from '../configs/judge-config.ts';
 
 export type { ConfigTexts };
 
-/** LogConfig: what a log goes by, resolved. `Simplified:` `preallocate` and tiered storage are known but have no effect here. */
+/**
+ * A log's resolved configs (LogConfig). `Simplified:` `preallocate` and tiered storage are recognized but have no
+ * effect.
+ */
 export interface LogConfig {
   readonly segmentBytes: number;
   readonly segmentMs: number;
@@ -44,11 +47,14 @@ export interface LogConfig {
   /** `*` for all, or partition and broker as in `0:1` (KIP-73). */
   readonly leaderReplicationThrottledReplicas: readonly string[];
   readonly followerReplicationThrottledReplicas: readonly string[];
-  /** The broker's, for all its logs alike (ProducerStateManagerConfig). */
+  /** A broker-level setting that applies to all logs (ProducerStateManagerConfig). */
   readonly producerIdExpirationMs: number;
 }
 
-/** A refusal of a topic's configs. Kafka's admin manager wraps the words of a ConfigException, and passes on those of an InvalidConfigurationException. */
+/**
+ * An invalid topic config. Kafka's admin manager wraps a ConfigException's message but passes an
+ * InvalidConfigurationException's through.
+ */
 export interface ConfigRefusal {
   readonly error: 'INVALID_CONFIG';
   readonly message: string;
@@ -56,8 +62,8 @@ export interface ConfigRefusal {
 }
 
 /**
- * Checks the overrides of a topic as CreateTopics and IncrementalAlterConfigs do (LogConfig.validate): names first, then values in order of
- * definition, then how they fit one another and what the broker has for the rest. Null when all is well, else Kafka's words.
+ * Validates topic overrides as CreateTopics and IncrementalAlterConfigs do (LogConfig.validate): names, then values in
+ * definition order, then conflicts among the effective values. Returns Kafka's error, or null.
  */
 export function validateTopicConfigs(overrides: ConfigTexts, brokerConfigs: ConfigTexts = {}): ConfigRefusal | null {
   for (const name of Object.keys(overrides)) {
@@ -94,8 +100,8 @@ function conflictOf(valueOf: (name: string) => ConfigValue): ConfigRefusal | nul
 }
 
 /**
- * The text in force for one topic config: the topic's override, else the strongest broker config that stands for it
- * (`log.segment.bytes`, `log.roll.hours`, ...), else Kafka's default.
+ * Returns a topic config's effective value and source: the topic override, else a broker synonym such as
+ * `log.segment.bytes`, else Kafka's default.
  */
 export function effectiveTopicConfig(
   def: ConfigDef,
@@ -112,7 +118,7 @@ function valueInForce(name: string, brokerConfigs: ConfigTexts, overrides: Confi
   return required(parsed.ok ? parsed.value : null, `a validated value of ${name}`);
 }
 
-/** LogConfig.fromProps: broker configs as defaults under the topic's overrides. Both must have been validated. */
+/** Resolves a log's configs from validated broker configs and topic overrides (LogConfig.fromProps). */
 export function resolveLogConfig(brokerConfigs: ConfigTexts, overrides: ConfigTexts): LogConfig {
   const valueOf = (name: string): ConfigValue => valueInForce(name, brokerConfigs, overrides);
   const number = (name: string): number => Number(valueOf(name));
@@ -143,7 +149,7 @@ export function resolveLogConfig(brokerConfigs: ConfigTexts, overrides: ConfigTe
     compressionLz4Level: number('compression.lz4.level'),
     compressionZstdLevel: number('compression.zstd.level'),
     messageTimestampType: valueOf('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
-    // The older `difference` config stands in while the newer ones are at their default.
+    // The older `difference` config applies while the newer ones have their default values.
     messageTimestampBeforeMaxMs: unlessNever(number('message.timestamp.before.max.ms'), differenceMaxMs),
     messageTimestampAfterMaxMs: unlessNever(number('message.timestamp.after.max.ms'), differenceMaxMs),
     leaderReplicationThrottledReplicas: listOf(valueOf('leader.replication.throttled.replicas')),

@@ -30,7 +30,7 @@ import {
 import { truncateFully, truncateTo } from './truncate.ts';
 import { encodeTxnIndex } from './txn-index.ts';
 
-/** `npm run test:fuzz`: ten thousand cases by chance; the suite plays the same few each time. */
+/** `npm run test:fuzz` runs 10,000 random cases, and the normal suite a fixed few. */
 const FUZZ = import.meta.env.MODE === 'fuzz';
 
 const CONFIGS = {
@@ -96,13 +96,13 @@ const action: fc.Arbitrary<Action> = fc.oneof(
   },
 );
 
-/** A batch as [first, last, epoch], and what it is to which producer's transactions. */
+/** A batch as [first offset, last offset, epoch], and its role in a producer's transaction. */
 interface ModelBatch {
   readonly span: readonly [number, number, number];
   readonly txn: { readonly producerId: number; readonly what: 'data' | TxnEnd } | null;
 }
 
-/** What a log is, told plainly: its batches, and three offsets. */
+/** The reference model of a log: its batches, three offsets and the epoch. */
 interface Model {
   batches: ModelBatch[];
   start: number;
@@ -185,7 +185,7 @@ function perform1(world: World, act: Action): void {
       rot(world, act.at);
       return;
     case 'crash':
-      // Power can only take what was not flushed.
+      // A power loss can only drop unflushed data.
       return restart(world, {
         cleanShutdown: false,
         tornBytes: world.log.recoveryPoint <= world.log.active.baseOffset ? act.tornBytes : 0,
@@ -193,7 +193,7 @@ function perform1(world: World, act: Action): void {
   }
 }
 
-/** Data of a transaction, or its marker, as a leader gets them from the transaction's coordinator. */
+/** Appends transactional data or a transaction marker as the leader. */
 function transact(world: World, act: { readonly producerId: number; readonly what: 'data' | TxnEnd }): void {
   const { disk, model } = world;
   const { producerId, what } = act;
@@ -211,7 +211,9 @@ function transact(world: World, act: { readonly producerId: number; readonly wha
   write(world, 1, model.end, { producerId, what });
 }
 
-/** Turns a byte of a batch in the active segment, one that its CRC covers, and crashes: the batch goes, and what follows it. */
+/**
+ * Corrupts a CRC-covered byte of a batch in the active segment and crashes, which loses that batch and all later ones.
+ */
 function rot(world: World, share: number): void {
   const { disk, log } = world;
   const { batches, paths } = log.active;
@@ -252,7 +254,7 @@ function restart(
     (batch) => batch.position + batch.sizeBytes > sizeLeft,
   ).length;
   world.log = reload(disk, { cleanShutdown: stop.cleanShutdown, recoveryPoint, logStartOffset, configs: CONFIGS }).log;
-  // The end is one past the last batch: an end that no batch reached (after a cut inside a batch) is not remembered.
+  // After a restart the log ends after its last batch, even if a truncation had set a later end.
   model.batches = model.batches.slice(0, model.batches.length - lostCount);
   const lastBatch = model.batches[model.batches.length - 1];
   model.end = Math.max(active.baseOffset, lastBatch === undefined ? 0 : lastBatch.span[1] + 1);
@@ -296,7 +298,7 @@ interface ModelTxn {
   readonly end: { readonly what: TxnEnd; readonly at: number } | null;
 }
 
-/** The transactions that begin in the log, by walking through its batches. */
+/** Returns the transactions that start in the log by scanning its batches. */
 function transactionsOf(batches: readonly ModelBatch[]): readonly ModelTxn[] {
   const done: ModelTxn[] = [];
   const open = new Map<number, number>();
@@ -312,8 +314,9 @@ function transactionsOf(batches: readonly ModelBatch[]): readonly ModelTxn[] {
 }
 
 /**
- * The last stable offset lies at the first open transaction or before it, and at the high watermark when all markers are below it. What begins
- * below the log's start may be forgotten. A read_committed reader is told of every aborted transaction that it meets.
+ * Checks that the last stable offset is at or before the first open transaction, and at the high watermark once all
+ * markers are below it. Also checks that a read_committed read lists every aborted transaction it meets. Transactions
+ * that start below the log start are exempt.
  */
 function checkTransactions({ log, model }: World): void {
   const stable = lastStableOffset(log);
@@ -332,7 +335,7 @@ function checkTransactions({ log, model }: World): void {
   for (const txn of told) if ((txn[1] ?? 0) >= model.start) expect(aborted).toContainEqual(txn);
 }
 
-/** The files say what the state says, and no segment has files that the log does not know. */
+/** Checks that the files match the log state and that there are no extra segment files. */
 function checkFiles(log: LogState, disk: TestDisk): void {
   perform(disk);
   for (const segment of segmentList(log)) {
@@ -375,7 +378,7 @@ function checkFiles(log: LogState, disk: TestDisk): void {
   );
 }
 
-/** The entries, and behind them so many bytes of old ones. */
+/** Checks that an index file holds the entries followed by `leftoverBytes` of stale ones. */
 function checkIndexFile(file: Uint8Array | null, entries: Uint8Array, leftoverBytes: number): void {
   expect(file?.length).toBe(entries.length + leftoverBytes);
   expect(file?.subarray(0, entries.length)).toEqual(entries);
@@ -390,7 +393,7 @@ function arrayOfBatches(log: LogState, base: number): Uint8Array[] {
 
 describe('any sequence of operations', () => {
   test(
-    'the log agrees with a plain list of batches, its files with the log, and older versions stay as they were',
+    'keeps the log equal to the model and to its files, and leaves older versions unchanged',
     () => {
       fc.assert(
         fc.property(fc.array(action, { minLength: 1, maxLength: 40 }), (actions) => {
@@ -414,7 +417,7 @@ describe('any sequence of operations', () => {
     FUZZ ? 3_600_000 : 60_000,
   );
 
-  test('several thousand batches keep their order through sealed chunks and cuts', () => {
+  test('keeps 1000 batches in order across chunk boundaries and truncations', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk);
     for (let i = 0; i < 1000; i++) log = appended(log, {}, disk).log;

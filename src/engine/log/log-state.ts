@@ -20,38 +20,40 @@ import { nextOffset, type Segment } from './segment.ts';
 import { firstUnstableOffset, NO_TRANSACTIONS } from './transactions.ts';
 
 /**
- * One replica's log (UnifiedLog with its LocalLog). Offsets are ends where they are called ends: `logEndOffset` is one past the
- * last record, `highWatermark` one past the last committed one. Always logStartOffset <= highWatermark <= logEndOffset.
+ * One replica's log (UnifiedLog and LocalLog). `logEndOffset` and `highWatermark` are exclusive, and logStartOffset <=
+ * highWatermark <= logEndOffset always holds.
  */
 export interface LogState {
-  /** Folder: `orders-0`, or `data-1/orders-0` on a broker with several log dirs. */
+  /** The directory: `orders-0`, or `data-1/orders-0` on a broker with several log dirs. */
   readonly dir: string;
   readonly topic: string;
   readonly partition: PartitionId;
   readonly topicId: Uuid | null;
-  /** Number of this log within its broker, from 1; flush operations carry it. */
+  /** The log's id within its broker, from 1. Flush operation ids encode it. */
   readonly logId: number;
   readonly config: LogConfig;
-  /** Rolled segments, ascending; the active one is apart, as it alone changes. */
+  /**
+   * The rolled segments in offset order. The active segment is stored separately because it changes on every append.
+   */
   readonly rolled: PersistentArray<Segment>;
   readonly active: Segment;
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
   readonly highWatermark: Offset;
-  /** First offset that may not be on the device; recovery after an unclean stop starts in the segment that holds it. */
+  /** The first offset that may be unflushed. Recovery after an unclean shutdown starts in its segment. */
   readonly recoveryPoint: Offset;
   readonly leaderEpochs: EpochCache;
   readonly producers: ProducerStore;
   readonly pendingFlushes: readonly PendingFlush[];
   readonly nextOperation: number;
   readonly lastFlushedMs: EpochMs;
-  /** Files renamed to `.deleted`, to go for good after `file.delete.delay.ms`; in order of time. */
+  /** Files renamed to `.deleted` that are removed after `file.delete.delay.ms`, oldest first. */
   readonly deletions: readonly PendingDeletion[];
 }
 
 export interface PendingFlush {
   readonly operation: number;
-  /** The recovery point once all files are on the device. */
+  /** The recovery point once this flush completes. */
   readonly recoveryPoint: Offset;
   readonly filesLeft: number;
   readonly by: 'append' | 'roll';
@@ -62,14 +64,14 @@ export interface PendingDeletion {
   readonly paths: readonly string[];
 }
 
-/** LogOffsetMetadata: an offset with its place in the files. */
+/** An offset and its position in a segment (LogOffsetMetadata). */
 export interface OffsetPosition {
   readonly offset: Offset;
   readonly segmentBaseOffset: Offset;
   readonly positionInSegment: number;
 }
 
-/** `orders-0`, what messages call the log. */
+/** Returns the log's name for messages, such as `orders-0`. */
 export function logName(log: Pick<LogState, 'topic' | 'partition'>): string {
   return logDirName(log.topic, log.partition);
 }
@@ -110,7 +112,7 @@ export function logSizeBytes(log: LogState): number {
   return sizeBytes;
 }
 
-/** Where the batch that holds `offset` starts; for the log's end, the end of the active segment. */
+/** Returns the start position of the batch that holds `offset`, or the end of the active segment for the log end. */
 export function positionOf(log: LogState, offset: Offset): OffsetPosition {
   const first = Math.max(0, floorSegmentIndex(log, offset));
   for (let i = first; i < segmentCount(log); i++) {
@@ -123,8 +125,8 @@ export function positionOf(log: LogState, offset: Offset): OffsetPosition {
 }
 
 /**
- * Moves the high watermark to `offset`, clamped to [logStartOffset, logEndOffset]; it may go back (UnifiedLog.updateHighWatermark).
- * The same state when nothing changes.
+ * Sets the high watermark, clamped to [logStartOffset, logEndOffset] (UnifiedLog.updateHighWatermark). It may decrease.
+ * Returns the same state if nothing changes.
  */
 export function updateHighWatermark(log: LogState, offset: Offset): LogState {
   const highWatermark = Math.min(Math.max(offset, log.logStartOffset), log.logEndOffset);
@@ -137,8 +139,8 @@ export function updateHighWatermark(log: LogState, offset: Offset): LogState {
 }
 
 /**
- * A copy to change before anybody sees it. Field by field, as these are the hottest copies of a broker and a spread of this many
- * fields takes thirty times as long.
+ * Returns a mutable copy. It copies field by field because this is a broker's hottest copy and a spread is about 30
+ * times slower.
  */
 export function copyLog(log: LogState): Mutable<LogState> {
   return {
@@ -163,15 +165,17 @@ export function copyLog(log: LogState): Mutable<LogState> {
   };
 }
 
-/** UnifiedLog.updateConfig: the log goes by another configuration from now on; segments there are keep their index size and jitter. */
+/** Applies a new config (UnifiedLog.updateConfig). Existing segments keep their index size and jitter. */
 export function withLogConfig(log: LogState, config: LogConfig): LogState {
   return changed(copyLog(log), { config });
 }
 
 /**
- * Below it every transaction is decided: what read_committed sees. The first unstable offset, not below the log's start, if it lies
- * below the high watermark, else the high watermark (UnifiedLog.lastStableOffset). A cut into a cleaned part can leave a transaction open whose
- * records are gone, with none behind them: Kafka then finds the end of the log in its place (LocalLog.read), and nothing is held back.
+ * Returns the offset below which every transaction is complete, which bounds read_committed reads
+ * (UnifiedLog.lastStableOffset). It is the first unstable offset, clamped to [logStartOffset, highWatermark].
+ *
+ * Truncating into a compacted range can leave an open transaction with no records at or after its start. As in Kafka
+ * (LocalLog.read), that transaction holds nothing back.
  */
 export function lastStableOffset(log: LogState): Offset {
   const { transactions } = log.producers;
@@ -181,7 +185,7 @@ export function lastStableOffset(log: LogState): Offset {
   return offset < endOfRecords(log) ? Math.min(offset, log.highWatermark) : log.highWatermark;
 }
 
-/** One past the last record that is there; behind it, up to the end of the log, offsets may have been cleaned or cut away. */
+/** Returns the offset after the last stored record. It can be below the log end after compaction or truncation. */
 function endOfRecords(log: LogState): Offset {
   for (let i = log.rolled.length; i >= 0; i--) {
     const segment = segmentAt(log, i);
@@ -190,7 +194,10 @@ function endOfRecords(log: LogState): Offset {
   return log.logStartOffset;
 }
 
-/** Notes that `epoch` starts at `startOffset` and flushes the checkpoint if that is news (UnifiedLog.maybeAssignEpochStartOffset). */
+/**
+ * Records an epoch's start offset and rewrites the checkpoint if the cache changed
+ * (UnifiedLog.maybeAssignEpochStartOffset).
+ */
 export function assignEpoch(
   log: LogState,
   epoch: LeaderEpoch,
@@ -200,7 +207,7 @@ export function assignEpoch(
   return withEpochs(log, assignEpochStart(log.leaderEpochs, { epoch, startOffset }), scope);
 }
 
-/** The same log with another epoch cache, its checkpoint rewritten if anything changed. */
+/** Replaces the epoch cache and rewrites the checkpoint if it changed. */
 export function withEpochs(log: LogState, leaderEpochs: EpochCache, scope: Pick<LogScope, 'effects'>): LogState {
   if (leaderEpochs === log.leaderEpochs) return log;
   writeEpochCheckpoint(log.dir, leaderEpochs, scope);
@@ -211,7 +218,7 @@ export function writeEpochCheckpoint(dir: string, leaderEpochs: EpochCache, scop
   writeTextAtomically(`${dir}/${LEADER_EPOCH_CHECKPOINT}`, encodeEpochCheckpoint(leaderEpochs), scope);
 }
 
-/** Drops epochs that start at or beyond the log's end: what `truncateTo` does when there is nothing else to cut. */
+/** Drops the epochs that start at or after the log end. `truncateTo` does this even when it removes no records. */
 export function dropEpochsBeyondEnd(log: LogState, scope: Pick<LogScope, 'effects'>): LogState {
   return withEpochs(log, truncateEpochsFromEnd(log.leaderEpochs, log.logEndOffset), scope);
 }
@@ -221,7 +228,9 @@ export function latestLeaderEpoch(log: LogState): LeaderEpoch {
   return latestEpoch(log.leaderEpochs);
 }
 
-/** Answer to OffsetsForLeaderEpoch: epoch at or below `epoch` and its end; both -1 when unknown. */
+/**
+ * Returns the OffsetsForLeaderEpoch result: the latest epoch at or below `epoch` and its end offset, or -1 for both.
+ */
 export function endOffsetForEpoch(log: LogState, epoch: LeaderEpoch): EpochEnd {
   return endOffsetFor(log.leaderEpochs, epoch, log.logEndOffset);
 }

@@ -22,10 +22,12 @@ import {
 import type { LogConfig } from './log-config.ts';
 import type { ProducerError } from './producer-state.ts';
 
-/** Who appends: a producer, the group or transaction coordinator, or the fetcher that copies a leader. */
+/** The source of an append: a producer, a group or transaction coordinator, or a replica fetcher. */
 export type AppendOrigin = 'client' | 'coordinator' | 'replication';
 
-/** Kafka's error names; the last two are internal to a follower (IllegalStateException there, the partition fails). */
+/**
+ * Kafka's error names. The last two are internal to a follower, where Kafka throws and marks the partition as failed.
+ */
 export type AppendError =
   | 'INVALID_RECORD'
   | 'INVALID_TIMESTAMP'
@@ -57,9 +59,9 @@ export interface ValidationRules {
 }
 
 /**
- * Checks what a leader is asked to append: each batch by its header, size and CRC (UnifiedLog.analyzeAndValidateRecords), then that
- * it is one sound batch with sound records (LogValidator). Null when it may be appended.
- * `Simplified:` records of a batch without compression are looked at only where a topic has a rule for them; a compressed one is always opened.
+ * Validates a leader append and returns the error, or null. It checks size and CRC
+ * (UnifiedLog.analyzeAndValidateRecords), then that there is one batch with valid records (LogValidator). `Simplified:`
+ * the records of an uncompressed batch are only inspected if a topic config restricts them.
  */
 export function validateClientBatches(batches: readonly Uint8Array[], rules: ValidationRules): AppendRefusal | null {
   const { partition, config, origin } = rules;
@@ -76,7 +78,7 @@ export function validateClientBatches(batches: readonly Uint8Array[], rules: Val
   return (origin === 'client' ? validateBatch(only, partition) : null) ?? validateRecords(only, rules);
 }
 
-/** Kafka's words for a batch whose CRC or size is wrong. */
+/** Returns Kafka's message for a batch with a bad CRC or size. */
 export function corruptMessage(batch: Uint8Array, partition: string): string {
   return `Record is corrupt (stored crc = ${storedCrc(batch)}) in topic partition ${partition}.`;
 }
@@ -144,13 +146,13 @@ function validateRecords(batch: Uint8Array, rules: ValidationRules): AppendRefus
   return recordRefusal(keyErrors, timestampErrors);
 }
 
-/** What a topic wants done to a batch besides its offsets: kept as it came, or written anew by another codec. */
+/** The codec and level with which a topic stores a batch. */
 export interface TopicCompression {
   readonly codec: CodecName;
   readonly level: number | null;
 }
 
-/** The codec that a batch will have in the log (LogValidator's target): `producer` keeps that of the batch. */
+/** Returns the codec that a batch is stored with (LogValidator's target). `producer` keeps the batch's own. */
 export function targetCompression(config: LogConfig, batch: Uint8Array): TopicCompression {
   switch (config.compressionType) {
     case 'producer':
@@ -171,8 +173,8 @@ export function targetCompression(config: LogConfig, batch: Uint8Array): TopicCo
 export type Recoded = { readonly ok: true; readonly batch: Uint8Array } | ({ readonly ok: false } & AppendRefusal);
 
 /**
- * The batch by the topic's `compression.type`: the very same bytes where that asks for nothing, else a batch with the same records and header
- * fields by another codec, whose size is judged once more. The batch has been validated.
+ * Recompresses a validated batch if the topic's `compression.type` requires another codec, and checks its size again.
+ * Otherwise it returns the same bytes.
  */
 export function recodeForTopic(
   batch: Uint8Array,
@@ -215,7 +217,9 @@ function timestampError(record: BatchRecord, batch: Uint8Array, rules: Validatio
   return `Timestamp ${record.timestamp} of message with offset ${record.offset} is out of range. The timestamp should be within ${range}`;
 }
 
-/** One wrong timestamp makes the whole refusal INVALID_TIMESTAMP (LogValidator.processRecordErrors). */
+/**
+ * Combines record errors. Any timestamp error makes the result INVALID_TIMESTAMP (LogValidator.processRecordErrors).
+ */
 function recordRefusal(
   keyErrors: readonly RecordError[],
   timestampErrors: readonly RecordError[],

@@ -15,12 +15,15 @@ export interface MetaProperties {
 export type MetaPropertiesRead =
   { readonly ok: true; readonly properties: MetaProperties | null } | { readonly ok: false; readonly message: string };
 
-/** The text as java.util.Properties stores it, in the recorded order of keys. */
+/** Encodes the file as java.util.Properties does, with keys in the order recorded from Kafka. */
 export function encodeMetaProperties(properties: MetaProperties, nowMs: EpochMs): string {
   return `#\n#${javaDateText(nowMs)}\nbroker.id=${properties.brokerId}\nversion=0\ncluster.id=${properties.clusterId}\n`;
 }
 
-/** Reads `meta.properties` of the log dir whose files begin with `prefix`; null properties when there is no file (a first start). Refuses another version or missing keys. */
+/**
+ * Reads `meta.properties` from the log dir at `prefix`. The properties are null if there is no file. Another version or
+ * a missing broker id is an error.
+ */
 export function readMetaProperties(files: FileTree, prefix = ''): MetaPropertiesRead {
   const path = prefix + META_PROPERTIES;
   const text = readText(files, path);
@@ -48,7 +51,10 @@ export function readMetaProperties(files: FileTree, prefix = ''): MetaProperties
   return { ok: true, properties: { brokerId: Number(brokerId), clusterId: clusterId ?? '' } };
 }
 
-/** What Kafka says when the stored properties belong to another node or cluster (MetaPropertiesEnsemble.verify), or null. */
+/**
+ * Returns Kafka's error if the stored properties belong to another node or cluster, or null
+ * (MetaPropertiesEnsemble.verify).
+ */
 export function verifyMetaProperties(stored: MetaProperties, expected: MetaProperties, prefix = ''): string | null {
   const path = prefix + META_PROPERTIES;
   if (stored.clusterId !== '' && stored.clusterId !== expected.clusterId) {
@@ -65,19 +71,22 @@ export function writeMetaProperties(properties: MetaProperties, prefix: string, 
   writeTextAtomically(prefix + META_PROPERTIES, encodeMetaProperties(properties, scope.context.nowMs), scope);
 }
 
-/** The mark of a clean stop, written last. In ZooKeeper mode the epoch is always -1 (CleanShutdownFileHandler). */
+/**
+ * Writes the clean shutdown marker, the last step of a shutdown. Its epoch is always -1 in ZooKeeper mode
+ * (CleanShutdownFileHandler).
+ */
 export function writeCleanShutdownFile(prefix: string, scope: Pick<LogScope, 'effects'>): void {
   const path = prefix + CLEAN_SHUTDOWN_FILE;
   scope.effects.push({ type: 'replace', path, bytes: utf8Encode('{"version":0,"brokerEpoch":-1}') });
   scope.effects.push({ type: 'flush', owner: LOG_OWNER, operation: UNAWAITED_OPERATION, path });
 }
 
-/** Whether the last stop of the log dir was clean. */
+/** Returns whether the log dir was last shut down cleanly. */
 export function hasCleanShutdownFile(files: FileTree, prefix: string): boolean {
   return fileExists(files, prefix + CLEAN_SHUTDOWN_FILE);
 }
 
-/** The mark goes as soon as it was seen, so that a crash from now on is an unclean stop. */
+/** Deletes the marker at startup, so that a later crash counts as unclean. */
 export function takeCleanShutdownFile(prefix: string, scope: Pick<LogScope, 'effects'>): void {
   scope.effects.push({ type: 'delete', path: prefix + CLEAN_SHUTDOWN_FILE });
 }

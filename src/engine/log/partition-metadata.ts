@@ -22,7 +22,7 @@ export function uuidToBase64(uuid: Uuid): string {
   return text + ALPHABET.charAt((bits << (6 - bitCount)) & 63);
 }
 
-/** The inverse of `uuidToBase64`, or null for a text that is no UUID. */
+/** Reverses `uuidToBase64`, or returns null for invalid text. */
 export function uuidFromBase64(text: string): Uuid | null {
   if (text.length !== UUID_BASE64_LENGTH) return null;
   let hex = '';
@@ -42,7 +42,7 @@ export function uuidFromBase64(text: string): Uuid | null {
   return hex.slice(0, 32);
 }
 
-/** Text of `partition.metadata`; no newline at its end. */
+/** Encodes `partition.metadata`, which has no trailing newline. */
 export function encodePartitionMetadata(topicId: Uuid): string {
   return `version: 0\ntopic_id: ${uuidToBase64(topicId)}`;
 }
@@ -50,7 +50,7 @@ export function encodePartitionMetadata(topicId: Uuid): string {
 export type PartitionMetadataRead =
   { readonly ok: true; readonly topicId: Uuid | null } | { readonly ok: false; readonly message: string };
 
-/** The topic id of a partition's folder, null if it has no `partition.metadata` yet. */
+/** Reads a partition's topic id, which is null if `partition.metadata` does not exist. */
 export function readPartitionMetadata(files: FileTree, dir: string): PartitionMetadataRead {
   const path = `${dir}/${PARTITION_METADATA}`;
   const text = readText(files, path);

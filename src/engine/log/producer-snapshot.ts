@@ -3,14 +3,14 @@ import { readInt16, readInt32, readInt64, readUint32, writeInt16, writeInt32, wr
 import { crc32c } from '../protocol/crc32c.ts';
 import { lastSequence, putProducer, type ProducerEntry, type Producers } from './producer-state.ts';
 
-/** `.snapshot`: int16 version, uint32 CRC-32C of what follows, then the array of producers, each with its last batch only. */
+/** A `.snapshot` holds an int16 version, a CRC-32C of the rest, and the producers with only their last batch each. */
 const VERSION = 1;
 const CRC_AT = 2;
 const COUNT_AT = 6;
 const ENTRIES_AT = 10;
 const ENTRY_BYTES = 46;
 
-/** The whole file. With no producers it is 10 bytes. */
+/** Encodes a snapshot file, which is 10 bytes if there are no producers. */
 export function encodeSnapshot(producers: Producers): Uint8Array {
   const bytes = new Uint8Array(ENTRIES_AT + producers.length * ENTRY_BYTES);
   writeInt16(bytes, 0, VERSION);
@@ -63,8 +63,8 @@ function decodeEntry(bytes: Uint8Array, at: number): ProducerEntry {
 }
 
 /**
- * The order in which java.util.HashMap walks these ids: by bucket of the spread hash, in a table that doubles beyond 3/4 full.
- * `Simplified:` within a bucket by id, not by time of insertion, and a table never stays larger than its entries need.
+ * Sorts producers in java.util.HashMap iteration order. `Simplified:` ids within a bucket are sorted instead of in
+ * insertion order, and the table is always the smallest that fits.
  */
 function hashMapOrder(producers: Producers): readonly ProducerEntry[] {
   let tableSize = 16;

@@ -7,7 +7,7 @@ import type { ProducerBatchHeader } from './producer-state.ts';
 import type { ProducerSource } from './producer-store.ts';
 import type { Segment } from './segment.ts';
 
-/** The log's own batches as the source that producer state is rebuilt from. */
+/** Returns the log's batches as a source for rebuilding producer state. */
 export function producerSource(log: LogState): ProducerSource {
   return sourceOfSegments(segmentList(log), log.logStartOffset);
 }

@@ -20,10 +20,10 @@ export interface ProducerEntry {
   readonly batches: readonly ProducerBatch[];
 }
 
-/** Ascending by producer id. A partition has few producers, so a change copies the array. */
+/** Producer entries sorted by id. A partition has few producers, so updates copy the array. */
 export type Producers = readonly ProducerEntry[];
 
-/** What producer state needs of a batch header. */
+/** The batch header fields that producer state needs. */
 export interface ProducerBatchHeader {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -33,7 +33,7 @@ export interface ProducerBatchHeader {
   readonly maxTimestampMs: EpochMs;
   readonly isTransactional: boolean;
   readonly isControl: boolean;
-  /** What a control batch's record says; null for data, and for a control batch that the cleaner emptied. */
+  /** The transaction marker, or null for a data batch or a control batch that the cleaner emptied. */
   readonly marker: ProducerMarker | null;
 }
 
@@ -62,7 +62,10 @@ export function findProducer(producers: Producers, producerId: number): Producer
   return producers.find((entry) => entry.producerId === producerId);
 }
 
-/** The batch with the same epoch and exactly the same sequences among the last five, or null (ProducerStateEntry.findDuplicateBatch). */
+/**
+ * Returns the batch among the producer's last five with the same epoch and sequence range, or null
+ * (ProducerStateEntry.findDuplicateBatch).
+ */
 export function findDuplicate(producers: Producers, batch: ProducerBatchHeader): ProducerBatch | null {
   const entry = findProducer(producers, batch.producerId);
   if (entry === undefined || entry.producerEpoch !== batch.producerEpoch) return null;
@@ -72,7 +75,7 @@ export function findDuplicate(producers: Producers, batch: ProducerBatchHeader):
   );
 }
 
-/** Whether the batch carries the producer's latest epoch at least; asked of clients and coordinators (ProducerAppendInfo.checkProducerEpoch). */
+/** Rejects a client or coordinator batch with an older producer epoch (ProducerAppendInfo.checkProducerEpoch). */
 export function checkProducerEpoch(
   producers: Producers,
   batch: ProducerBatchHeader,
@@ -87,7 +90,7 @@ export function checkProducerEpoch(
   };
 }
 
-/** A marker of a transaction coordinator that was replaced is refused (ProducerAppendInfo.checkCoordinatorEpoch). */
+/** Rejects a marker from a fenced transaction coordinator (ProducerAppendInfo.checkCoordinatorEpoch). */
 export function checkCoordinatorEpoch(
   producers: Producers,
   batch: ProducerBatchHeader,
@@ -103,7 +106,7 @@ export function checkCoordinatorEpoch(
   };
 }
 
-/** While its transaction is open a producer writes nothing outside of it (ProducerAppendInfo.appendDataBatch). */
+/** Rejects a non-transactional batch from a producer with an open transaction (ProducerAppendInfo.appendDataBatch). */
 export function checkTransaction(
   producers: Producers,
   batch: ProducerBatchHeader,
@@ -117,15 +120,14 @@ export function checkTransaction(
     return null;
   return {
     error: 'INVALID_TXN_STATE',
-    // The offset is shown as a LogOffsetMetadata without a place in the files.
+    // Kafka prints the offset as a LogOffsetMetadata with no segment position.
     message: `Expected transactional write from producer ${batch.producerId} at offset (offset=${batch.baseOffset}, segment=[-1:-1]) in partition ${partition}`,
   };
 }
 
 /**
- * Whether a client's batch may follow what its producer wrote before (ProducerAppendInfo.checkSequence), its epoch being no
- * older one. An unknown
- * producer may start with any epoch and sequence. `partition` (`orders-0`) is for the message only. Null when it may.
+ * Rejects a client batch that is out of sequence (ProducerAppendInfo.checkSequence). Its epoch must already be checked.
+ * An unknown producer may start at any epoch and sequence.
  */
 export function checkProducer(
   producers: Producers,
@@ -139,7 +141,7 @@ export function checkProducer(
     if (baseSequence === 0) return null;
     return {
       error: 'OUT_OF_ORDER_SEQUENCE_NUMBER',
-      // The missing blank is Kafka's.
+      // Kafka's message also lacks this space.
       message:
         `Invalid sequence number for new epoch of producer ${producerId}at offset ${baseOffset} in partition ${partition}: ` +
         `${producerEpoch} (request epoch), ${baseSequence} (seq. number), ${entry.producerEpoch} (current producer epoch)`,
@@ -155,7 +157,7 @@ export function checkProducer(
   };
 }
 
-/** The state after a batch that was appended, by leader and follower alike (ProducerAppendInfo.append). */
+/** Returns the producer state after a leader or follower appends a batch (ProducerAppendInfo.append). */
 export function updateProducers(producers: Producers, batch: ProducerBatchHeader): Producers {
   const entry = findProducer(producers, batch.producerId) ?? newEntry(batch.producerId);
   if (batch.isControl)
@@ -186,7 +188,7 @@ function afterMarker(entry: ProducerEntry, batch: ProducerBatchHeader, marker: P
   };
 }
 
-/** With `entry` in its place, replacing the one of that producer id. */
+/** Inserts or replaces a producer's entry. */
 export function putProducer(producers: Producers, entry: ProducerEntry): Producers {
   const put = producers.slice();
   let at = 0;
@@ -195,7 +197,7 @@ export function putProducer(producers: Producers, entry: ProducerEntry): Produce
   return put;
 }
 
-/** Without producers that wrote nothing for `producer.id.expiration.ms` and have no transaction open. */
+/** Removes the producers that have been idle for `producer.id.expiration.ms` and have no open transaction. */
 export function withoutExpired(producers: Producers, nowMs: EpochMs, expirationMs: number): Producers {
   const kept = producers.filter(
     (entry) => entry.currentTxnFirstOffset >= 0 || nowMs - entry.lastTimestampMs < expirationMs,

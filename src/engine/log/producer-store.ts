@@ -27,7 +27,9 @@ export interface ProducerStore {
   readonly transactions: Transactions;
   readonly mapEndOffset: Offset;
   readonly lastSnapshotOffset: Offset;
-  /** Ascending by offset. Bytes are kept, so that a truncation can go back to a snapshot without reading the disk. */
+  /**
+   * The snapshots in offset order. Their bytes stay in memory so that a truncation can restore one without a disk read.
+   */
   readonly snapshots: readonly Snapshot[];
 }
 
@@ -36,7 +38,7 @@ export interface Snapshot {
   readonly bytes: Uint8Array;
 }
 
-/** What replaying the log needs: the producer headers of all batches with an offset in [from, to), which are read for it, and segment bases. */
+/** The input for rebuilding producer state. `headersBetween` reads the headers of all batches in [from, to). */
 export interface ProducerSource {
   readonly logStartOffset: Offset;
   readonly segmentBases: readonly Offset[];
@@ -47,7 +49,7 @@ export function emptyProducerStore(snapshots: readonly Snapshot[]): ProducerStor
   return { producers: [], transactions: NO_TRANSACTIONS, mapEndOffset: 0, lastSnapshotOffset: 0, snapshots };
 }
 
-/** A store and what a set of batches adds to the transaction index. */
+/** The updated store, and the aborted transactions to add to the transaction index. */
 export interface NotedBatches {
   readonly store: ProducerStore;
   readonly aborted: readonly AbortedTxn[];
@@ -56,8 +58,8 @@ export interface NotedBatches {
 const NONE_ABORTED: readonly AbortedTxn[] = [];
 
 /**
- * Notes batches appended in one go, of producers all. As in Kafka all transactions of the set begin before the first of them is
- * decided, so the last stable offset of an index entry can be that of a transaction that comes after it in the set.
+ * Applies the producer batches of one append. As in Kafka, all the set's transactions start before any completes, so an
+ * index entry's last stable offset can come from a later transaction in the set.
  */
 export function noteBatches(
   before: ProducerStore,
@@ -89,19 +91,19 @@ export function noteBatches(
   return { store: storeAt(before, { producers, transactions, mapEndOffset: endOffset }), aborted };
 }
 
-/** `noteBatches` of one batch; one without a producer id only moves `mapEndOffset`. */
+/** Applies one batch. A batch without a producer id only advances `mapEndOffset`. */
 export function noteBatch(store: ProducerStore, batch: ProducerBatchHeader): NotedBatches {
   const endOffset = batch.lastOffset + 1;
   if (batch.producerId >= 0) return noteBatches(store, [batch], endOffset);
   return { store: atMapEnd(store, endOffset), aborted: NONE_ABORTED };
 }
 
-/** Batches without a producer id were appended up to `endOffset` (ProducerStateManager.updateMapEndOffset). */
+/** Advances `mapEndOffset` past batches that have no producer id (ProducerStateManager.updateMapEndOffset). */
 export function atMapEnd(store: ProducerStore, endOffset: Offset): ProducerStore {
   return storeAt(store, { producers: store.producers, transactions: store.transactions, mapEndOffset: endOffset });
 }
 
-/** Field by field, as this is done at every append. */
+/** Copies the store field by field, because it runs on every append. */
 function storeAt(
   store: ProducerStore,
   to: Pick<ProducerStore, 'producers' | 'transactions' | 'mapEndOffset'>,
@@ -115,13 +117,18 @@ function storeAt(
   };
 }
 
-/** The high watermark moved: transactions decided below it no longer hold back the last stable offset. The same store if there are none. */
+/**
+ * Drops the completed transactions below the high watermark, which no longer hold back the last stable offset. Returns
+ * the same store if there are none.
+ */
 export function onHighWatermarkUpdated(store: ProducerStore, highWatermark: Offset): ProducerStore {
   const transactions = dropReplicated(store.transactions, highWatermark);
   return transactions === store.transactions ? store : { ...store, transactions };
 }
 
-/** Writes `<mapEndOffset>.snapshot`, unless there is one at or above it already. Path of the written file, or null. */
+/**
+ * Writes `<mapEndOffset>.snapshot` unless one exists at or above that offset. `path` is null if nothing was written.
+ */
 export function takeSnapshot(
   store: ProducerStore,
   dir: string,
@@ -140,7 +147,7 @@ export function takeSnapshot(
   return { store: { ...store, lastSnapshotOffset: offset, snapshots }, path };
 }
 
-/** Deletes the snapshots that `doomed` names, at once. */
+/** Immediately deletes the snapshots whose offset matches the predicate. */
 export function deleteSnapshots(
   store: ProducerStore,
   dir: string,
@@ -175,7 +182,7 @@ export function retireSnapshots(
   };
 }
 
-/** Without stray snapshots: of those that belong to no segment only the last stays, and only above the last segment's base. */
+/** Deletes the snapshots that match no segment base, except the latest if it is above the last base. */
 export function removeStraySnapshots(
   store: ProducerStore,
   dir: string,
@@ -193,7 +200,7 @@ export function removeStraySnapshots(
   );
 }
 
-/** Nothing is known any more, and the next record will be at `offset`. */
+/** Clears all producer state and snapshots and restarts at `offset`. */
 export function restartProducers(store: ProducerStore, dir: string, offset: Offset, scope: LogScope): ProducerStore {
   const cleared = deleteSnapshots(store, dir, () => true, scope);
   return { ...cleared, producers: [], transactions: NO_TRANSACTIONS, lastSnapshotOffset: 0, mapEndOffset: offset };
@@ -212,7 +219,7 @@ export function onLogStartIncremented(store: ProducerStore, logStartOffset: Offs
 interface ReloadTarget {
   readonly dir: string;
   readonly lastOffset: Offset;
-  /** `producer.id.expiration.ms`: who has been silent for so long is forgotten. */
+  /** `producer.id.expiration.ms`, after which an idle producer is removed. */
   readonly expirationMs: number;
   readonly source: ProducerSource;
 }
@@ -224,8 +231,9 @@ export function forgetSilentProducers(store: ProducerStore, nowMs: EpochMs, expi
 }
 
 /**
- * Brings the store to the state as of `lastOffset` (UnifiedLog.rebuildProducerState): newest usable snapshot, then the batches
- * above it, with snapshots at the last two segment bases and at the end. After a clean stop without any snapshot nothing is read.
+ * Rebuilds the producer state as of `lastOffset` from the newest usable snapshot and the batches after it
+ * (UnifiedLog.rebuildProducerState). It writes snapshots at the last two segment bases and at the end. After a clean
+ * shutdown with no snapshots it reads nothing.
  */
 export function rebuildProducers(
   store: ProducerStore,
@@ -266,7 +274,7 @@ function truncateAndReload(store: ProducerStore, target: ReloadTarget, scope: Lo
   return loadFromSnapshot(inRange, target, scope);
 }
 
-/** From the newest snapshot that is not corrupt; corrupt ones are deleted. */
+/** Loads the newest valid snapshot and deletes newer corrupt ones. */
 function loadFromSnapshot(store: ProducerStore, target: ReloadTarget, scope: LogScope): ProducerStore {
   let left = store;
   for (;;) {
@@ -303,7 +311,7 @@ function loadFromSnapshot(store: ProducerStore, target: ReloadTarget, scope: Log
   }
 }
 
-/** The transactions that a snapshot says are open. */
+/** Returns the open transactions recorded in a snapshot's producers. */
 function openTransactions(producers: Producers): Transactions {
   let transactions = NO_TRANSACTIONS;
   for (const { producerId, currentTxnFirstOffset } of producers) {

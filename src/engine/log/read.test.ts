@@ -36,7 +36,7 @@ describe('reading', () => {
     expect(basesRead(log, { startOffset: 14 })).toEqual([12]);
   });
 
-  test('stops at the bound, and at or beyond it there is nothing', () => {
+  test('stops at the upper bound and returns nothing from there on', () => {
     const log = logOf(newTestDisk(), 2);
     expect(basesRead(log, { upperBound: 3 })).toEqual([0]);
     expect(basesRead(log, { upperBound: 4 })).toEqual([0]);
@@ -44,7 +44,7 @@ describe('reading', () => {
     expect(basesRead(log, { startOffset: 6, upperBound: 3 })).toEqual([]);
   });
 
-  test('outside [logStartOffset, logEndOffset] is out of range', () => {
+  test('returns OFFSET_OUT_OF_RANGE outside [logStartOffset, logEndOffset]', () => {
     const disk = newTestDisk();
     const log = incrementLogStartOffset(updateHighWatermark(logOf(disk, 3), 9), 4, disk.scope).log;
     expect(basesRead(log, { startOffset: 3 })).toBe('OFFSET_OUT_OF_RANGE');
@@ -53,7 +53,7 @@ describe('reading', () => {
     expect(basesRead(log, { startOffset: 10 })).toBe('OFFSET_OUT_OF_RANGE');
   });
 
-  test('a first batch larger than the limit comes only when one message is asked for', () => {
+  test('returns an oversized first batch only with minOneMessage', () => {
     const log = logOf(newTestDisk(), 2);
     const request = { startOffset: 0, maxBytes: SIZE - 1, upperBound: 6, minOneMessage: false };
     expect(readLog(log, request)).toEqual({
@@ -72,7 +72,7 @@ describe('reading', () => {
     expect(readLog(log, { ...request, maxBytes: 2 * SIZE })).toMatchObject({ sizeBytes: 2 * SIZE });
   });
 
-  test('positions and the bytes a parked fetch waits for', () => {
+  test('computes positions and the bytes available to a delayed fetch', () => {
     const log = logOf(newTestDisk(), 4);
     expect(positionOf(log, 4)).toEqual({ offset: 4, segmentBaseOffset: 0, positionInSegment: SIZE });
     expect(positionOf(log, 12)).toEqual({ offset: 12, segmentBaseOffset: 6, positionInSegment: 2 * SIZE });
@@ -81,7 +81,7 @@ describe('reading', () => {
     expect(bytesBetween(log, 12, 12)).toEqual({ sizeBytes: 0, olderSegment: false });
   });
 
-  test('batchesBetween crosses segments and takes batches that straddle its ends', () => {
+  test('batchesBetween crosses segments and includes batches that straddle its bounds', () => {
     const log = logOf(newTestDisk(), 4);
     expect(batchesBetween(log, 4, 7).map(baseOffset)).toEqual([3, 6]);
     expect(batchesBetween(log, 3, 6).map(baseOffset)).toEqual([3]);
@@ -100,7 +100,7 @@ describe('ListOffsets', () => {
     expect(offsetForTimestamp(raised, 1, NO_CODECS)).toEqual({ timestampMs: 1001, offset: 5, leaderEpoch: 0 });
   });
 
-  test('earliest, latest and the largest timestamp', () => {
+  test('finds the earliest, latest and maximum-timestamp offsets', () => {
     const disk = newTestDisk();
     let log = logOf(disk, 2);
     log = appended(log, { timestampMs: 900 }, disk, 2).log;

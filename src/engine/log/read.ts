@@ -18,21 +18,24 @@ import { collectAbortedTxns, type AbortedTxn } from './txn-index.ts';
 export interface ReadRequest {
   readonly startOffset: Offset;
   readonly maxBytes: number;
-  /** Nothing at or above it is returned: the log's end for a follower, high watermark or last stable offset for a consumer. */
+  /** The exclusive limit: the log end for a follower, and the high watermark or last stable offset for a consumer. */
   readonly upperBound: Offset;
-  /** Whether a first batch larger than `maxBytes` is returned all the same. */
+  /** Whether to return the first batch even if it exceeds `maxBytes`. */
   readonly minOneMessage: boolean;
 }
 
 export interface ReadData {
   readonly error: null;
-  /** Whole batches, the first one holding `startOffset` (or the next offset that exists). They share the log's bytes. */
+  /**
+   * Complete batches, starting with the one that holds `startOffset` or the next existing offset. They share the log's
+   * bytes.
+   */
   readonly batches: readonly Uint8Array[];
   readonly sizeBytes: number;
-  /** Where they lie: the file, and the first one's place in it. Of no meaning without batches. */
+  /** The file and position of the first batch. Meaningless if there are no batches. */
   readonly path: string;
   readonly position: number;
-  /** The first batch was there but did not fit `maxBytes`. */
+  /** True if the first batch did not fit in `maxBytes`. */
   readonly firstEntryIncomplete: boolean;
 }
 
@@ -49,9 +52,9 @@ const NOTHING: ReadData = {
 };
 
 /**
- * Reads from one segment, as UnifiedLog.read does. Refused below logStartOffset and above the log's end; empty at or above the bound;
- * CORRUPT_MESSAGE where the file is damaged, while what lies behind can be read.
- * `Simplified:` only whole batches are returned, where Kafka may cut the last one.
+ * Reads batches from one segment (UnifiedLog.read). It returns OFFSET_OUT_OF_RANGE outside the log, nothing at or above
+ * the bound, and CORRUPT_MESSAGE inside a corrupt range. `Simplified:` only complete batches are returned, whereas
+ * Kafka may truncate the last one.
  */
 export function readLog(log: LogState, request: ReadRequest): ReadResult {
   const { startOffset, upperBound } = request;
@@ -92,7 +95,7 @@ function readSegment(segment: Segment, first: number, request: ReadRequest): Rea
   };
 }
 
-/** The last batch in [first, end) that ends at or below a position; the first one does. */
+/** Returns the last batch in [first, end) that ends at or before `endPosition`. The first one always does. */
 function lastWithin(
   segment: Segment,
   range: { readonly first: number; readonly end: number; readonly endPosition: number },
@@ -108,7 +111,7 @@ function lastWithin(
   return low;
 }
 
-/** CorruptRecordException of FileLogInputStream, which ReplicaManager.readFromLog answers with its error. */
+/** Returns the error that ReplicaManager.readFromLog gives for FileLogInputStream's CorruptRecordException. */
 function corrupt(segment: Segment, position: number): ReadResult {
   return {
     error: 'CORRUPT_MESSAGE',
@@ -123,12 +126,12 @@ function outOfRange(log: LogState, offset: Offset, rest: string): ReadResult {
   };
 }
 
-/** Up to the magic byte: what a reader of a `.log` looks at to find the next batch. */
+/** The header bytes up to and including the magic, which a reader uses to find the next batch. */
 const HEADER_UP_TO_MAGIC_BYTES = 17;
 
 /**
- * Where the first batch stands whose header a flipped bit has spoilt, of those that a reader from `startOffset` passes: from the entry of the
- * offset index on. `Infinity` without one.
+ * Returns the position of the first batch with a flipped header bit that a read from `startOffset` would scan, starting
+ * at its offset index entry. Returns `Infinity` if there is none.
  */
 export function spoiltHeaderFrom(log: LogState, startOffset: Offset, flipped: readonly FlippedBit[]): number {
   const { segmentBaseOffset } = positionOf(log, startOffset);
@@ -144,8 +147,8 @@ export function spoiltHeaderFrom(log: LogState, startOffset: Offset, flipped: re
 }
 
 /**
- * The aborted transactions that a read_committed reader of `read` must know: those with records between `startOffset` and an
- * offset that the read did not reach, as told by the offset index. So there may be more than the read itself needs (LocalLog.addAbortedTransactions).
+ * Returns the aborted transactions that a read_committed consumer needs for `read`. The upper bound comes from the
+ * offset index, so the list may include extra ones (LocalLog.addAbortedTransactions).
  */
 export function abortedTransactions(log: LogState, read: ReadData, startOffset: Offset): readonly AbortedTxn[] {
   if (read.path === '') return NONE_ABORTED;
@@ -159,8 +162,8 @@ export function abortedTransactions(log: LogState, read: ReadData, startOffset: 
 }
 
 /**
- * Aborted transactions that began below `below`, told by the segments from that of `from` on, without those that ended below the log's start
- * (UnifiedLog.collectAbortedTransactions).
+ * Returns the aborted transactions that start below `below`, from the segment of `from` onwards. Those that ended below
+ * the log start are omitted (UnifiedLog.collectAbortedTransactions).
  */
 export function abortedBetween(log: LogState, from: Offset, below: Offset): readonly AbortedTxn[] {
   return abortedFrom(log, Math.max(0, floorSegmentIndex(log, from)), {
@@ -185,13 +188,16 @@ function abortedFrom(
 
 const NONE_ABORTED: readonly AbortedTxn[] = [];
 
-/** All batches that hold an offset in [from, to), across segments: for projection and invariants, not for serving. */
+/**
+ * Returns all batches with an offset in [from, to), across segments. It is for projections and invariants, not for
+ * serving fetches.
+ */
 export function batchesBetween(log: LogState, from: Offset, to: Offset): readonly Uint8Array[] {
   return segmentList(log).flatMap((segment) => {
     if (segment.baseOffset >= to) return [];
     const first = indexOfOffset(segment.batches, from);
     const end = indexOfOffset(segment.batches, to);
-    // A batch that straddles `to` holds offsets below it, unless it only starts there.
+    // Include a batch that straddles `to`.
     const straddles = end < segment.batches.length && baseOffsetAt(segment, end) < to;
     return batchBytes(segment, first, straddles ? end + 1 : end);
   });
@@ -202,8 +208,8 @@ function baseOffsetAt(segment: Segment, index: number): Offset {
 }
 
 /**
- * Bytes that a fetch from `from` up to `to` would find, for a parked fetch's minBytes. `olderSegment`: the bound lies in a newer
- * segment than the fetch offset, in which case Kafka answers at once (DelayedFetch).
+ * Returns the bytes between two offsets, for a delayed fetch's minBytes. `olderSegment` is true if `to` is in a later
+ * segment, in which case Kafka responds immediately (DelayedFetch).
  */
 export function bytesBetween(
   log: LogState,

@@ -38,8 +38,8 @@ function damage(disk: TestDisk, path: string, at: number): void {
   disk.files = replaceFile(disk.files, path, bytes);
 }
 
-describe('after an unclean stop', () => {
-  test('a log that lost nothing comes back whole, with a snapshot at its end', () => {
+describe('recovery after an unclean shutdown', () => {
+  test('restores an intact log and writes a snapshot at its end', () => {
     const disk = newTestDisk();
     const before = logOf(disk, 5);
     const { log, recovered } = reload(disk, { cleanShutdown: false });
@@ -55,19 +55,16 @@ describe('after an unclean stop', () => {
     expect(fileSize(disk, 'orders-0/00000000000000000000.index')).toBe(10485760);
   });
 
-  test.each([1, 11, 12, 16, 17, 60, SIZE - 1])(
-    'a tail torn off after %i bytes of the last batch is cut',
-    (left) => {
-      const disk = newTestDisk();
-      logOf(disk, 3);
-      disk.files = resizeFile(disk.files, SEGMENT_0, 2 * SIZE + left);
-      const { log, recovered } = reload(disk, { cleanShutdown: false });
-      expect([log.logEndOffset, recovered.discardedBytes, fileSize(disk, SEGMENT_0)]).toEqual([2, left, 2 * SIZE]);
-      expect(appended(log, {}, disk).info.firstOffset).toBe(2);
-    },
-  );
+  test.each([1, 11, 12, 16, 17, 60, SIZE - 1])('truncates a last batch that is torn after %i bytes', (left) => {
+    const disk = newTestDisk();
+    logOf(disk, 3);
+    disk.files = resizeFile(disk.files, SEGMENT_0, 2 * SIZE + left);
+    const { log, recovered } = reload(disk, { cleanShutdown: false });
+    expect([log.logEndOffset, recovered.discardedBytes, fileSize(disk, SEGMENT_0)]).toEqual([2, left, 2 * SIZE]);
+    expect(appended(log, {}, disk).info.firstOffset).toBe(2);
+  });
 
-  test('a wrong byte inside a batch cuts there, and later segments go', () => {
+  test('truncates at a corrupt batch and discards later segments', () => {
     const disk = newTestDisk();
     logOf(disk, 6, SMALL_SEGMENTS);
     damage(disk, 'orders-0/00000000000000000002.log', SIZE + 64);
@@ -82,7 +79,7 @@ describe('after an unclean stop', () => {
     expect(log.leaderEpochs).toEqual([{ epoch: 0, startOffset: 0 }]);
   });
 
-  test('only segments from the recovery point on are read through', () => {
+  test('scans only the segments from the recovery point on', () => {
     const disk = newTestDisk();
     logOf(disk, 6, SMALL_SEGMENTS);
     damage(disk, SEGMENT_0, 64);
@@ -94,7 +91,7 @@ describe('after an unclean stop', () => {
     ]);
   });
 
-  test('an offset that fits no segment is cut, though the CRC, which does not cover it, is good', () => {
+  test('truncates at an impossible offset even though the CRC is valid', () => {
     const disk = newTestDisk();
     logOf(disk, 3);
     damage(disk, SEGMENT_0, SIZE + 7);
@@ -107,7 +104,7 @@ describe('after an unclean stop', () => {
     ]);
   });
 
-  test('epochs beyond the end are dropped from the cache and from the file', () => {
+  test('drops epochs beyond the log end from the cache and the checkpoint', () => {
     const disk = newTestDisk();
     assignEpoch(logOf(disk, 3), 5, 3, disk.scope);
     perform(disk);
@@ -119,7 +116,7 @@ describe('after an unclean stop', () => {
     );
   });
 
-  test('epochs that the file lost are found again in the batches', () => {
+  test('restores epochs missing from the checkpoint from the batches', () => {
     const disk = newTestDisk();
     let log = logOf(disk, 1);
     log = appended(log, {}, disk, 4).log;
@@ -131,7 +128,7 @@ describe('after an unclean stop', () => {
     ]);
   });
 
-  test('a producer is remembered by its last batch only', () => {
+  test('restores only the last batch of each producer', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk);
     for (let sequence = 0; sequence < 3; sequence++)
@@ -144,7 +141,7 @@ describe('after an unclean stop', () => {
     expect(fileBytes(disk, 'orders-0/00000000000000000003.snapshot')?.length).toBe(56);
   });
 
-  test('a log that ends below its start is emptied and starts there', () => {
+  test('empties a log that ends below its start offset', () => {
     const disk = newTestDisk();
     logOf(disk, 3);
     const { log } = reload(disk, { cleanShutdown: false, logStartOffset: 50 });
@@ -154,9 +151,9 @@ describe('after an unclean stop', () => {
   });
 });
 
-describe('a folder that has no place in a log dir', () => {
+describe('log directory names', () => {
   test.each(['lost+found', 'orders', 'orders-', '-0', 'orders-x', 'orders-0-delete', 'orders-99999999999'])(
-    '%s is refused in Kafka words',
+    "rejects %s with Kafka's message",
     (name) => {
       expect(logDirProblem(name)).toBe(
         `Found directory ${name}, '${name}' is not in the form of topic-partition or topic-partition.uniqueId-delete (if marked for deletion).\n` +
@@ -166,15 +163,15 @@ describe('a folder that has no place in a log dir', () => {
   );
 
   test.each(['orders-0', 'a-b-12', 'orders-0.77aa-delete', 'orders-0.77aa-future', 'orders-0.77aa-stray'])(
-    '%s is not',
+    'accepts %s',
     (name) => {
       expect(logDirProblem(name)).toBeNull();
     },
   );
 });
 
-describe('files left half way', () => {
-  test('.deleted and .cleaned files go, a .swap takes the place of what it covers, an index without a log goes', () => {
+describe('incomplete files', () => {
+  test('deletes .deleted, .cleaned and orphaned index files and completes a .swap', () => {
     const disk = newTestDisk();
     logOf(disk, 6, SMALL_SEGMENTS);
     const all = ['00000000000000000000', '00000000000000000002'].map(
@@ -196,7 +193,7 @@ describe('files left half way', () => {
     expect(listPaths(disk.files).filter((path) => /deleted|cleaned|swap|0077/.test(path))).toEqual([]);
   });
 
-  test('a segment without its offset index is recovered even after a clean stop', () => {
+  test('recovers a segment with no offset index even after a clean shutdown', () => {
     const disk = newTestDisk();
     closeLog(logOf(disk, 3), disk.scope);
     perform(disk);
@@ -205,7 +202,7 @@ describe('files left half way', () => {
     expect([log.logEndOffset, recovered.segments]).toEqual([3, [0]]);
   });
 
-  test('a segment recovered for want of its index counts its loss once, and later segments stay', () => {
+  test('counts discarded bytes once and keeps later segments when recovering for a missing index', () => {
     const disk = newTestDisk();
     logOf(disk, 6, SMALL_SEGMENTS);
     disk.files = deleteFile(disk.files, 'orders-0/00000000000000000002.index');
@@ -220,7 +217,7 @@ describe('files left half way', () => {
     expect(recovered.indexProblems).toEqual(['Offset index file orders-0/00000000000000000002.index does not exist']);
   });
 
-  test('a malformed epoch file is reported, not guessed at', () => {
+  test('reports a malformed epoch checkpoint', () => {
     const disk = newTestDisk();
     logOf(disk, 1);
     disk.files = replaceFile(disk.files, 'orders-0/leader-epoch-checkpoint', utf8Encode('0\n1\nzero 0\n'));
@@ -241,11 +238,11 @@ describe('files left half way', () => {
   });
 });
 
-describe('indexes after a clean stop', () => {
+describe('indexes after a clean shutdown', () => {
   const INDEX = 'orders-0/00000000000000000000.index';
   const TIME_INDEX = 'orders-0/00000000000000000000.timeindex';
 
-  /** A closed log with index entries, one of its index files changed, opened again. */
+  /** Closes an indexed log, modifies one index file and reloads the log. */
   function reopened(
     path: string,
     change: (bytes: Uint8Array) => Uint8Array,
@@ -304,17 +301,17 @@ describe('indexes after a clean stop', () => {
       (bytes: Uint8Array) => withByte(bytes, bytes.length - 4, 255),
       `Corrupt time index found, time index file (${TIME_INDEX}) has non-zero size but the last offset is -16777205 which is less than the first offset 0`,
     ],
-  ])('%s is rebuilt when it cannot be, and the reason is Kafka its own', (path, change, problem) => {
+  ])('rebuilds a corrupt %s and reports the reason', (path, change, problem) => {
     expect(reopened(path, change)).toEqual({ problems: [problem], rebuilt: true });
   });
 
-  test('sound ones are taken as they are', () => {
+  test('keeps valid indexes', () => {
     expect(reopened(INDEX, (bytes) => bytes).problems).toEqual([]);
   });
 });
 
-describe('a clean stop', () => {
-  test('trims and flushes everything, and the next start takes the files as they are', () => {
+describe('a clean shutdown', () => {
+  test('trims and flushes all files, so the next start needs no recovery', () => {
     const disk = newTestDisk();
     const before = updateHighWatermark(logOf(disk, 5), 4);
     const closed = closeLog(before, disk.scope);
@@ -334,7 +331,7 @@ describe('a clean stop', () => {
     ]);
   });
 
-  test('a raised log start survives by its checkpoint', () => {
+  test('preserves an advanced log start offset through its checkpoint', () => {
     const disk = newTestDisk();
     const raised = incrementLogStartOffset(updateHighWatermark(logOf(disk, 5), 5), 3, disk.scope).log;
     expect(logStartEntry(raised)).toEqual({ topic: 'orders', partition: 0, offset: 3 });

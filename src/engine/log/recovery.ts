@@ -31,11 +31,14 @@ import {
 } from './segment-index.ts';
 import { appendAbortedTxn, encodeTxnIndex, type TxnIndex } from './txn-index.ts';
 
-/** Smallest length field of any message format; below it a header is taken for garbage. */
+/** The smallest valid length field in any message format. A smaller one is treated as corruption. */
 const LEAST_LENGTH = 14;
 const MAGIC = 2;
 
-/** The batch that starts at `position` of a `.log`, or null at its end, in a partial batch or in garbage (FileLogInputStream). */
+/**
+ * Returns the batch at `position` of a `.log`, or null at the end of the file or for a partial or invalid batch
+ * (FileLogInputStream).
+ */
 export function batchBytesAt(file: Uint8Array, position: number): Uint8Array | null {
   if (position >= file.length - (MAGIC_AT + 1)) return null;
   const header = file.subarray(position, position + LOG_OVERHEAD_BYTES);
@@ -44,15 +47,15 @@ export function batchBytesAt(file: Uint8Array, position: number): Uint8Array | n
   return file.subarray(position, position + sizeBytes);
 }
 
-/** The offsets that a segment may hold: from its base on, below the next segment's. */
+/** The offsets that a segment may hold, from its base up to the next segment's. */
 export interface OffsetRange {
   readonly from: Offset;
   readonly below: Offset;
 }
 
 /**
- * Why recovery cut a segment: the file ends inside a batch, its length field or magic cannot be, its checksum or its offset is wrong,
- * or a control batch without a readable marker stands before the cut.
+ * Why recovery truncated a segment: a partial batch, an invalid length, magic, CRC or offset, or a preceding control
+ * batch with no readable marker.
  */
 export type CutReason = 'incompleteBatch' | 'recordSize' | 'magic' | 'crc' | 'offset' | 'controlRecord';
 
@@ -61,11 +64,11 @@ export interface RecoveredSegment {
   readonly leaderEpochs: EpochCache;
   readonly producers: ProducerStore;
   readonly truncatedBytes: number;
-  /** Null when nothing was cut. */
+  /** Null if nothing was truncated. */
   readonly cut: CutReason | null;
 }
 
-/** What a segment is recovered from: its `.log`, and what the segments before it left behind. */
+/** The input for recovering a segment: its `.log` and the state after the earlier segments. */
 export interface RecoverySource {
   readonly file: Uint8Array;
   /** Base of the next segment, `Infinity` for the last one. */
@@ -76,10 +79,10 @@ export interface RecoverySource {
 }
 
 /**
- * Reads a segment's `.log` from the start, checks size and CRC of each batch, cuts it at the first bad one and rebuilds its
- * indexes (LogSegment.recover). Only epochs above the latest known one are noted.
- * `Simplified:` a batch whose offset goes back, does not fit the index or reaches into the next segment counts as bad; Kafka looks at
- * offsets only where it indexes, and would split a segment with overflow.
+ * Scans a segment's `.log`, truncates it at the first batch with a bad size or CRC, and rebuilds its indexes
+ * (LogSegment.recover). Only epochs above the latest known one are recorded. `Simplified:` an offset that decreases,
+ * overflows the index or reaches the next segment also invalidates a batch. Kafka checks offsets only when it indexes
+ * them, and splits a segment that overflows.
  */
 export function recoverSegment(segment: Segment, source: RecoverySource, scope: LogScope): RecoveredSegment {
   const { baseOffset, paths } = segment;
@@ -160,7 +163,7 @@ function nothingRebuilt(segment: Segment, source: RecoverySource): Rebuilt {
     sizeBytes: 0,
     offsetIndex: emptyIndex(),
     timeIndex: emptyIndex(),
-    // A `.txnindex` that is there is emptied, not deleted.
+    // An existing `.txnindex` is emptied, not deleted.
     txnIndex: segment.txnIndex === null ? null : [],
     maxTimestampMs: NO_TIMESTAMP,
     offsetOfMaxTimestamp: segment.baseOffset,
@@ -171,7 +174,7 @@ function nothingRebuilt(segment: Segment, source: RecoverySource): Rebuilt {
   };
 }
 
-/** Why there is no whole batch at `position`; null at the file's very end. */
+/** Returns why there is no complete batch at `position`, or null at the exact end of the file. */
 function endReason(file: Uint8Array, position: number): CutReason | null {
   if (position === file.length) return null;
   if (position >= file.length - (MAGIC_AT + 1)) return 'incompleteBatch';
@@ -186,7 +189,10 @@ function batchReason(bytes: Uint8Array): CutReason | null {
   return bytes.length < BATCH_OVERHEAD_BYTES ? 'recordSize' : 'crc';
 }
 
-/** LogSegment.updateProducerState. A control batch that cannot be read stays, but nothing behind it does. */
+/**
+ * Applies a batch to producer state (LogSegment.updateProducerState). An unreadable control batch is retained, but the
+ * log is truncated after it.
+ */
 function noteProducer(rebuilt: Rebuilt, entry: BatchEntry): void {
   const endOffset = entry.lastOffset + 1;
   if (producerId(entry.bytes) < 0) {
@@ -203,7 +209,7 @@ function noteProducer(rebuilt: Rebuilt, entry: BatchEntry): void {
   for (const txn of aborted) rebuilt.txnIndex = appendAbortedTxn(rebuilt.txnIndex, txn);
 }
 
-/** The offset lies outside the CRC, so a batch with a good CRC may still carry a wrong one. */
+/** Checks a batch's offsets, because the CRC does not cover the base offset. */
 export function offsetsAreSound(before: readonly BatchEntry[], entry: BatchEntry, range: OffsetRange): boolean {
   if (entry.baseOffset < range.from || entry.lastOffset < entry.baseOffset) return false;
   if (entry.lastOffset >= range.below || entry.lastOffset - range.from > MAX_INT) return false;

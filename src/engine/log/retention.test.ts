@@ -18,7 +18,7 @@ import {
 
 const SIZE = testBatch().length;
 
-/** One batch a segment, timestamps a second apart, all committed. */
+/** Builds a committed log with one batch per segment and timestamps a second apart. */
 function logOf(disk: TestDisk, count: number, configs: Readonly<Record<string, string>> = {}): LogState {
   let log = newTestLog(disk, { 'segment.bytes': String(SIZE), ...configs });
   for (let i = 0; i < count; i++) log = appended(log, { timestampMs: TEST_NOW_MS + 1000 * i }, disk).log;
@@ -29,7 +29,7 @@ function logOf(disk: TestDisk, count: number, configs: Readonly<Record<string, s
 const bases = (log: LogState): number[] => segmentList(log).map((segment) => segment.baseOffset);
 
 describe('retention', () => {
-  test('by time: segments older than retention.ms go, and the start moves up', () => {
+  test('deletes segments older than retention.ms and advances the log start', () => {
     const disk = newTestDisk();
     const log = logOf(disk, 4, { 'retention.ms': '5000' });
     disk.scope.context.nowMs = TEST_NOW_MS + 6001;
@@ -49,14 +49,14 @@ describe('retention', () => {
     ]);
   });
 
-  test('one record far in the future keeps its segment and all later ones', () => {
+  test('keeps a segment with a future timestamp and all later ones', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(SIZE), 'retention.ms': '5000' });
     for (const timestampMs of [1, TEST_NOW_MS * 2, 2, 3]) log = appended(log, { timestampMs }, disk).log;
     expect(bases(deleteOldSegments(updateHighWatermark(log, 4), disk.scope).log)).toEqual([1, 2, 3]);
   });
 
-  test('a segment without timestamps goes by the time of its last write, also after a restart', () => {
+  test('uses the modification time of a segment without timestamps, even after a restart', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(SIZE) });
     for (let i = 0; i < 3; i++) {
@@ -75,20 +75,20 @@ describe('retention', () => {
     }
   });
 
-  test('by size: the log never falls below retention.bytes', () => {
+  test('deletes by size without going below retention.bytes', () => {
     const disk = newTestDisk();
     const log = logOf(disk, 5, { 'retention.bytes': String(3 * SIZE - 1), 'retention.ms': '-1' });
     expect(bases(deleteOldSegments(log, disk.scope).log)).toEqual([2, 3, 4]);
   });
 
-  test('nothing at or above the high watermark goes', () => {
+  test('deletes nothing at or above the high watermark', () => {
     const disk = newTestDisk();
     const log = updateHighWatermark(logOf(disk, 4, { 'retention.ms': '0' }), 2);
     disk.scope.context.nowMs = TEST_NOW_MS + 100_000;
     expect(bases(deleteOldSegments(log, disk.scope).log)).toEqual([2, 3]);
   });
 
-  test('when all has expired an empty segment is rolled first, and once it stands alone it stays', () => {
+  test('rolls an empty segment when all have expired, and never deletes that one', () => {
     const disk = newTestDisk();
     const log = logOf(disk, 2, { 'retention.ms': '1000' });
     disk.scope.context.nowMs = TEST_NOW_MS + 100_000;
@@ -98,7 +98,7 @@ describe('retention', () => {
     disk.scope.context.nowMs += 100_000;
     const { log: kept, deleted } = deleteOldSegments(emptied, disk.scope);
     expect([bases(kept), deleted]).toEqual([[2], []]);
-    // Nobody has written to it or read from it, only its age was asked: there is a time index, and a stop makes no other.
+    // Only the retention check has touched the segment, so it has just a time index, even after closing.
     closeLog(kept, disk.scope);
     perform(disk);
     expect(fileExists(disk.files, 'orders-0/00000000000000000002.index')).toBe(false);
@@ -106,7 +106,7 @@ describe('retention', () => {
     expect(fileBytes(disk, 'orders-0/00000000000000000002.snapshot')?.length).toBe(10);
   });
 
-  test('a compacted topic keeps all but what lies below its start', () => {
+  test('deletes only segments below the log start in a compacted topic', () => {
     const disk = newTestDisk();
     const log = logOf(disk, 4, { 'retention.ms': '0', 'cleanup.policy': 'compact' });
     disk.scope.context.nowMs = TEST_NOW_MS + 100_000;
@@ -117,7 +117,7 @@ describe('retention', () => {
 });
 
 describe('logStartOffset', () => {
-  test('never passes the high watermark and never goes back', () => {
+  test('never exceeds the high watermark and never decreases', () => {
     const disk = newTestDisk();
     const log = updateHighWatermark(logOf(disk, 4), 3);
     expect(incrementLogStartOffset(log, 4, disk.scope)).toMatchObject({ error: 'OFFSET_OUT_OF_RANGE', changed: false });

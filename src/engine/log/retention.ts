@@ -20,7 +20,10 @@ export type LogStartIncrement =
   | { readonly log: LogState; readonly error: null; readonly changed: boolean }
   | { readonly log: LogState; readonly error: 'OFFSET_OUT_OF_RANGE'; readonly changed: false };
 
-/** Raises logStartOffset (retention, DeleteRecords, the leader's value); beyond the high watermark it is refused (UnifiedLog.maybeIncrementLogStartOffset). */
+/**
+ * Advances logStartOffset for retention, DeleteRecords or to follow the leader. An offset above the high watermark is
+ * rejected (UnifiedLog.maybeIncrementLogStartOffset).
+ */
 export function incrementLogStartOffset(
   log: LogState,
   offset: Offset,
@@ -41,8 +44,8 @@ export function incrementLogStartOffset(
 }
 
 /**
- * One run of `kafka-log-retention` on this log: segments below logStartOffset, then by size, then by time; the last two only with
- * cleanup.policy delete (UnifiedLog.deleteOldSegments).
+ * Deletes the segments below logStartOffset and then, if cleanup.policy includes delete, by size and by age
+ * (UnifiedLog.deleteOldSegments).
  */
 export function deleteOldSegments(
   log: LogState,
@@ -82,11 +85,11 @@ function retentionRule(log: LogState, reason: DeletionReason, nowMs: EpochMs): R
 
 interface Judged {
   readonly doomed: readonly Segment[];
-  /** The first one that the rule kept, null when it was not asked about any such. */
+  /** The first segment that the rule retained, or null if the scan ended before one. */
   readonly firstKept: Segment | null;
 }
 
-/** From the oldest on, as long as the rule holds and everything in the segment is committed. An empty last segment stays. */
+/** Returns the oldest segments that match the rule and are fully committed. An empty last segment is never included. */
 function deletableSegments(log: LogState, rule: RetentionRule): Judged {
   const segments = segmentList(log);
   const doomed: Segment[] = [];
@@ -101,7 +104,7 @@ function deletableSegments(log: LogState, rule: RetentionRule): Judged {
 }
 
 function deleteSegments(log: LogState, doomed: readonly Segment[], scope: LogScope): LogState {
-  // There is always a segment: if all go, a new active one is rolled first.
+  // A log always has a segment, so roll first if all are being deleted.
   const rolled = doomed.length === log.rolled.length + 1 ? rollSegment(log, 0, scope) : log;
   const left = arrayToList(rolled.rolled).slice(doomed.length);
   const newStart = left[0]?.baseOffset ?? rolled.active.baseOffset;

@@ -7,7 +7,7 @@ import type { LogState } from './log-state.ts';
 import { retireSnapshots } from './producer-store.ts';
 import { filesOfSegment, type Segment } from './segment.ts';
 
-/** Renames the files of segments that are no longer part of the log to `.deleted`; they go after `file.delete.delay.ms`. */
+/** Renames the files of removed segments to `.deleted` and schedules their deletion after `file.delete.delay.ms`. */
 export function retireSegments(log: LogState, segments: readonly Segment[], scope: LogScope): LogState {
   const paths: string[] = [];
   for (const segment of segments) {
@@ -19,7 +19,7 @@ export function retireSegments(log: LogState, segments: readonly Segment[], scop
   return scheduleDeletion(log, paths, scope);
 }
 
-/** Renames the producer snapshots at the bases of deleted segments likewise. */
+/** Renames the producer snapshots of removed segments to `.deleted` and schedules their deletion. */
 export function retireSegmentSnapshots(log: LogState, bases: readonly Offset[], scope: LogScope): LogState {
   const { store, paths } = retireSnapshots(log.producers, log.dir, bases, scope);
   return paths.length === 0 ? log : scheduleDeletion(changed(copyLog(log), { producers: store }), paths, scope);
@@ -38,7 +38,7 @@ export function nextDeletionMs(log: LogState): EpochMs | null {
   return next;
 }
 
-/** Deletes the `.deleted` files whose delay is over. */
+/** Deletes the `.deleted` files whose delay has elapsed. */
 export function deleteDueFiles(log: LogState, scope: LogScope): LogState {
   const due = log.deletions.filter((deletion) => deletion.dueMs <= scope.context.nowMs);
   if (due.length === 0) return log;

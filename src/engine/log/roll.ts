@@ -11,8 +11,8 @@ import { retireSegments } from './retire.ts';
 import { createSegment, sealIndexes } from './segment.ts';
 
 /**
- * Starts a new active segment at max(`expectedOffset`, logEndOffset): the old one's indexes are trimmed, a producer snapshot is
- * written at the new base, and both are flushed in the background, after which the recovery point is the new base (UnifiedLog.roll).
+ * Starts a new active segment at max(`expectedOffset`, logEndOffset) (UnifiedLog.roll). It trims the old indexes,
+ * writes a producer snapshot and flushes in the background, which then advances the recovery point to the new base.
  */
 export function rollSegment(log: LogState, expectedOffset: Offset, scope: LogScope): LogState {
   const baseOffset = Math.max(expectedOffset, log.logEndOffset);
@@ -29,7 +29,10 @@ function sealActive(log: LogState, baseOffset: Offset, scope: LogScope): LogStat
   return changed(copyLog(log), { rolled, active: createSegment(log.dir, baseOffset, log.config, scope) });
 }
 
-/** An empty active segment that must roll (its index is full at no entries, or offsets would not fit) is made anew under the same name. */
+/**
+ * Recreates an empty active segment that must roll at its own base offset, because its index is full or an offset would
+ * overflow.
+ */
 function replaceEmptyActive(log: LogState, scope: LogScope): LogState {
   assert(log.active.sizeBytes === 0, 'an empty active segment to replace');
   const retired = retireSegments(log, [log.active], scope);

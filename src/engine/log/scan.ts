@@ -9,7 +9,7 @@ import type { OffsetIndex, OffsetIndexEntry } from './segment-index.ts';
 
 export interface ScannedLog {
   readonly batches: BatchList;
-  /** Where reading ended: at the end of the file, or where nothing sound comes any more. */
+  /** The end of the file, or the position after which no valid batch was found. */
   readonly sizeBytes: number;
   readonly damaged: readonly DamagedStretch[];
 }
@@ -17,9 +17,9 @@ export interface ScannedLog {
 const MAGIC = 2;
 
 /**
- * Takes a `.log` as it stands, without checking CRCs: for segments that were flushed or cleanly closed. Where a header is damaged it goes
- * on behind, as Kafka's reads do: by the batch's own length, or else at the next entry of the offset index. `Simplified:` this is done at the
- * start, not at each read, and offsets that cannot be count as damage.
+ * Parses a flushed or cleanly closed `.log` without checking CRCs. After a corrupt header it continues as Kafka's reads
+ * do, using the batch's length or else the next offset index entry. `Simplified:` this happens once at load instead of
+ * on each read, and impossible offsets count as corruption.
  */
 export function scanBatches(file: Uint8Array, range: OffsetRange, offsetIndex: OffsetIndex): ScannedLog {
   const entries: BatchEntry[] = [];
@@ -59,8 +59,8 @@ function soundEntry({ file, range, entries }: Scan, position: number): BatchEntr
 }
 
 /**
- * Where reading goes on behind a damaged batch, and from which offset on: the index names the last one of a set, and leads nobody who wants an
- * earlier one of it. Garbage must not pass for a batch, so its CRC counts here.
+ * Returns the position and offset at which reads resume after a corrupt batch. If an index entry is used, earlier
+ * offsets in its batch stay unreachable. The CRC is checked so that garbage is not mistaken for a batch.
  */
 function readableBehind(scan: Scan, position: number, offsetIndex: OffsetIndex): OffsetIndexEntry | null {
   const isSound = (at: number): boolean => {
@@ -72,7 +72,10 @@ function readableBehind(scan: Scan, position: number, offsetIndex: OffsetIndex):
   return arrayToList(offsetIndex).find((entry) => isSound(entry.position)) ?? null;
 }
 
-/** As `scanBatches`; but what ends in garbage stays as it is where other segments come behind it, as nobody writes there any more. */
+/**
+ * Like `scanBatches`, but marks trailing garbage in a rolled segment as a corrupt range, since nothing is appended
+ * there.
+ */
 export function scanSegment(file: Uint8Array, range: OffsetRange, offsetIndex: OffsetIndex): ScannedLog {
   const scanned = scanBatches(file, range, offsetIndex);
   const { batches, sizeBytes, damaged } = scanned;

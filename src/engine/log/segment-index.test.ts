@@ -14,11 +14,11 @@ import {
 } from './segment-index.ts';
 import { appended, newTestDisk, newTestLog, TEST_NOW_MS } from './test-support.ts';
 
-/** Enough entries for the last 8192 bytes, which are looked at first, not to be all of them. */
+/** More entries than fit in the warm section, the last 8192 bytes, which is searched first. */
 const MANY = 3000;
 
-describe('looking up by binary search', () => {
-  test('finds what a walk through the entries finds, in and before the warm section', () => {
+describe('index lookup', () => {
+  test('matches a linear scan inside and before the warm section', () => {
     const offsets: OffsetIndexEntry[] = Array.from({ length: MANY }, (_, i) => ({
       offset: 100 + 3 * i,
       position: 50 * (i + 1),
@@ -52,7 +52,7 @@ describe('looking up by binary search', () => {
   });
 });
 
-/** A log with gaps in time: timestamps that rise and fall, several batches between entries, several segments. */
+/** Builds a log with the given unordered timestamps, a sparse index and several segments. */
 function logOfTimestamps(timestamps: readonly number[]): LogState {
   const disk = newTestDisk();
   let log = newTestLog(disk, { 'segment.bytes': '2000', 'index.interval.bytes': '200' });
@@ -62,8 +62,8 @@ function logOfTimestamps(timestamps: readonly number[]): LogState {
 
 const timestamps = fc.array(fc.integer({ min: 0, max: 500 }), { minLength: 1, maxLength: 120 });
 
-describe('a log looked up by its indexes', () => {
-  test('an offset lies at or behind its entry, and a scan from there finds the batch that the batch list names', () => {
+describe('indexed log lookup', () => {
+  test("finds each offset's batch by scanning from its index entry", () => {
     fc.assert(
       fc.property(timestamps, (times) => {
         const log = logOfTimestamps(times);
@@ -82,7 +82,7 @@ describe('a log looked up by its indexes', () => {
     );
   });
 
-  test('a timestamp gives the first record that is not older, as if all records were looked at', () => {
+  test('finds the same first record for a timestamp as a full scan', () => {
     fc.assert(
       fc.property(timestamps, fc.integer({ min: -1, max: 501 }), (times, wanted) => {
         const first = times.findIndex((ms) => ms >= wanted);

@@ -11,7 +11,7 @@ import {
 import { MAX_INT, type EpochMs, type Offset } from '../kernel/units.ts';
 import { readInt32, readInt64, writeInt32, writeInt64 } from './big-endian.ts';
 
-/** OffsetIndex: the last offset of an appended set and the file position where that set starts. */
+/** An OffsetIndex entry: a batch's last offset and its start position. */
 export interface OffsetIndexEntry {
   readonly offset: Offset;
   readonly position: number;
@@ -30,7 +30,7 @@ export const OFFSET_ENTRY_BYTES = 8;
 export const TIME_ENTRY_BYTES = 12;
 export const NO_TIMESTAMP = -1;
 
-/** The size an index file is preallocated to: `segment.index.bytes` rounded down to whole entries. */
+/** Returns an index file's preallocated size: `segment.index.bytes` rounded down to a multiple of the entry size. */
 export function preallocatedBytes(maxIndexBytes: number, entryBytes: number): number {
   return Math.floor(maxIndexBytes / entryBytes) * entryBytes;
 }
@@ -39,12 +39,12 @@ export function offsetIndexIsFull(index: OffsetIndex, maxIndexBytes: number): bo
   return index.length >= Math.floor(maxIndexBytes / OFFSET_ENTRY_BYTES);
 }
 
-/** One slot stays free for the entry written when the segment rolls. */
+/** Returns whether the time index is full. One slot is reserved for the entry written on a roll. */
 export function timeIndexIsFull(index: TimeIndex, maxIndexBytes: number): boolean {
   return index.length >= Math.floor(maxIndexBytes / TIME_ENTRY_BYTES) - 1;
 }
 
-/** Whether an offset fits the 32 bits that an entry has for it. */
+/** Returns whether an offset fits in an index entry's 32-bit relative offset. */
 export function fitsIndex(baseOffset: Offset, offset: Offset): boolean {
   return offset >= baseOffset && offset - baseOffset <= MAX_INT;
 }
@@ -53,14 +53,14 @@ export function lastTimeEntry(index: TimeIndex, baseOffset: Offset): TimeIndexEn
   return arrayGet(index, index.length - 1) ?? { timestampMs: NO_TIMESTAMP, offset: baseOffset };
 }
 
-/** A version with the entry, or the same one if its timestamp is not above the last (TimeIndex.maybeAppend). */
+/** Appends the entry only if its timestamp is above the last one (TimeIndex.maybeAppend). */
 export function maybeAppendTime(index: TimeIndex, entry: TimeIndexEntry, baseOffset: Offset): TimeIndex {
   const last = lastTimeEntry(index, baseOffset);
   assert(index.length === 0 || entry.offset >= last.offset, 'time index offsets that do not go back');
   return entry.timestampMs > last.timestampMs ? arrayPush(index, entry) : index;
 }
 
-/** Entries below `offset`: the largest lower bound stays unless it is `offset` itself. */
+/** Returns the index without the entries at or above `offset`. */
 export function truncateIndex<Entry extends { readonly offset: Offset }>(
   index: PersistentArray<Entry>,
   offset: Offset,
@@ -71,8 +71,8 @@ export function truncateIndex<Entry extends { readonly offset: Offset }>(
 }
 
 /**
- * The entry with the largest offset at or below `target`, or the segment's start (OffsetIndex.lookup): a scan for `target` begins there.
- * Binary search; the newest entries, which the page cache always holds, are looked at first as Kafka does.
+ * Returns the entry with the largest offset at or below `target`, or the segment's start (OffsetIndex.lookup). Like
+ * Kafka, it searches the newest entries first, because they are in the page cache.
  */
 export function lookupOffset(index: OffsetIndex, baseOffset: Offset, target: Offset): OffsetIndexEntry {
   return (
@@ -89,7 +89,10 @@ export function lookupTimestamp(index: TimeIndex, baseOffset: Offset, timestampM
   return arrayGet(index, at) ?? { timestampMs: NO_TIMESTAMP, offset: baseOffset };
 }
 
-/** The first entry at or behind a position, or null: an offset that a read of the bytes before it does not reach (OffsetIndex.fetchUpperBoundOffset). */
+/**
+ * Returns the first entry at or after a position, or null. Its offset is an upper bound for a read that ends there
+ * (OffsetIndex.fetchUpperBoundOffset).
+ */
 export function firstEntryFrom(index: OffsetIndex, position: number): OffsetIndexEntry | null {
   return arrayGet(index, lowerBound(index, 0, (entry) => entry.position < position) + 1) ?? null;
 }
@@ -98,7 +101,7 @@ export function firstEntryFrom(index: OffsetIndex, position: number): OffsetInde
 const WARM_OFFSET_ENTRIES = 8192 / OFFSET_ENTRY_BYTES;
 const WARM_TIME_ENTRIES = Math.floor(8192 / TIME_ENTRY_BYTES);
 
-/** Index of the last entry that `isBelow`, which holds for a prefix of them; -1 if for none. */
+/** Returns the index of the last entry for which `isBelow` holds, or -1. The matching entries must form a prefix. */
 function lowerBound<Entry>(
   index: PersistentArray<Entry>,
   warmEntries: number,
@@ -130,14 +133,14 @@ export function encodeTimeEntry(target: Uint8Array, at: number, entry: TimeIndex
   writeInt32(target, at + 8, entry.offset - baseOffset);
 }
 
-/** The whole `.index` file, trimmed. */
+/** Encodes a trimmed `.index` file. */
 export function encodeOffsetIndex(index: OffsetIndex, baseOffset: Offset): Uint8Array {
   const bytes = new Uint8Array(index.length * OFFSET_ENTRY_BYTES);
   arrayForEach(index, (entry, at) => encodeOffsetEntry(bytes, at * OFFSET_ENTRY_BYTES, entry, baseOffset));
   return bytes;
 }
 
-/** The whole `.timeindex` file, trimmed. */
+/** Encodes a trimmed `.timeindex` file. */
 export function encodeTimeIndex(index: TimeIndex, baseOffset: Offset): Uint8Array {
   const bytes = new Uint8Array(index.length * TIME_ENTRY_BYTES);
   arrayForEach(index, (entry, at) => encodeTimeEntry(bytes, at * TIME_ENTRY_BYTES, entry, baseOffset));

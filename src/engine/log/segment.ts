@@ -51,30 +51,32 @@ export interface Segment {
   readonly baseOffset: Offset;
   readonly sizeBytes: number;
   readonly batches: BatchList;
-  /** Where a start could make out no batch and left the file as it was: between `batches`, in order; nearly always none. */
+  /** The corrupt ranges between `batches` that were found at load, in order. Usually empty. */
   readonly damaged: readonly DamagedStretch[];
   readonly offsetIndex: OffsetIndex;
   readonly timeIndex: TimeIndex;
   readonly txnIndex: TxnIndex;
-  /** Index files come into being when they are first asked, at full size; a roll or a close trims them to their entries. Retention asks for times only. */
+  /**
+   * Index files are created lazily at full size, and trimmed on a roll or close. Retention opens only the time index.
+   */
   readonly indexFiles: 'absent' | 'timeIndexOnly' | 'trimmed' | 'preallocated';
-  /** Entries that a cut took out of the indexes stay in their files until new ones are written over them. */
+  /** Truncated index entries stay in the files until new ones overwrite them. */
   readonly leftovers: IndexLeftovers;
   readonly maxIndexBytes: number;
-  /** Largest timestamp so far, -1 if none, and the last offset of the batch that holds it. `Simplified:` Kafka looks it up when it is first asked. */
+  /** The maximum timestamp, or -1, and the last offset of its batch. `Simplified:` Kafka computes these lazily. */
   readonly maxTimestampMs: EpochMs;
   readonly offsetOfMaxTimestamp: Offset;
-  /** Largest timestamp of the first set appended, from which `segment.ms` counts; null while empty. */
+  /** The first batch's maximum timestamp, from which `segment.ms` counts. Null while the segment is empty. */
   readonly rollingTimestampMs: EpochMs | null;
   readonly bytesSinceLastIndexEntry: number;
   readonly createdMs: EpochMs;
-  /** Time of the last write to the `.log`, which stands in where records carry no timestamp. */
+  /** The time of the last write to the `.log`, used when records have no timestamp. */
   readonly lastModifiedMs: EpochMs;
   readonly rollJitterMs: number;
   readonly paths: SegmentPaths;
 }
 
-/** How many old entries stand in the index files behind the last ones; nearly always none. */
+/** The number of stale entries after the live ones in each index file. Usually zero. */
 export interface IndexLeftovers {
   readonly offsets: number;
   readonly times: number;
@@ -82,7 +84,10 @@ export interface IndexLeftovers {
 
 const NO_LEFTOVERS: IndexLeftovers = { offsets: 0, times: 0 };
 
-/** Batches appended in one go: one Produce for a leader, one Fetch answer for a follower. Positions count from the set's start. */
+/**
+ * The batches of one append, from a Produce request or a Fetch response. Positions are relative to the start of the
+ * set.
+ */
 export interface BatchSet {
   readonly batches: readonly BatchEntry[];
   readonly sizeBytes: number;
@@ -90,7 +95,7 @@ export interface BatchSet {
   readonly maxTimestampMs: EpochMs;
 }
 
-/** The state of an empty segment; no file is touched. */
+/** Returns the state of an empty segment without creating files. */
 export function emptySegment(
   dir: string,
   baseOffset: Offset,
@@ -122,28 +127,31 @@ export function emptySegment(
   };
 }
 
-/** An empty segment with its `.log`; the indexes wait for the first append. */
+/** Creates an empty segment and its `.log`. The index files are created on the first append. */
 export function createSegment(dir: string, baseOffset: Offset, config: LogConfig, scope: LogScope): Segment {
   const segment = emptySegment(dir, baseOffset, config, scope.context);
   scope.effects.push({ type: 'append', path: segment.paths.log, bytes: EMPTY_BYTES });
   return segment;
 }
 
-/** Gives the segment index files of full size, so that entries can be added. */
+/** Extends the index files to their full size so that entries can be added. */
 export function preallocateIndexes(segment: Segment, scope: LogScope): Segment {
   if (segment.indexFiles === 'preallocated') return segment;
   fillIndexFiles(segment, scope);
   return changed(copySegment(segment), { indexFiles: 'preallocated' });
 }
 
-/** What asks a segment for its largest timestamp opens its time index, and makes the file. */
+/** Creates the time index file, as Kafka does when it reads a segment's maximum timestamp. */
 export function openTimeIndex(segment: Segment, scope: LogScope): Segment {
   if (segment.indexFiles !== 'absent') return segment;
   scope.effects.push({ type: 'resize', path: segment.paths.timeIndex, sizeBytes: indexSizes(segment).timeIndex });
   return changed(copySegment(segment), { indexFiles: 'timeIndexOnly' });
 }
 
-/** Whether a set must go to a new segment (LogSegment.shouldRoll): size, age by message timestamps, full index, offset too far from the base. */
+/**
+ * Returns whether an append needs a new segment because of size, age, a full index or offset overflow
+ * (LogSegment.shouldRoll).
+ */
 export function shouldRoll(segment: Segment, set: BatchSet, config: LogConfig, nowMs: EpochMs): boolean {
   if (segment.sizeBytes > config.segmentBytes - set.sizeBytes) return true;
   if (
@@ -190,7 +198,7 @@ export function appendToSegment(before: Segment, set: BatchSet, config: LogConfi
   return next;
 }
 
-/** An entry of a set, which counts positions from its own start, in its place in the segment. */
+/** Converts an entry's position from set-relative to segment-relative. */
 function placed(entry: BatchEntry, setStartsAt: number): BatchEntry {
   return {
     baseOffset: entry.baseOffset,
@@ -203,7 +211,7 @@ function placed(entry: BatchEntry, setStartsAt: number): BatchEntry {
   };
 }
 
-/** A copy to change, field by field: a spread of this many fields would cost more than the rest of an append. */
+/** Returns a mutable copy. It copies field by field because a spread would cost more than the rest of an append. */
 export function copySegment(segment: Segment): Mutable<Segment> {
   return {
     baseOffset: segment.baseOffset,
@@ -258,7 +266,7 @@ function addMaxTimestampEntry(segment: Mutable<Segment>, scope: LogScope): void 
   segment.timeIndex = timeIndex;
 }
 
-/** A new entry stands behind the others, in the place of an old one where a cut left some. */
+/** Writes an index entry after the live ones, overwriting a stale entry if there is one. */
 function writeEntry(
   entry: { readonly path: string; readonly position: number; readonly bytes: Uint8Array },
   leftovers: number,
@@ -274,7 +282,7 @@ function fillIndexFiles(segment: Segment, scope: LogScope): void {
   scope.effects.push({ type: 'resize', path: segment.paths.timeIndex, sizeBytes: sizes.timeIndex });
 }
 
-/** Sizes of the index files while they can grow. */
+/** Returns the preallocated sizes of the index files. */
 function indexSizes({ maxIndexBytes }: Pick<Segment, 'maxIndexBytes'>): {
   readonly index: number;
   readonly timeIndex: number;
@@ -285,7 +293,7 @@ function indexSizes({ maxIndexBytes }: Pick<Segment, 'maxIndexBytes'>): {
   };
 }
 
-/** Notes aborted transactions; the first one makes the `.txnindex` (LogSegment.updateTxnIndex). */
+/** Appends aborted transactions to the `.txnindex`, creating it if needed (LogSegment.updateTxnIndex). */
 export function appendToTxnIndex(segment: Segment, aborted: readonly AbortedTxn[], scope: LogScope): Segment {
   if (aborted.length === 0) return segment;
   let { txnIndex } = segment;
@@ -294,7 +302,10 @@ export function appendToTxnIndex(segment: Segment, aborted: readonly AbortedTxn[
   return changed(copySegment(segment), { txnIndex });
 }
 
-/** Notes the largest timestamp and trims the indexes to their entries: at a roll and at a close. Index files that never came to be stay absent. */
+/**
+ * Indexes the maximum timestamp and trims the indexes, on a roll or close. Index files that do not exist are not
+ * created.
+ */
 export function sealIndexes(before: Segment, scope: LogScope): Segment {
   if (before.indexFiles === 'timeIndexOnly')
     scope.effects.push({ type: 'resize', path: before.paths.timeIndex, sizeBytes: 0 });
@@ -314,7 +325,10 @@ export function sealIndexes(before: Segment, scope: LogScope): Segment {
   return changed(segment, { indexFiles: 'trimmed', leftovers: NO_LEFTOVERS });
 }
 
-/** Cuts the segment at the start of the batch that holds `offset` and makes it fit to be the active one (LogSegment.truncateTo). */
+/**
+ * Truncates the segment at the start of the batch that holds `offset` and prepares it to be the active segment
+ * (LogSegment.truncateTo).
+ */
 export function truncateSegment(segment: Segment, offset: Offset, scope: LogScope): Segment {
   const kept = indexOfOffset(segment.batches, offset);
   const lost = damageAt(segment.damaged, offset);
@@ -343,7 +357,7 @@ export function truncateSegment(segment: Segment, offset: Offset, scope: LogScop
   return segment.maxTimestampMs >= 0 ? { ...cut, ...largestTimestamp(cut) } : cut;
 }
 
-/** The `.txnindex` is cut, the others keep what stood there and get their full size. */
+/** Truncates the `.txnindex`. The other indexes keep their stale entries and are extended to full size. */
 function cutIndexFiles(segment: Segment, txnIndex: TxnIndex, scope: LogScope): void {
   const { paths } = segment;
   if (txnIndex !== segment.txnIndex)
@@ -366,7 +380,10 @@ function leftoversOf(
   };
 }
 
-/** The last time index entry, or a larger timestamp in a batch behind it (LogSegment.readLargestTimestamp). */
+/**
+ * Returns the maximum timestamp from the last time index entry and the batches after it
+ * (LogSegment.readLargestTimestamp).
+ */
 function largestTimestamp(segment: Segment): Pick<Segment, 'maxTimestampMs' | 'offsetOfMaxTimestamp'> {
   const last = lastTimeEntry(segment.timeIndex, segment.baseOffset);
   let maxTimestampMs = last.timestampMs;
@@ -388,7 +405,7 @@ export function filesOfSegment({ paths, indexFiles, txnIndex }: Segment): string
   return files;
 }
 
-/** Flushes `.log` and indexes under one operation; returns how many files were asked for. */
+/** Flushes the `.log` and indexes under one operation id and returns the number of files. */
 export function flushSegment(segment: Segment, operation: number, scope: LogScope): number {
   const paths = filesOfSegment(segment);
   for (const path of paths) scope.effects.push({ type: 'flush', owner: LOG_OWNER, operation, path });
@@ -402,7 +419,7 @@ export function nextOffset(segment: Segment): Offset {
     : lastOffsetAt(segment.batches, segment.batches.length - 1) + 1;
 }
 
-/** Largest record timestamp, or the time of the last write where there is none: what retention goes by. */
+/** Returns the timestamp that retention uses: the maximum record timestamp, or else the last write time. */
 export function retentionTimestampMs(segment: Segment): EpochMs {
   return segment.maxTimestampMs >= 0 ? segment.maxTimestampMs : segment.lastModifiedMs;
 }

@@ -31,19 +31,22 @@ function bytesOf({ active }: LogState): Uint8Array[] {
   return batchBytes(active, 0, active.batches.length);
 }
 
-describe('what a start reads', () => {
-  test.each([true, false])('takes no memory twice (clean stop: %s)', (cleanShutdown) => {
-    const disk = newTestDisk();
-    const before = logOf(disk, CHUNK_BATCHES + 3);
-    if (cleanShutdown) closeLog(before, disk.scope);
-    perform(disk);
-    const { log } = reload(disk, { cleanShutdown });
-    const written = bytesOf(before);
-    expect(bytesOf(log).map((bytes) => written.indexOf(bytes))).toEqual(written.map((_, i) => i));
-    expect(arrayToList(log.active.batches.sealed)[0]).toBe(arrayToList(before.active.batches.sealed)[0]);
-  });
+describe('a reloaded log', () => {
+  test.each([true, false])(
+    'shares its batches with the file instead of copying them (clean shutdown: %s)',
+    (cleanShutdown) => {
+      const disk = newTestDisk();
+      const before = logOf(disk, CHUNK_BATCHES + 3);
+      if (cleanShutdown) closeLog(before, disk.scope);
+      perform(disk);
+      const { log } = reload(disk, { cleanShutdown });
+      const written = bytesOf(before);
+      expect(bytesOf(log).map((bytes) => written.indexOf(bytes))).toEqual(written.map((_, i) => i));
+      expect(arrayToList(log.active.batches.sealed)[0]).toBe(arrayToList(before.active.batches.sealed)[0]);
+    },
+  );
 
-  test('is the same however the file is cut into extents; a batch across two holds on to no more than itself', () => {
+  test('is the same for any extent layout and copies only a batch that spans extents', () => {
     const disk = newTestDisk();
     const before = logOf(disk, 5);
     const whole = fileBytes(disk, SEGMENT) ?? new Uint8Array(0);
@@ -58,7 +61,7 @@ describe('what a start reads', () => {
     expect(read[2]?.buffer.byteLength).toBe(SIZE);
   });
 
-  test('logs that begin a chunk with the same batch and go on differently each keep their own', () => {
+  test('does not share a chunk with a log that has the same first batch but then diverges', () => {
     const disk = newTestDisk();
     const leader = logOf(disk, CHUNK_BATCHES);
     const other = testBatch({ baseOffset: CHUNK_BATCHES - 1, count: 3 });

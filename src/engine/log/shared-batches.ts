@@ -3,8 +3,8 @@ import { arrayToList } from '../kernel/persistent-array.ts';
 import { batchAt, batchesFrom, type BatchEntry, type BatchList } from './batch-list.ts';
 
 /**
- * The batches that were read from a copy of `file`, on the file's own memory, so that the copy can go: else each start of a broker would double what its
- * logs take. A batch that lies across two extents gets bytes of its own.
+ * Repoints batches parsed from a copy of `file` at the file's own extents, so that the copy can be freed. Otherwise
+ * each restart would double a log's memory. A batch that spans extents is copied.
  */
 export function sharedWithFile(batches: BatchList, file: FileImage | undefined): BatchList {
   if (file === undefined || file.extents.length <= 1) return batches;

@@ -53,7 +53,7 @@ function abortMarker(): Uint8Array {
   return buildEndTxnMarker(marker, (sizeBytes) => new Uint8Array(sizeBytes));
 }
 
-/** What a start reads of the partition's folder: file, where, how much. */
+/** Loads the log and returns its reads as file, position and size. */
 function readsOf(
   disk: TestDisk,
   start: { readonly cleanShutdown: boolean; readonly recoveryPoint: number },
@@ -71,8 +71,8 @@ function readsOf(
 
 const sizeOf = (disk: TestDisk, file: string): number => fileBytes(disk, `orders-0/${file}`)?.length ?? -1;
 
-describe('what a start reads', () => {
-  test('after a clean stop: small files, and of the last segment what lies behind the last entry of its index; no other log', () => {
+describe('reads at startup', () => {
+  test('cover only small files and the tail of the last segment after a clean shutdown', () => {
     const disk = newTestDisk();
     closeLog(fourSegments(disk), disk.scope);
     perform(disk);
@@ -87,7 +87,7 @@ describe('what a start reads', () => {
     ]);
   });
 
-  test('after an unclean stop: the segments from the recovery point on as well, from their start to their end', () => {
+  test('cover all segments from the recovery point on after an unclean shutdown', () => {
     const disk = newTestDisk();
     fourSegments(disk);
     const logs = readsOf(disk, { cleanShutdown: false, recoveryPoint: 12 }).filter(([file]) => file.endsWith('.log'));
@@ -98,7 +98,7 @@ describe('what a start reads', () => {
     ]);
   });
 
-  test('producers are read from the newest snapshot on, so without one at the recovery point the segments before it are read for them', () => {
+  test('cover earlier segments if the producer snapshot at the recovery point is missing', () => {
     const disk = newTestDisk();
     fourSegments(disk);
     disk.files = deleteFile(disk.files, `orders-0/${name(10, 'snapshot')}`);

@@ -6,8 +6,8 @@ import { OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES } from './segment-index.ts';
 import type { Segment } from './segment.ts';
 
 /**
- * What a start reads of a log dir, file by file, is what Kafka's start reads: it is in the page cache afterwards, the rest stays on the device until
- * somebody asks for it. The state itself has all bytes at hand (`ProcessStart`); these effects say which of them a real broker would have looked at.
+ * Emits a startup read of an entire file. The bytes are already in `ProcessStart`, so these effects only model what a
+ * real broker would load into the page cache.
  */
 export function readWhole(files: FileTree, path: string, scope: Pick<LogScope, 'effects'>): void {
   readPart({ path, position: 0, sizeBytes: mapGet(files, path)?.dataEnd ?? 0 }, scope);
@@ -22,8 +22,8 @@ function readPart(
 }
 
 /**
- * Where a log ends is found from the last entry of its last offset index on (LogSegment.readNextOffset). Both its indexes are opened, to be given their full
- * size, and an index that is opened reads its last entry.
+ * Emits the reads that find the log end: the `.log` from its last offset index entry (LogSegment.readNextOffset), and
+ * the last entry of each index, which Kafka reads on opening it.
  */
 export function readEnd({ paths, sizeBytes, offsetIndex, timeIndex }: Segment, scope: Pick<LogScope, 'effects'>): void {
   const lastEntry = arrayGet(offsetIndex, offsetIndex.length - 1);

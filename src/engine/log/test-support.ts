@@ -11,7 +11,7 @@ import { resolveLogConfig, type ConfigTexts, type LogConfig } from './log-config
 import type { LogState } from './log-state.ts';
 import { appendAsFollower, appendAsLeader, type AppendInfo } from './append.ts';
 
-/** A scope whose effects are performed on a tree of files when asked: what a machine's page cache would show. */
+/** A log scope and a file tree. `perform` applies the scope's effects to the tree. */
 export interface TestDisk {
   readonly scope: LogScope & { readonly effects: DiskEffect[]; readonly context: { nowMs: number } };
   files: FileTree;
@@ -58,7 +58,7 @@ export function newTestLog(disk: TestDisk, overrides: ConfigTexts = {}): LogStat
   return createLog({ topic: 'orders', partition: 0, logId: 1, config: testConfig(overrides) }, disk.scope);
 }
 
-/** The log that a start finds in the disk's files. */
+/** Loads the log from the disk's files, as at startup. */
 export function reload(
   disk: TestDisk,
   start: {
@@ -101,7 +101,7 @@ export function testBatch(batch: TestBatch = {}): Uint8Array {
   return buildBatch(records, batch, (sizeBytes) => new Uint8Array(sizeBytes));
 }
 
-/** Appends one batch as leader and expects it to be taken. */
+/** Appends one batch as the leader and throws if it is rejected. */
 export function appended(
   log: LogState,
   batch: TestBatch,
@@ -113,7 +113,7 @@ export function appended(
   return result;
 }
 
-/** Appends batches as a follower, in one set, and expects them to be taken. */
+/** Appends batches as a follower in one set and throws if they are rejected. */
 export function copied(log: LogState, batches: readonly Uint8Array[], disk: TestDisk): LogState {
   const result = appendAsFollower(log, batches, disk.scope);
   if (result.error !== null) throw new Error(`${result.error}: ${result.message}`);

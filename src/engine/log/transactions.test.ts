@@ -32,7 +32,7 @@ interface Written {
   log: LogState;
 }
 
-/** A leader's log to which producers write by short calls. */
+/** Returns a leader's log for the transaction helpers below. */
 function newWritten(configs: Readonly<Record<string, string>> = {}): Written {
   const disk = newTestDisk();
   return { disk, log: newTestLog(disk, configs) };
@@ -101,7 +101,7 @@ function abortedFrom(log: LogState, startOffset: number): readonly (readonly [nu
 }
 
 describe('the last stable offset', () => {
-  test('is the high watermark without transactions, the start of the earliest open one else', () => {
+  test('is the start of the earliest open transaction, or else the high watermark', () => {
     const written = newWritten();
     plain(written);
     expect(lastStableOffset(updateHighWatermark(written.log, 1))).toBe(1);
@@ -117,7 +117,7 @@ describe('the last stable offset', () => {
     expect(lastStableOffset(written.log)).toBe(5);
   });
 
-  test('a decided transaction holds it back until its marker is below the high watermark', () => {
+  test('stays at a completed transaction until its marker is below the high watermark', () => {
     const written = newWritten();
     data(written, 7);
     commitAll(written);
@@ -128,7 +128,7 @@ describe('the last stable offset', () => {
     expect(lastStableOffset(updateHighWatermark(written.log, 2))).toBe(2);
   });
 
-  test('never lies below the log start', () => {
+  test('is never below the log start', () => {
     const written = newWritten();
     data(written, 7, 3);
     commitAll(written);
@@ -136,7 +136,7 @@ describe('the last stable offset', () => {
     expect([raised.logStartOffset, lastStableOffset(raised)]).toEqual([2, 2]);
   });
 
-  test('a marker without data before it decides nothing', () => {
+  test('ignores a marker with no preceding data', () => {
     const written = newWritten();
     end(written, 7, 'ABORT');
     commitAll(written);
@@ -149,7 +149,7 @@ describe('the last stable offset', () => {
 });
 
 describe('the transaction index', () => {
-  test('names aborted transactions only, with what was stable then', () => {
+  test('lists only aborted transactions, with the last stable offset at the time', () => {
     const written = newWritten();
     data(written, 7);
     data(written, 8);
@@ -166,7 +166,7 @@ describe('the transaction index', () => {
     ]);
   });
 
-  test('of a follower that gets data and markers in one set counts all transactions of the set as begun', () => {
+  test('treats all transactions in one follower append as already started', () => {
     const disk = newTestDisk();
     const txn = { producerEpoch: 0, baseSequence: 0, isTransactional: true };
     const set = [
@@ -181,7 +181,7 @@ describe('the transaction index', () => {
     expect(lastStableOffset(updateHighWatermark(together, 4))).toBe(3);
   });
 
-  test('is cut with the log, and a cut marker leaves its transaction open again', () => {
+  test('is truncated with the log, which reopens a transaction whose marker is removed', () => {
     const written = newWritten();
     data(written, 7);
     end(written, 7, 'ABORT');
@@ -194,7 +194,7 @@ describe('the transaction index', () => {
     expect(lastStableOffset(updateHighWatermark(log, 3))).toBeLessThanOrEqual(2);
   });
 
-  test('a read_committed reader is told of those it meets, across segments', () => {
+  test('gives a read_committed read its aborted transactions across segments', () => {
     const written = newWritten({ 'segment.bytes': '200' });
     data(written, 7);
     data(written, 8);
@@ -208,7 +208,7 @@ describe('the transaction index', () => {
     expect([0, 1, 3, 4].map((offset) => abortedFrom(written.log, offset))).toEqual([[[7, 0]], [[7, 0]], [[7, 0]], []]);
   });
 
-  test('the cleaner is told of none that ended below the log start', () => {
+  test('omits transactions that ended below the log start for the cleaner', () => {
     const written = newWritten();
     for (const producerId of [7, 8]) {
       data(written, producerId);
@@ -222,7 +222,7 @@ describe('the transaction index', () => {
     ]);
   });
 
-  test('goes with its segment', () => {
+  test('is emptied when its segment is fully truncated', () => {
     const written = newWritten({ 'file.delete.delay.ms': '1000' });
     data(written, 7);
     end(written, 7, 'ABORT');
@@ -232,13 +232,13 @@ describe('the transaction index', () => {
   });
 });
 
-describe('what a leader refuses of transactions', () => {
+describe('transaction validation', () => {
   const refusal = (written: Written, batch: Uint8Array, origin: 'client' | 'coordinator') => {
     const result = appendAsLeader(written.log, [batch], { leaderEpoch: 0, origin }, written.disk.scope);
     return result.error === null ? null : [result.error, result.message];
   };
 
-  test('a marker of an older coordinator, of an older producer epoch, and data outside the open transaction', () => {
+  test('a leader rejects markers with an older coordinator or producer epoch, and data outside an open transaction', () => {
     const written = newWritten();
     data(written, 7);
     end(written, 7, 'COMMIT');
@@ -275,7 +275,7 @@ describe('what a leader refuses of transactions', () => {
     ]);
   });
 
-  test('a follower takes what its leader took', () => {
+  test('a follower accepts a marker with an older epoch', () => {
     const written = newWritten();
     data(written, 7);
     const old = appendAsFollower(
@@ -288,24 +288,21 @@ describe('what a leader refuses of transactions', () => {
 });
 
 describe('after a restart', () => {
-  test.each([true, false])(
-    'open transactions are open again and decided ones stay decided (clean stop: %s)',
-    (cleanShutdown) => {
-      const written = newWritten();
-      data(written, 7);
-      end(written, 7, 'ABORT');
-      data(written, 8);
-      if (cleanShutdown) closeLog(written.log, written.disk.scope);
-      perform(written.disk);
-      const { log } = reload(written.disk, { cleanShutdown, recoveryPoint: cleanShutdown ? 3 : 0 });
-      expect(log.producers.transactions.ongoing).toEqual([{ producerId: 8, firstOffset: 2, lastOffset: null }]);
-      expect(lastStableOffset(updateHighWatermark(log, 3))).toBe(2);
-      expect(log.active.txnIndex).toEqual([{ producerId: 7, firstOffset: 0, lastOffset: 1, lastStableOffset: 2 }]);
-      expect(log.producers.producers.find((entry) => entry.producerId === 8)?.currentTxnFirstOffset).toBe(2);
-    },
-  );
+  test.each([true, false])('restores open and completed transactions (clean shutdown: %s)', (cleanShutdown) => {
+    const written = newWritten();
+    data(written, 7);
+    end(written, 7, 'ABORT');
+    data(written, 8);
+    if (cleanShutdown) closeLog(written.log, written.disk.scope);
+    perform(written.disk);
+    const { log } = reload(written.disk, { cleanShutdown, recoveryPoint: cleanShutdown ? 3 : 0 });
+    expect(log.producers.transactions.ongoing).toEqual([{ producerId: 8, firstOffset: 2, lastOffset: null }]);
+    expect(lastStableOffset(updateHighWatermark(log, 3))).toBe(2);
+    expect(log.active.txnIndex).toEqual([{ producerId: 7, firstOffset: 0, lastOffset: 1, lastStableOffset: 2 }]);
+    expect(log.producers.producers.find((entry) => entry.producerId === 8)?.currentTxnFirstOffset).toBe(2);
+  });
 
-  test('a transaction index of another version keeps the broker from starting, one below its base is made anew', () => {
+  test('fails on an unknown transaction index version and rebuilds an index with an entry below its base', () => {
     const written = newWritten();
     data(written, 7);
     end(written, 7, 'ABORT');
@@ -338,7 +335,7 @@ describe('after a restart', () => {
   });
 });
 
-test('a truncation to the high watermark leaves the last stable offset there: what was decided before it stays decided', () => {
+test('truncating to the high watermark keeps earlier transactions complete', () => {
   const written = newWritten();
   data(written, 7);
   end(written, 7, 'COMMIT');
@@ -350,7 +347,7 @@ test('a truncation to the high watermark leaves the last stable offset there: wh
   expect([cut.highWatermark, lastStableOffset(cut)]).toEqual([3, 3]);
 });
 
-test('a transaction that a cut left open holds nothing back when the cleaner had taken its records and none come behind them', () => {
+test('a transaction reopened by truncation holds nothing back if compaction removed its records and none follow', () => {
   const written = newWritten({ 'cleanup.policy': 'compact', 'segment.bytes': '400' });
   const { disk } = written;
   plain(written);

@@ -16,16 +16,22 @@ export interface CompletedTxn {
   readonly isAborted: boolean;
 }
 
-/** ProducerStateManager's ongoingTxns and unreplicatedTxns, both ascending by first offset. Decided ones stay until the high watermark is above their marker. */
+/**
+ * ProducerStateManager's ongoingTxns and unreplicatedTxns, sorted by first offset. A completed transaction stays until
+ * the high watermark passes its marker.
+ */
 export interface Transactions {
   readonly ongoing: readonly TxnMetadata[];
   readonly unreplicated: readonly TxnMetadata[];
 }
 
-/** The one value of a log without transactions, so that asking whether there are any costs one comparison. */
+/** A shared empty value, so that checking for transactions is one comparison. */
 export const NO_TRANSACTIONS: Transactions = { ongoing: [], unreplicated: [] };
 
-/** Where the earliest transaction begins that is open, or decided by a marker not yet below the high watermark; null if there is none. */
+/**
+ * Returns the first offset of the earliest transaction that is open or whose marker is not below the high watermark, or
+ * null.
+ */
 export function firstUnstableOffset(transactions: Transactions): Offset | null {
   const open = transactions.ongoing[0]?.firstOffset ?? null;
   const unreplicated = transactions.unreplicated[0]?.firstOffset ?? null;
@@ -44,14 +50,14 @@ export function startTransaction(
   };
 }
 
-/** The transaction is decided; it is unreplicated until `dropReplicated` of an offset above its marker. */
+/** Moves a transaction from ongoing to unreplicated, where it stays until `dropReplicated` passes its marker. */
 export function completeTransaction(transactions: Transactions, completed: CompletedTxn): Transactions {
   const { producerId, firstOffset, lastOffset } = completed;
   const ongoing = transactions.ongoing.filter((txn) => txn.firstOffset !== firstOffset);
   return { ongoing, unreplicated: insert(transactions.unreplicated, { producerId, firstOffset, lastOffset }) };
 }
 
-/** Without the decided transactions whose marker lies below `offset` (high watermark, log start). The same value when there are none. */
+/** Removes the completed transactions whose marker is below `offset`. Returns the same value if there are none. */
 export function dropReplicated(transactions: Transactions, offset: Offset): Transactions {
   if (transactions.unreplicated.length === 0) return transactions;
   const unreplicated = transactions.unreplicated.filter((txn) => txn.lastOffset === null || txn.lastOffset >= offset);
@@ -61,7 +67,10 @@ export function dropReplicated(transactions: Transactions, offset: Offset): Tran
     : { ongoing: transactions.ongoing, unreplicated };
 }
 
-/** What the transaction index notes of an aborted transaction, while it still counts as open (ProducerStateManager.lastStableOffset). */
+/**
+ * Builds the index entry for an aborted transaction that is still listed as ongoing
+ * (ProducerStateManager.lastStableOffset).
+ */
 export function abortedTxn(transactions: Transactions, completed: CompletedTxn): AbortedTxn {
   const { producerId, firstOffset, lastOffset } = completed;
   const other = transactions.ongoing.find((txn) => txn.producerId !== producerId);

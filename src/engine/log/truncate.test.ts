@@ -36,7 +36,7 @@ const names = (disk: TestDisk): string[] =>
   listPaths(disk.files, 'orders-0/').map((path) => path.slice('orders-0/'.length));
 
 describe('truncateTo', () => {
-  test('at a batch boundary the log ends there, in memory and on disk', () => {
+  test('ends the log at a batch boundary, in memory and on disk', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [5, 5, 5]);
     const { log: cut, truncated } = truncateTo(log, 10, disk.scope);
@@ -44,13 +44,13 @@ describe('truncateTo', () => {
     expect([truncated, cut.logEndOffset, cut.highWatermark, cut.recoveryPoint]).toEqual([true, 10, 10, 0]);
     expect(fileSize(disk, 'orders-0/00000000000000000000.log')).toBe(cut.active.sizeBytes);
     expect(fileBytes(disk, 'orders-0/00000000000000000010.snapshot')?.length).toBe(10);
-    // A longer log, which shares what is left, is as it was.
+    // The earlier version, which shares the remaining batches, is unchanged.
     expect(readLog(log, { startOffset: 12, maxBytes: 9999, upperBound: 15, minOneMessage: true })).toMatchObject({
       error: null,
     });
   });
 
-  test('inside a batch the whole batch goes, yet the end is exactly the target', () => {
+  test('removes an entire batch that contains the target but ends the log exactly at the target', () => {
     const disk = newTestDisk();
     const cut = truncateTo(logOf(disk, [5, 5, 5]), 12, disk.scope).log;
     expect([cut.logEndOffset, cut.highWatermark, cut.active.batches.length]).toEqual([12, 12, 2]);
@@ -60,7 +60,7 @@ describe('truncateTo', () => {
     expect(read.error === null && read.batches.map(baseOffset)).toEqual([12]);
   });
 
-  test('at or beyond the end only epochs without a record go', () => {
+  test('drops only empty epochs for a target at or beyond the log end', () => {
     const disk = newTestDisk();
     const led = assignEpoch(logOf(disk, [2]), 3, 2, disk.scope);
     expect(led.leaderEpochs).toEqual([
@@ -75,7 +75,7 @@ describe('truncateTo', () => {
     );
   });
 
-  test('segments above the target go to .deleted, the one that holds it becomes active at full index size', () => {
+  test("deletes later segments and reactivates the target's segment with full-size indexes", () => {
     const disk = newTestDisk();
     const size = testBatch().length;
     const log = logOf(disk, [1, 1, 1, 1, 1, 1], { 'segment.bytes': String(2 * size), 'file.delete.delay.ms': '1000' });
@@ -96,7 +96,7 @@ describe('truncateTo', () => {
     expect(names(disk).filter((name) => name.endsWith('.deleted'))).toEqual([]);
   });
 
-  test('below the first segment the log is wiped and restarts at the target', () => {
+  test('empties the log and restarts at a target below the first segment', () => {
     const disk = newTestDisk();
     const wiped = truncateTo(truncateFully(logOf(disk, [3]), { startAt: 20 }, disk.scope), 10, disk.scope).log;
     expect([wiped.logStartOffset, wiped.logEndOffset, wiped.highWatermark, wiped.leaderEpochs]).toEqual([
@@ -107,7 +107,7 @@ describe('truncateTo', () => {
     ]);
   });
 
-  test('index entries at or above the target go, and the largest timestamp is found again', () => {
+  test('removes index entries from the target on and recomputes the maximum timestamp', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'index.interval.bytes': '0' });
     for (const timestampMs of [10, 40, 30, 50]) log = appended(log, { timestampMs }, disk).log;
@@ -123,7 +123,7 @@ describe('truncateTo', () => {
     ]);
   });
 
-  test('bytes since the last index entry are counted anew after a cut', () => {
+  test('resets the byte count since the last index entry', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'index.interval.bytes': String(2 * testBatch().length) });
     for (let i = 0; i < 4; i++) log = appended(log, {}, disk).log;
@@ -135,14 +135,14 @@ describe('truncateTo', () => {
     expect(indexed).toEqual([[], [], [], [6]]);
   });
 
-  test('a snapshot at or below the log start goes with a truncation', () => {
+  test('deletes snapshots at or below the log start', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [1, 1, 1, 1], { 'segment.bytes': String(testBatch().length) });
     const raised = incrementLogStartOffset(log, 2, disk.scope).log;
     expect(truncateTo(raised, 3, disk.scope).log.producers.snapshots.map((snapshot) => snapshot.offset)).toEqual([3]);
   });
 
-  test('a flush under way no longer raises the recovery point beyond the cut', () => {
+  test('stops a pending flush from advancing the recovery point beyond the target', () => {
     const disk = newTestDisk();
     let log = flushLog(logOf(disk, [5, 5]), disk.scope);
     const flushes = perform(disk).flatMap((effect) => (effect.type === 'flush' ? [effect.operation] : []));
@@ -151,7 +151,7 @@ describe('truncateTo', () => {
     expect([log.logEndOffset, log.recoveryPoint]).toEqual([10, 5]);
   });
 
-  test('producers go back to what they were at the target', () => {
+  test('restores the producer state as of the target', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, {
       'segment.bytes': String(2 * testBatch({ producerId: 7, producerEpoch: 0, baseSequence: 0 }).length),
@@ -170,7 +170,7 @@ describe('truncateTo', () => {
 });
 
 describe('truncateFully', () => {
-  test('leaves one empty segment at the start, its index files not yet made', () => {
+  test('leaves one empty segment with no index files', () => {
     const disk = newTestDisk();
     const log = truncateFully(logOf(disk, [3, 3]), { startAt: 100 }, disk.scope);
     perform(disk);

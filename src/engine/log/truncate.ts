@@ -20,20 +20,20 @@ import { retireSegments, retireSegmentSnapshots } from './retire.ts';
 import { createSegment, truncateSegment } from './segment.ts';
 import { NO_TRANSACTIONS } from './transactions.ts';
 
-/** `truncated` is false when the log ended at or below the target already. */
+/** `truncated` is false if the log already ended at or below the target. */
 export interface Truncation {
   readonly log: LogState;
   readonly truncated: boolean;
 }
 
 /**
- * Removes everything from `target` on (UnifiedLog.truncateTo). Batches go whole: one that straddles the target is removed too, and
- * the log's end is still exactly `target`. Below the first segment the whole log is wiped and restarts at the target.
- * The caller checkpoints the recovery points afterwards (LogManager.truncateTo).
+ * Removes everything from `target` on (UnifiedLog.truncateTo). A batch that straddles the target is removed entirely,
+ * but the log end is still exactly `target`. A target below the first segment empties the log. The caller then
+ * checkpoints the recovery points (LogManager.truncateTo).
  */
 export function truncateTo(log: LogState, target: Offset, scope: LogScope): Truncation {
   assert(target >= 0, `an offset of 0 or more to truncate to, got ${target}`);
-  // A leader that was deposed before it wrote a record leaves an epoch at its end; it must go even when no record does.
+  // A leader that wrote no records leaves an epoch at the log end, which must still be dropped.
   if (target >= log.logEndOffset) return { log: dropEpochsBeyondEnd(log, scope), truncated: false };
   const first = arrayGet(log.rolled, 0) ?? log.active;
   if (first.baseOffset > target) return { log: truncateFully(log, { startAt: target }, scope), truncated: true };
@@ -60,7 +60,8 @@ export function truncateTo(log: LogState, target: Offset, scope: LogScope): Trun
   };
   const producers = rebuildProducers(started.producers, goal, scope);
   const settled = updateHighWatermark({ ...started, producers }, log.highWatermark);
-  // What was rebuilt has to hear of the high watermark, also where that is the old one: Kafka says it with the next append or fetch.
+  // The rebuilt producer state needs the high watermark even if it is unchanged. Kafka passes it on the next append or
+  // fetch.
   const hears = producers.transactions !== NO_TRANSACTIONS;
   return {
     log: hears ? { ...settled, producers: onHighWatermarkUpdated(settled.producers, settled.highWatermark) } : settled,
@@ -81,7 +82,7 @@ function cutSegments(
   });
 }
 
-/** A new end; what was or will be flushed beyond it no longer counts. */
+/** Returns the new log end, with the recovery point and pending flushes capped at it. */
 function endAt(log: LogState, target: Offset): Pick<LogState, 'logEndOffset' | 'recoveryPoint' | 'pendingFlushes'> {
   return {
     logEndOffset: target,
@@ -93,7 +94,10 @@ function endAt(log: LogState, target: Offset): Pick<LogState, 'logEndOffset' | '
   };
 }
 
-/** Deletes all segments and starts an empty one at `startAt` (UnifiedLog.truncateFullyAndStartAt); `logStartOffset` is the same unless given. */
+/**
+ * Deletes all segments and starts an empty one at `startAt`, which is also the default `logStartOffset`
+ * (UnifiedLog.truncateFullyAndStartAt).
+ */
 export function truncateFully(
   log: LogState,
   target: { readonly startAt: Offset; readonly logStartOffset?: Offset },

@@ -2,7 +2,10 @@ import { assert } from '../kernel/assert.ts';
 import type { Offset } from '../kernel/units.ts';
 import { readInt16, readInt64, writeInt16, writeInt64 } from './big-endian.ts';
 
-/** AbortedTxn: 34 bytes of a `.txnindex`. `lastOffset` is the abort marker's; below `lastStableOffset` all was decided at that moment. */
+/**
+ * A 34-byte `.txnindex` entry (AbortedTxn). `lastOffset` is the abort marker's offset, and `lastStableOffset` the value
+ * when it was written.
+ */
 export interface AbortedTxn {
   readonly producerId: number;
   readonly firstOffset: Offset;
@@ -16,7 +19,7 @@ export type TxnIndex = readonly AbortedTxn[] | null;
 export const ABORTED_TXN_BYTES = 34;
 const VERSION = 0;
 
-/** A version with the entry at its end (TransactionIndex.append). */
+/** Returns the index with the entry appended (TransactionIndex.append). */
 export function appendAbortedTxn(index: TxnIndex, txn: AbortedTxn): readonly AbortedTxn[] {
   const entries = index ?? [];
   assert(
@@ -26,15 +29,15 @@ export function appendAbortedTxn(index: TxnIndex, txn: AbortedTxn): readonly Abo
   return [...entries, txn];
 }
 
-/** Without the entries from the first one on that ends at `offset` or later. */
+/** Removes the entries that end at or after `offset`. */
 export function truncateTxnIndex(index: TxnIndex, offset: Offset): TxnIndex {
   const first = index?.findIndex((txn) => txn.lastOffset >= offset) ?? -1;
   return index === null || first < 0 ? index : index.slice(0, first);
 }
 
 /**
- * Aborted transactions that have records in [fetchOffset, upperBound), and whether later segments need not be asked, as everything
- * below the bound was decided by then (TransactionIndex.collectAbortedTxns).
+ * Returns the aborted transactions with records in [fetchOffset, upperBound). `isComplete` is true if later segments
+ * cannot add any (TransactionIndex.collectAbortedTxns).
  */
 export function collectAbortedTxns(
   index: TxnIndex,
@@ -48,7 +51,7 @@ export function collectAbortedTxns(
   return { aborted, isComplete: false };
 }
 
-/** The whole `.txnindex`, or the bytes that an append of these entries adds. */
+/** Encodes entries for a `.txnindex`. */
 export function encodeTxnIndex(entries: readonly AbortedTxn[]): Uint8Array {
   const bytes = new Uint8Array(entries.length * ABORTED_TXN_BYTES);
   entries.forEach((txn, i) => {
@@ -62,12 +65,15 @@ export function encodeTxnIndex(entries: readonly AbortedTxn[]): Uint8Array {
   return bytes;
 }
 
-/** `corrupt`: the index is made anew from the `.log` (CorruptIndexException); `unknown version`: Kafka gives up (KafkaException). */
+/**
+ * `corrupt` means that the index must be rebuilt (CorruptIndexException), and `unknown version` is fatal
+ * (KafkaException).
+ */
 export type TxnIndexRead =
   | { readonly ok: true; readonly entries: readonly AbortedTxn[] }
   | { readonly ok: false; readonly reason: 'corrupt' | 'unknown version'; readonly message: string };
 
-/** Reads a `.txnindex` and checks it as a start does (TransactionIndex.sanityCheck). An entry cut short at the end is left out. */
+/** Decodes and checks a `.txnindex` (TransactionIndex.sanityCheck). A partial entry at the end is ignored. */
 export function decodeTxnIndex(
   bytes: Uint8Array,
   file: { readonly path: string; readonly baseOffset: Offset },

@@ -26,7 +26,7 @@ import { cleanLog } from './clean-log.ts';
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 const COMPACT = { 'cleanup.policy': 'compact', 'delete.retention.ms': '1000' };
 
-/** `['a', '1']` puts, `['a', null]` deletes, `[null, '1']` has no key. */
+/** A key and value. A null value is a tombstone, and a null key makes a keyless record. */
 type Put = readonly [key: string | null, value: string | null];
 
 function batchOf(puts: readonly Put[], fields: BatchFields, nowMs = TEST_NOW_MS): Uint8Array {
@@ -45,7 +45,7 @@ function append(log: LogState, batch: Uint8Array, disk: TestDisk): LogState {
   return updateHighWatermark(result.log, result.log.logEndOffset);
 }
 
-/** Each list is a batch; `'roll'` begins a new segment. */
+/** Builds a log with one batch per list. `'roll'` starts a new segment. */
 function logOf(
   disk: TestDisk,
   batches: readonly (readonly Put[] | 'roll')[],
@@ -72,7 +72,7 @@ function clean(
   return cleaned;
 }
 
-/** `0:a=1`, `2:b=` for a tombstone. */
+/** Returns the records as text, such as `0:a=1`, or `2:b=` for a tombstone. */
 function content(log: LogState): readonly string[] {
   return batchesBetween(log, 0, log.logEndOffset).flatMap((batch) => {
     if (isControlBatch(batch)) return [];
@@ -87,8 +87,8 @@ function content(log: LogState): readonly string[] {
 
 const bases = (log: LogState): number[] => segmentList(log).map((segment) => segment.baseOffset);
 
-describe('what stays', () => {
-  test('the newest of each key below the active segment, at its offset; records without a key go', () => {
+describe('compaction', () => {
+  test('keeps the latest record of each key at its offset and drops keyless records, except in the active segment', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [
       [
@@ -115,7 +115,7 @@ describe('what stays', () => {
     expect(content(reload(disk, { cleanShutdown: false, configs: COMPACT }).log)).toEqual(content(cleaned));
   });
 
-  test('what is younger than min.compaction.lag.ms, or above the last stable offset, is not touched', () => {
+  test('skips segments within min.compaction.lag.ms or above the last stable offset', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [[['a', '1']], [['a', '2']], 'roll', [['a', '3']], [['a', '4']], 'roll', [['z', '1']]], {
       ...COMPACT,
@@ -137,11 +137,11 @@ describe('what stays', () => {
     );
     open = rollSegment(open, 0, disk.scope);
     expect(lastStableOffset(open)).toBe(5);
-    // The segment of the last stable offset begins at 4.
+    // The segment that holds the last stable offset starts at 4.
     expect(cleanableOf(open, null, TEST_NOW_MS + 600).firstUncleanableOffset).toBe(4);
   });
 
-  test('a record above the high watermark takes nothing with it: it may yet be cut, and the older one of its key is committed', () => {
+  test('does not let an uncommitted record supersede a committed one', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [
       [['a', 'x0']],
@@ -182,7 +182,7 @@ describe('what stays', () => {
       allocate,
     );
 
-  test('an aborted record is no newest one, also where its marker lies in a later segment', () => {
+  test('does not let an aborted record supersede another, even if its marker is in a later segment', () => {
     const disk = newTestDisk();
     let log = logOf(disk, [[['a', '0']], [['k', 'committed']]]);
     log = rollSegment(append(log, inTransaction('k', 'aborted', 2, 0), disk), 0, disk.scope);
@@ -192,7 +192,7 @@ describe('what stays', () => {
     expect(content(cleaned.log).some((text) => text.includes('=aborted'))).toBe(false);
   });
 
-  test('a transaction that began in one group of segments is still aborted in the next', () => {
+  test('tracks an aborted transaction across segment groups', () => {
     const disk = newTestDisk();
     const sizeBytes = batchOf([['a', '0']], { baseOffset: 0, partitionLeaderEpoch: 0 }).length;
     let log = newTestLog(disk, { ...COMPACT, 'segment.bytes': String(2 * sizeBytes + 10) });
@@ -214,14 +214,14 @@ describe('what stays', () => {
     expect(left).toContain('3:c=1');
   });
 
-  test('a checkpoint outside the log is known as such, also when the log has grown past it again', () => {
+  test('flags a cleaner checkpoint that is outside the log', () => {
     const disk = newTestDisk();
     const short = logOf(disk, [[['k', '0']], [['k', '1']]]);
     expect(cleanableOf(short, 6, TEST_NOW_MS)).toMatchObject({ firstDirtyOffset: 0, isOutOfRange: true });
     expect(cleanableOf(short, 1, TEST_NOW_MS)).toMatchObject({ firstDirtyOffset: 1, isOutOfRange: false });
   });
 
-  test('a tombstone outlives the first cleaning with a horizon, and goes with the next one after it', () => {
+  test('gives a tombstone a delete horizon on the first pass and removes it once that has passed', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [[['a', '1']], [['a', null]], 'roll', [['z', '1']]]);
     const first = clean(log, disk);
@@ -235,7 +235,7 @@ describe('what stays', () => {
     expect(content(reload(disk, { cleanShutdown: false, configs: COMPACT }).log)).toEqual(['2:z=1']);
   });
 
-  test('an aborted transaction goes at once; its marker only after its horizon; the last batch of a producer stays, empty', () => {
+  test("removes aborted records at once, their marker after its horizon, and keeps a producer's last batch header", () => {
     const disk = newTestDisk();
     const txn = { producerId: 7, producerEpoch: 0, isTransactional: true, partitionLeaderEpoch: 0 };
     let log = logOf(disk, [[['a', '1']]]);
@@ -256,7 +256,7 @@ describe('what stays', () => {
       [false, 0],
       [true, 1],
     ]);
-    // Once its producer is forgotten, the empty batch goes, and with the next cleaning the marker gets its horizon.
+    // Once the producer has expired, the empty batch is removed, and the next pass gives the marker a delete horizon.
     const forgotten: LogState = { ...first, producers: { ...first.producers, producers: [] } };
     const second = clean(clean(forgotten, disk).log, disk).log;
     expect(batchesBetween(second, 1, 3).map((batch) => [isControlBatch(batch), hasDeleteHorizon(batch)])).toEqual([
@@ -266,7 +266,7 @@ describe('what stays', () => {
     expect(batchesBetween(clean(second, disk).log, 1, 3)).toEqual([]);
   });
 
-  test('compressed batches are opened, filtered and written anew by the same codec', () => {
+  test('recompresses filtered batches with their original codec', () => {
     const disk = newTestDisk();
     const scope = { ...disk.scope, context: { ...disk.scope.context, codecs } };
     const compressing: TestDisk = { scope, files: disk.files };
@@ -294,8 +294,8 @@ describe('what stays', () => {
   });
 });
 
-describe('how much', () => {
-  test('due by the dirty share, or by what is overdue', () => {
+describe('compaction scheduling and limits', () => {
+  test('selects a log by its dirty ratio or by max.compaction.lag.ms', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [[['a', '1']], 'roll', [['b', '1']], 'roll', [['c', '1']]], {
       ...COMPACT,
@@ -309,11 +309,11 @@ describe('how much', () => {
     ]);
     expect(isDue(log, cleanableOf(log, 1, TEST_NOW_MS + 60_001))).toBe(true);
     expect(isDue(log, cleanableOf(log, 2, TEST_NOW_MS + 60_001))).toBe(false);
-    // A checkpoint beyond the log, or below its start, says nothing.
+    // A checkpoint outside the log's range is ignored.
     expect(cleanableOf(log, 99, TEST_NOW_MS).firstDirtyOffset).toBe(0);
   });
 
-  test('a map with room for two keys ends there, and the next cleaning goes on', () => {
+  test('stops when the offset map is full and resumes in the next pass', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [[['a', '1']], [['b', '1']], [['a', '2']], [['b', '2']], 'roll', [['z', '1']]]);
     const small = { ...CLEANER_DEFAULTS, dedupeBufferBytes: 72, loadFactor: 0.9 };
@@ -323,7 +323,7 @@ describe('how much', () => {
     expect([second.endOffset, content(second.log)]).toEqual([4, ['2:a=2', '3:b=2', '4:z=1']]);
   });
 
-  test('small neighbours become one segment, up to segment.bytes', () => {
+  test('merges small adjacent segments up to segment.bytes', () => {
     const disk = newTestDisk();
     const one = batchOf([['k0', '1']], {}).length;
     const log = logOf(disk, [[['k0', '1']], 'roll', [['k1', '1']], 'roll', [['k2', '1']], 'roll', [['k3', '1']]], {
@@ -335,7 +335,7 @@ describe('how much', () => {
   });
 });
 
-describe('at any moment', () => {
+describe('compaction safety', () => {
   const puts = fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd'), fc.option(fc.constantFrom('1', '2', '3'))), {
     minLength: 1,
     maxLength: 4,
@@ -344,7 +344,7 @@ describe('at any moment', () => {
     fc.oneof({ weight: 4, arbitrary: puts }, { weight: 1, arbitrary: fc.constant('roll' as const) }),
     { minLength: 1, maxLength: 20 },
   );
-  /** What a reader from the start ends up knowing. */
+  /** Returns the key-value state that a consumer builds by reading the log from the start. */
   const known = (log: LogState): Readonly<Record<string, string>> => {
     const values = new Map<string, string>();
     for (const line of content(log)) {
@@ -355,7 +355,7 @@ describe('at any moment', () => {
     return Object.fromEntries([...values].sort(([a], [b]) => (a < b ? -1 : 1)));
   };
 
-  test('whatever is put, deleted, rolled and cleaned, a reader from the start learns the same as from a log never cleaned', () => {
+  test('yields the same key-value state as an uncompacted log for any writes, rolls and passes', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(plan, fc.constantFrom(0, 500, 2000)), { minLength: 1, maxLength: 4 }), (rounds) => {
         const disk = newTestDisk();
@@ -386,7 +386,7 @@ describe('at any moment', () => {
     );
   });
 
-  test('a crash after any of its effects leaves a log that says the same', () => {
+  test('preserves the key-value state after a crash at any disk operation', () => {
     const disk = newTestDisk();
     const log = logOf(disk, [
       [

@@ -37,7 +37,7 @@ import {
 import { filterBatch, type CleanerStats, type RecordFilter } from './filter-batches.ts';
 import { newOffsetMap, putOffset, type OffsetMap } from './offset-map.ts';
 
-/** What a cleaning will do: which records are newer, and which segments become one. Nothing of it changes any more. */
+/** The immutable plan of a compaction pass: the offset map and the groups of segments to merge. */
 export interface CleaningPlan {
   readonly map: Readonly<OffsetMap>;
   /** One past the last offset that the map holds: the new first dirty offset. */
@@ -46,7 +46,7 @@ export interface CleaningPlan {
   readonly groups: readonly (readonly Offset[])[];
 }
 
-/** How much a cleaning has read and kept so far. */
+/** Running totals of a compaction pass. */
 export interface CleaningStats extends Readonly<CleanerStats> {
   readonly bytesBefore: number;
   readonly bytesAfter: number;
@@ -61,18 +61,18 @@ export const NO_CLEANING_STATS: CleaningStats = {
   bytesAfter: 0,
 };
 
-/** The segment that takes the place of a group, as `.cleaned` files. */
+/** The `.cleaned` segment that will replace a group. */
 export interface CleanedGroup {
   readonly segment: Segment;
   readonly bases: readonly Offset[];
   readonly stats: CleaningStats;
-  /** Transactions that the next group goes on with. */
+  /** The transaction state to carry into the next group. */
   readonly transactions: TransactionsUnderWay;
 }
 
 /**
- * First half of a cleaning (Cleaner.doClean): the newest offset of each key in the dirty part is mapped, and everything below the end of
- * that is divided into groups. Offsets never change; the active segment is never touched.
+ * Plans a pass (first half of Cleaner.doClean): maps each key in the dirty range to its latest offset, then groups the
+ * segments below the mapped end. The active segment is never included.
  */
 export function planCleaning(
   log: LogState,
@@ -86,7 +86,7 @@ export function planCleaning(
   return { map, endOffset, groups: groups.map((group) => group.map((segment) => segment.baseOffset)) };
 }
 
-/** All of a cleaning in one go, on a disk that is never late. */
+/** Runs a complete compaction pass without waiting for flushes. */
 export function cleanLog(
   log: LogState,
   cleanable: Cleanable,
@@ -105,7 +105,7 @@ export function cleanLog(
   return { log: next, endOffset: plan.endOffset, stats };
 }
 
-/** Pass one (Cleaner.buildOffsetMap): ends where the map is full. */
+/** Builds the offset map, stopping when it is full (Cleaner.buildOffsetMap). */
 function mapOffsets(
   log: LogState,
   { firstDirtyOffset, firstUncleanableOffset }: Cleanable,
@@ -131,7 +131,10 @@ function mapOffsets(
   return map;
 }
 
-/** False when the map is full, or when the batch cannot be opened: then nothing is cleaned (LogCleaningException). */
+/**
+ * Adds a batch's keys to the map. Returns false if the map is full, or if the batch is unreadable, which aborts the
+ * pass (LogCleaningException).
+ */
 function mapBatch(map: OffsetMap, batch: Uint8Array, from: Offset, scope: LogScope): boolean {
   const read = readRecords(batch, scope.context.codecs);
   if (!read.ok || batchError(batch) !== null) {
@@ -143,7 +146,7 @@ function mapBatch(map: OffsetMap, batch: Uint8Array, from: Offset, scope: LogSco
   return true;
 }
 
-/** Neighbours that fit together into one segment and its indexes (Cleaner.groupSegmentsBySize). */
+/** Groups adjacent segments that fit into one segment and its indexes (Cleaner.groupSegmentsBySize). */
 export function groupSegments(
   segments: readonly Segment[],
   { config }: Pick<LogState, 'config'>,
@@ -172,11 +175,11 @@ export interface CleaningPass {
   readonly plan: CleaningPlan;
   readonly stats: CleaningStats;
   readonly config: CleanerConfig;
-  /** As the group before left them. */
+  /** The transaction state after the previous group. */
   readonly transactions: TransactionsUnderWay;
 }
 
-/** Second half, for one group (Cleaner.cleanSegments): writes its `.cleaned` files, one set an io buffer, so that indexes are as sparse as Kafka's. */
+/** Writes one group's `.cleaned` files (Cleaner.cleanSegments), appending once per I/O buffer as Kafka does. */
 export function cleanGroup(log: LogState, bases: readonly Offset[], pass: CleaningPass, scope: LogScope): CleanedGroup {
   const group = segmentsAt(log, bases);
   const { records, kept, tombstones, unreadable } = pass.stats;
@@ -193,7 +196,7 @@ export function cleanGroup(log: LogState, bases: readonly Offset[], pass: Cleani
   };
 }
 
-/** The segments of a group; they are all there, as nothing but the cleaner takes rolled segments of a compacted log away without aborting it. */
+/** Returns a group's segments. They all still exist, because any other removal of a rolled segment aborts the pass. */
 function segmentsAt(log: LogState, bases: readonly Offset[]): readonly Segment[] {
   const rolled = arrayToList(log.rolled).filter((segment) => bases.includes(segment.baseOffset));
   assert(rolled.length === bases.length, `rolled segments ${bases.join(', ')} of ${log.dir}`);
@@ -283,14 +286,15 @@ function appendSet(segment: Segment, entries: readonly BatchEntry[], log: LogSta
   return appendToSegment(segment, set, log.config, scope);
 }
 
-/** Paths of the `.cleaned` files; they must be on the device before `replaceSegments`. */
+/** Returns the paths of the `.cleaned` files, which must be flushed before `replaceSegments`. */
 export function cleanedFiles({ segment }: CleanedGroup): readonly string[] {
   return filesOfSegment(segment);
 }
 
 /**
- * Puts a cleaned segment in the place of those it was made from (LocalLog.replaceSegments): renamed to `.swap`, the old ones to
- * `.deleted`, and only then to its name, so that a crash at any point leaves one or the other.
+ * Replaces a group with its cleaned segment (LocalLog.replaceSegments). The new files become `.swap`, the old ones
+ * `.deleted`, and only then do the new ones get their final names, so a crash leaves either the old or the new
+ * segments.
  */
 export function replaceSegments(log: LogState, cleaned: CleanedGroup, scope: LogScope): LogState {
   const { segment, bases } = cleaned;

@@ -9,18 +9,18 @@ import {
 } from '../log-state.ts';
 import { retentionTimestampMs, type Segment } from '../segment.ts';
 
-/** What there is to clean in a log (LogToClean). */
+/** The cleanable range of a log and its size (LogToClean). */
 export interface Cleanable {
   readonly firstDirtyOffset: Offset;
   /** Base offset of the segment where cleaning must end. */
   readonly firstUncleanableOffset: Offset;
-  /** The checkpoint is not within the log: it must be written anew (forceUpdateCheckpoint). */
+  /** True if the checkpoint is outside the log and must be rewritten (forceUpdateCheckpoint). */
   readonly isOutOfRange: boolean;
   readonly cleanBytes: number;
   readonly cleanableBytes: number;
-  /** cleanableBytes over both; 0 for an empty log. */
+  /** `cleanableBytes / (cleanBytes + cleanableBytes)`, or 0 for an empty log. */
   readonly dirtyRatio: number;
-  /** Something is older than `max.compaction.lag.ms`. */
+  /** True if a dirty segment is older than `max.compaction.lag.ms`. */
   readonly isOverdue: boolean;
 }
 
@@ -39,11 +39,14 @@ function sizeOf(segments: readonly Segment[]): number {
   return segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
 }
 
-/** LogCleanerManager.cleanableOffsets and calculateCleanableBytes. `checkpointed` is what `cleaner-offset-checkpoint` says; null if nothing. */
+/**
+ * Computes a log's cleanable range (LogCleanerManager.cleanableOffsets, calculateCleanableBytes). `checkpointed` is its
+ * entry in `cleaner-offset-checkpoint`, or null.
+ */
 export function cleanableOf(log: LogState, checkpointed: Offset | null, nowMs: EpochMs): Cleanable {
   const { config } = log;
   const known = checkpointed ?? log.logStartOffset;
-  // A checkpoint outside the log means that the log was cut or deleted behind its back.
+  // A checkpoint outside the log means that the log was truncated or its segments deleted since.
   const firstDirtyOffset = known < log.logStartOffset || known > log.logEndOffset ? log.logStartOffset : known;
   const dirty =
     log.active.baseOffset < firstDirtyOffset ? [] : segmentsBetween(log, firstDirtyOffset, log.active.baseOffset);
@@ -63,7 +66,7 @@ export function cleanableOf(log: LogState, checkpointed: Offset | null, nowMs: E
   );
   return {
     firstDirtyOffset,
-    // Whole segments only: what lies in the one that holds the limit is not looked at, as a record beyond the limit may yet be cut.
+    // The segment that holds the limit is excluded, because records beyond the limit may still be truncated.
     firstUncleanableOffset: end,
     isOutOfRange: known !== firstDirtyOffset,
     cleanBytes,
@@ -73,12 +76,12 @@ export function cleanableOf(log: LogState, checkpointed: Offset | null, nowMs: E
   };
 }
 
-/** The segment that holds an offset, or the active one beyond the rolled ones. */
+/** Returns the segment that holds an offset. */
 function firstSegmentFrom(log: LogState, offset: Offset): Segment {
   return segmentAt(log, Math.max(0, floorSegmentIndex(log, offset))) ?? log.active;
 }
 
-/** Whether a cleaning is due: dirty enough, or something overdue (LogCleanerManager.grabFilthiestCompactedLog). */
+/** Returns whether a log is dirty enough or overdue for compaction (LogCleanerManager.grabFilthiestCompactedLog). */
 export function isDue(log: LogState, cleanable: Cleanable): boolean {
   if (!log.config.compact || cleanable.cleanBytes + cleanable.cleanableBytes === 0) return false;
   return (

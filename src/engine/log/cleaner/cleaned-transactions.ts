@@ -3,23 +3,23 @@ import { isTransactional, lastOffset, producerId, recordCount } from '../../prot
 import type { AbortedTxn } from '../txn-index.ts';
 
 /**
- * Which transactions a pass through a log is in the middle of (CleanedTransactionMetadata). Batches of aborted ones go at once; a marker goes
- * once nothing of its transaction is left. Mutable: it lives within one pass.
+ * The mutable transaction state of one compaction pass (CleanedTransactionMetadata). Aborted batches are removed
+ * immediately, and a marker once its transaction has no records left.
  */
 export interface CleanedTransactions {
-  /** Not begun yet, by first offset. */
+  /** The aborted transactions not reached yet, ordered by first offset. */
   waiting: readonly AbortedTxn[];
   readonly aborted: Map<number, { readonly txn: AbortedTxn; observed: boolean }>;
   readonly committed: Set<number>;
-  /** What the transaction index of the cleaned segment must still list. */
+  /** The aborted transactions for the cleaned segment's transaction index. */
   readonly kept: AbortedTxn[];
 }
 
-/** What a pass carries from one group of segments to the next, as plain data. */
+/** The transaction state carried from one segment group to the next, as plain data. */
 export interface TransactionsUnderWay {
   readonly waiting: readonly AbortedTxn[];
   readonly aborted: readonly { readonly txn: AbortedTxn; readonly observed: boolean }[];
-  /** Producers of committed transactions whose marker has not come yet. */
+  /** The producers of committed transactions whose marker has not been reached. */
   readonly committed: readonly number[];
 }
 
@@ -38,12 +38,15 @@ export function transactionsUnderWay({ waiting, aborted, committed }: CleanedTra
   return { waiting, aborted: [...aborted.values()], committed: [...committed] };
 }
 
-/** Aborted transactions that the next segment has records of; one that is known already is the same one. */
+/** Adds the aborted transactions of the next segment. Duplicates are harmless. */
 export function addAborted(transactions: CleanedTransactions, more: readonly AbortedTxn[]): void {
   transactions.waiting = [...transactions.waiting, ...more].sort((a, b) => a.firstOffset - b.firstOffset);
 }
 
-/** Notes a batch; true when it can be discarded: its transaction was aborted, or it is a marker whose transaction has no record left. */
+/**
+ * Records a batch and returns whether it can be discarded, because it was aborted or is a marker whose transaction has
+ * no records left.
+ */
 export function isDiscardable(transactions: CleanedTransactions, batch: Uint8Array, isControl: boolean): boolean {
   beginUpTo(transactions, lastOffset(batch));
   if (isControl) return onMarker(transactions, batch);
@@ -70,7 +73,7 @@ function beginUpTo(transactions: CleanedTransactions, offset: number): void {
 }
 
 function onMarker(transactions: CleanedTransactions, batch: Uint8Array): boolean {
-  // One that was emptied before has nothing to say any more.
+  // An earlier pass already emptied this marker.
   if (recordCount(batch) === 0) return true;
   const control = readControlRecord(batch);
   if (!control.ok) return false;

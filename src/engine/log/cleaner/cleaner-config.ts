@@ -1,7 +1,7 @@
 import { flagConfig, numberConfig } from '../../configs/effective-configs.ts';
 import type { ConfigTexts } from '../log-config.ts';
 
-/** `log.cleaner.*` (CleanerConfig). Bytes; the load factor is the share of the offset map that may be filled. */
+/** The `log.cleaner.*` configs (CleanerConfig). `loadFactor` is the fraction of the offset map that may be filled. */
 export interface CleanerConfig {
   readonly enable: boolean;
   readonly backoffMs: number;
@@ -12,7 +12,7 @@ export interface CleanerConfig {
 
 export const CLEANER_DEFAULTS = resolveCleanerConfig({});
 
-/** One cleaner thread, so that all of the buffers are its own. */
+/** Resolves the cleaner's config. There is one cleaner thread, so it gets all of the buffer memory. */
 export function resolveCleanerConfig(texts: ConfigTexts): CleanerConfig {
   const number = (name: string): number => numberConfig('broker', name, texts);
   return {
@@ -20,7 +20,7 @@ export function resolveCleanerConfig(texts: ConfigTexts): CleanerConfig {
     backoffMs: number('log.cleaner.backoff.ms'),
     dedupeBufferBytes: number('log.cleaner.dedupe.buffer.size'),
     loadFactor: number('log.cleaner.io.buffer.load.factor'),
-    // One buffer to read and one to write.
+    // The memory is split between a read buffer and a write buffer.
     ioBufferBytes: number('log.cleaner.io.buffer.size') / 2,
   };
 }

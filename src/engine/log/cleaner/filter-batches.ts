@@ -17,7 +17,7 @@ import type { Producers } from '../producer-state.ts';
 import { isDiscardable, type CleanedTransactions } from './cleaned-transactions.ts';
 import { latestOffsetOf, type OffsetMap } from './offset-map.ts';
 
-/** What decides which records stay. */
+/** The inputs that decide which records are retained. */
 export interface RecordFilter {
   readonly map: Readonly<OffsetMap>;
   readonly transactions: CleanedTransactions;
@@ -26,16 +26,19 @@ export interface RecordFilter {
   readonly deleteRetentionMs: number;
 }
 
-/** How many records a pass saw and kept, and which of the kept ones are tombstones. */
+/** The number of records that a pass read, retained, and retained as tombstones. */
 export interface CleanerStats {
   records: number;
   kept: number;
   tombstones: number;
-  /** Batches that could not be opened. */
+  /** The number of unreadable batches. */
   unreadable: number;
 }
 
-/** The batch as it is after cleaning: the same bytes, fewer records, only its header, or null (MemoryRecords.filterTo for one batch). */
+/**
+ * Filters one batch (MemoryRecords.filterTo). It returns the same bytes, a batch with fewer records, a header-only
+ * batch, or null.
+ */
 export function filterBatch(
   batch: Uint8Array,
   filter: RecordFilter,
@@ -52,7 +55,8 @@ export function filterBatch(
     return null;
   }
   const read = readRecords(batch, context.codecs);
-  // A batch that cannot be opened ends the cleaning; what was written so far is thrown away. So does a wrong CRC, which a batch made anew would hide.
+  // An unreadable batch aborts the pass and discards its output. So does a bad CRC, which rebuilding the batch would
+  // hide.
   if (!read.ok || batchError(batch) !== null) {
     stats.unreadable += 1;
     return batch;
@@ -77,7 +81,9 @@ function countRecords(batch: Uint8Array, context: Pick<StepContext, 'codecs'>): 
   return read.ok ? read.records.length : 0;
 }
 
-/** Its last sequence number or its epoch would be forgotten with it (Cleaner.isBatchLastRecordOfProducer). */
+/**
+ * Returns whether the batch holds its producer's last sequence number or epoch (Cleaner.isBatchLastRecordOfProducer).
+ */
 function isLastOfProducer(producers: Producers, batch: Uint8Array): boolean {
   if (producerId(batch) < 0) return false;
   const entry = producers.find((one) => one.producerId === producerId(batch));
@@ -88,7 +94,10 @@ function isLastOfProducer(producers: Producers, batch: Uint8Array): boolean {
     : lastOffset(batch) === lastData;
 }
 
-/** The newest of its key, and not a tombstone whose time is over; records without a key never stay (Cleaner.shouldRetainRecord). */
+/**
+ * Returns whether a record is the latest for its key and not an expired tombstone. Keyless records are dropped
+ * (Cleaner.shouldRetainRecord).
+ */
 function isRetained(record: BatchRecord, horizonMs: EpochMs | null, { map, nowMs }: RecordFilter): boolean {
   if (record.offset > map.latestOffset) return true;
   if (record.key === null || record.offset < latestOffsetOf(map, record.key)) return false;

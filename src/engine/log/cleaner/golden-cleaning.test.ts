@@ -20,7 +20,7 @@ function hex(bytes: Uint8Array | null): string | null {
   return bytes === null ? null : Buffer.from(bytes).toString('hex');
 }
 
-/** When the recorded cleaner ran: its tombstones' delete horizon tells. */
+/** Derives the time of the recorded pass from its tombstones' delete horizon. */
 function recordedCleaningMs(deleteRetentionMs: number): number {
   const horizons = goldenBatches('g-compact-0-after').filter(hasDeleteHorizon).map(baseTimestamp);
   const [first = Number.NaN] = horizons;
@@ -31,8 +31,8 @@ function names(disk: TestDisk): readonly string[] {
   return listPaths(disk.files, `${GOLDEN_DIR}/`).map((path) => path.slice(GOLDEN_DIR.length + 1));
 }
 
-describe('a log that a real cleaner cleaned', () => {
-  test('ours leaves the same files, byte for byte', () => {
+describe('compaction recorded from a real broker', () => {
+  test('produces the same files byte for byte', () => {
     const config = goldenConfig('g-compact-0-before');
     const disk = newTestDisk(
       goldenTree('g-compact-0-before', () => true),

@@ -1,18 +1,18 @@
 import type { Offset } from '../../kernel/units.ts';
 
-/** Bytes of one slot of Kafka's map: the MD5 of a key and an offset. */
+/** The size of a slot in Kafka's map: a key's MD5 and an offset. */
 const SLOT_BYTES = 24;
 
 /**
- * The last offset of each key in the dirty part of a log (SkimpyOffsetMap). Mutable: it lives within one cleaning.
- * `Simplified:` keys themselves in place of their MD5, so that two keys are never taken for one; the limit is Kafka's.
+ * The latest offset of each key in the dirty range, mutable within one pass (SkimpyOffsetMap). `Simplified:` it stores
+ * keys instead of their MD5, so there are no collisions. The capacity is the same as Kafka's.
  */
 export interface OffsetMap {
   readonly offsets: Map<string, Offset>;
   readonly mostKeys: number;
-  /** Last offset that was looked at, -1 at first. */
+  /** The last offset processed, initially -1. */
   latestOffset: Offset;
-  /** A batch could not be opened. */
+  /** True if a batch was unreadable. */
   unreadable: boolean;
 }
 
@@ -26,7 +26,7 @@ export function newOffsetMap(bufferBytes: number, loadFactor: number): OffsetMap
   };
 }
 
-/** False when the map is full: mapping ends there. */
+/** Records a key's offset, or returns false if the map is full. */
 export function putOffset(map: OffsetMap, key: Uint8Array, offset: Offset): boolean {
   if (map.offsets.size >= map.mostKeys) return false;
   map.offsets.set(keyText(key), offset);
@@ -34,12 +34,12 @@ export function putOffset(map: OffsetMap, key: Uint8Array, offset: Offset): bool
   return true;
 }
 
-/** -1 for a key that was not seen. */
+/** Returns a key's latest offset, or -1 if it is not in the map. */
 export function latestOffsetOf(map: Readonly<OffsetMap>, key: Uint8Array): Offset {
   return map.offsets.get(keyText(key)) ?? -1;
 }
 
-/** One character a byte: equal texts, equal bytes. */
+/** Converts a key to a string with one character per byte. */
 function keyText(key: Uint8Array): string {
   let text = '';
   for (const byte of key) text += String.fromCharCode(byte);
