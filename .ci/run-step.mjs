@@ -51,8 +51,7 @@ export const programs = {
   depcruise: 'dependency-cruiser/bin/dependency-cruise.mjs',
 };
 
-/** Writes the generated code of protocol and configs, and then the picture that the engine opens with. */
-export async function generate() {
-  const status = await runPackage(programs.tsx, ['src/engine/protocol/generate/generate.ts']);
-  return status === 0 ? runPackage(programs.tsx, ['src/testing/write-opening.ts']) : status;
+/** Writes the generated code of protocol and configs. */
+export function generate() {
+  return runPackage(programs.tsx, ['src/engine/protocol/generate/generate.ts']);
 }

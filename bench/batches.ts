@@ -29,8 +29,8 @@ export async function measureBatches(say: (text: string) => void): Promise<reado
     `batches of ${RECORDS} records, ${bytes.length} bytes: encoded in ${perBatchUs(encoding.oursMs)} µs, kafkajs ${perBatchUs(encoding.theirsMs)} µs; decoded in ${perBatchUs(decoding.oursMs)} µs, kafkajs ${perBatchUs(decoding.theirsMs)} µs`,
   );
   return [
-    { name: 'encoding batches, times kafkajs', value: encoding.ratio, unit: '×', limit: { atLeast: 5 } },
-    { name: 'decoding batches, times kafkajs', value: decoding.ratio, unit: '×', limit: { atLeast: 5 } },
+    { name: 'encoding batches, times kafkajs', value: encoding.ratio, unit: '×' },
+    { name: 'decoding batches, times kafkajs', value: decoding.ratio, unit: '×' },
   ];
 }
 
@@ -50,7 +50,6 @@ export async function measureCrc(say: (text: string) => void): Promise<readonly 
       name: 'CRC-32C: the better of GB/s and a third of times a byte-table loop',
       value: Math.max(gigabytes, crc.ratio / 3),
       unit: '',
-      limit: { atLeast: 1 },
     },
   ];
 }

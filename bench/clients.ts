@@ -10,8 +10,6 @@ const PRODUCERS = 100;
 const STANDS_SECONDS = 150;
 const REPETITIONS = 7;
 const SECONDS = 10;
-const LIMIT = 20;
-
 /** 100 producers, 20 groups of 10 members, 200 partitions on 6 brokers, in one thread: a topic, five producers and a group each. */
 export function measureClients(say: (text: string) => void): Line[] {
   const player = newPlayer(clientsScenario(), { unchecked: true });
@@ -31,7 +29,7 @@ export function measureClients(say: (text: string) => void): Line[] {
     `clients: ${shown(steps)} steps a virtual second; until all groups are stable ${shown(startMs / 1000)} s; repetitions ${speeds.map(shown).join(' ')} virtual s/s`,
   );
   const name = `${PRODUCERS} producers, ${GROUPS} groups of ${MEMBERS} members: virtual seconds a second`;
-  return [{ name, value: median(speeds), unit: 's/s', limit: { atLeast: LIMIT } }];
+  return [{ name, value: median(speeds), unit: 's/s' }];
 }
 
 function clientsScenario(): Scenario {

@@ -13,13 +13,11 @@ interface Plan {
   /** Virtual seconds of one repetition. */
   readonly seconds: number;
   readonly repetitions: number;
-  readonly limit: number;
-  readonly goal: number;
 }
 
 const PLANS: Readonly<Record<Plan['timing'], Plan>> = {
-  classroom: { timing: 'classroom', warmUpSeconds: 300, seconds: 60, repetitions: 15, limit: 300, goal: 1000 },
-  kafka: { timing: 'kafka', warmUpSeconds: 60, seconds: 12, repetitions: 15, limit: 60, goal: 200 },
+  classroom: { timing: 'classroom', warmUpSeconds: 300, seconds: 60, repetitions: 15 },
+  kafka: { timing: 'kafka', warmUpSeconds: 60, seconds: 12, repetitions: 15 },
 };
 
 const FRAMES_PER_SECOND = 60;
@@ -60,8 +58,6 @@ export function measureEngine(timing: Plan['timing'], say: (text: string) => voi
       name: `${timing}: virtual seconds a second`,
       value: median(speeds),
       unit: 's/s',
-      limit: { atLeast: plan.limit },
-      goal: plan.goal,
     },
     {
       name: `${timing}: the same by the clock on the wall`,

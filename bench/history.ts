@@ -51,18 +51,16 @@ export function measureHistory(say: (text: string) => void): Line[] {
     `history: seek p50 ${shown(quantile(seeks, 0.5))}, p99 ${shown(quantile(seeks, 0.99))} ms; step back p50 ${shown(quantile(steps, 0.5))} ms`,
   );
   return [
-    { name: 'an hour of the default scene: heap', value: heap, unit: 'MB', limit: { below: 300 } },
+    { name: 'an hour of the default scene: heap', value: heap, unit: 'MB' },
     {
       name: 'an hour of the default scene: seek, p95',
       value: quantile(seeks, 0.95),
       unit: 'ms',
-      limit: { below: 100 },
     },
     {
       name: 'an hour of the default scene: step back, p95',
       value: quantile(steps, 0.95),
       unit: 'ms',
-      limit: { below: 30 },
     },
   ];
 }

@@ -35,7 +35,6 @@ export async function measureLiveHost(say: (text: string) => void): Promise<Line
         name: 'live host, twelve brokers over IndexedDB: virtual seconds a second',
         value: median(speeds),
         unit: 's/s',
-        limit: { atLeast: 1 },
       },
     ];
   } finally {

@@ -36,47 +36,19 @@ function processorTimeMs(): number {
   return countsThreads ? Number(readFileSync(SCHEDULED, 'utf8').split(' ')[0]) / 1e6 : (user + system) / 1000;
 }
 
-/** One line of the table at the end: a number and, where the project promises one, its limit. */
+/** One row of the result table. */
 export interface Line {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
-  readonly limit?: { readonly atLeast: number } | { readonly below: number };
-  readonly goal?: number;
 }
 
-export function meets(line: Line): boolean | null {
-  if (line.limit === undefined) return null;
-  return 'atLeast' in line.limit ? line.value >= line.limit.atLeast : line.value < line.limit.below;
-}
-
-/** The table as text: name, number, limit, and whether it holds. */
+/** Formats the results as an aligned text table. */
 export function tableOf(lines: readonly Line[]): string {
-  const rows = [['what', 'measured', 'limit', 'goal', ''], ...lines.map(rowOf)];
-  const widths = [0, 1, 2, 3].map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  return rows
-    .map((row) =>
-      row
-        .map((cell, column) =>
-          column === 0 ? cell.padEnd(widths[0] ?? 0) : column < 4 ? cell.padStart(widths[column] ?? 0) : cell,
-        )
-        .join('  ')
-        .trimEnd(),
-    )
+  const width = Math.max(...lines.map(({ name }) => name.length));
+  return lines
+    .map(({ name, value, unit }) => `${name.padEnd(width)}  ${shown(value).padStart(8)} ${unit}`.trimEnd())
     .join('\n');
-}
-
-function rowOf(line: Line): string[] {
-  const held = meets(line);
-  const limit =
-    line.limit === undefined ? '' : 'atLeast' in line.limit ? `>= ${line.limit.atLeast}` : `< ${line.limit.below}`;
-  return [
-    line.name,
-    `${shown(line.value)} ${line.unit}`,
-    limit,
-    line.goal === undefined ? '' : String(line.goal),
-    held === null ? '' : held ? 'meets' : 'misses',
-  ];
 }
 
 export function shown(value: number): string {

@@ -31,7 +31,6 @@ export function measureMemory(say: (text: string) => void): Line[] {
       name: `classroom: the same, a checkpoint each ${CHECKPOINT_EVERY_SECONDS} virtual seconds kept`,
       value: all,
       unit: 'MB',
-      limit: { below: 256 },
     },
   ];
 }

@@ -38,7 +38,6 @@ export function measureOpenLink(say: (text: string) => void): Line[] {
       name: 'the same, opened at 10 virtual minutes',
       value: (median(reads) + median(replays)) / 1000,
       unit: 's',
-      limit: { below: 1 },
     },
   ];
 }

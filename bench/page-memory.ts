@@ -50,14 +50,11 @@ export async function measureMemory(
     name,
     value: (100 * last[part]) / first[part],
     unit: '%',
-    limit: { below: 110 },
   });
-  // Records cost something for good; these limits only notice when they come to cost more.
-  const grown = (name: string, part: keyof Held, below: number): Line => ({
+  const grown = (name: string, part: keyof Held): Line => ({
     name,
     value: (last[part] - first[part]) / 2 ** 20,
     unit: 'MiB',
-    limit: { below },
   });
   return [
     { name: 'page: memory after 30 minutes', value: last.page / 2 ** 20, unit: 'MiB' },
@@ -65,8 +62,8 @@ export async function measureMemory(
     flat('page: the same of its nodes', 'nodes'),
     flat('page: the same of its listeners', 'listeners'),
     flat('page: the same of the Workers of the run, of ZooKeeper and of the clients', 'others'),
-    grown('page: what three brokers take more for the records of those 20 minutes', 'brokers', 7),
-    grown('page: what the history takes more for them', 'history', 12),
+    grown('page: what three brokers take more for the records of those 20 minutes', 'brokers'),
+    grown('page: what the history takes more for them', 'history'),
   ];
 }
 

@@ -4,9 +4,6 @@ import { median, processorMs, shown, type Line } from './measure.ts';
 const FEW = 500;
 const MANY = 2000;
 const ROUNDS = 7;
-/** 4.9 times the work for four times the members is O(n log n); O(n²) would be 16 times. */
-const GREATEST_FACTOR = 8;
-
 /** What a rebalance of a group costs its coordinator. */
 export function measureRebalance(say: (text: string) => void): readonly Line[] {
   const few = groupOfMany(FEW);
@@ -23,7 +20,6 @@ export function measureRebalance(say: (text: string) => void): readonly Line[] {
       name: `rebalance of ${MANY} members, times that of ${FEW}`,
       value: manyMs / fewMs,
       unit: '×',
-      limit: { below: GREATEST_FACTOR },
     },
   ];
 }

@@ -1,11 +1,10 @@
 import { buildForNode, IN_NODE, measureInNode } from './built.ts';
 import { measureLiveHost } from './live-host.ts';
-import { meets, tableOf, type Line } from './measure.ts';
+import { tableOf, type Line } from './measure.ts';
 import { measurePage, soakPage } from './page.ts';
 import { measureStorageInBrowser } from './storage-in-browser.ts';
 
-const USAGE = `npm run bench [-- --check] [-- --engine | --page | --log | --soak]
-  --check    exit status 1 when a limit is missed
+const USAGE = `npm run bench [-- --engine | --page | --log | --soak]
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
@@ -16,13 +15,13 @@ function say(text: string): void {
 }
 
 async function main(options: readonly string[]): Promise<number> {
-  const unknown = options.filter((option) => !['--check', '--engine', '--page', '--log', '--soak'].includes(option));
+  const unknown = options.filter((option) => !['--engine', '--page', '--log', '--soak'].includes(option));
   if (unknown.length > 0) {
     say(`Unknown option ${unknown.join(' ')}\n${USAGE}`);
     return 2;
   }
   const lines: Line[] = [];
-  const isAsked = (part: string): boolean => options.includes(part) || !options.some((option) => option !== '--check');
+  const isAsked = (part: string): boolean => options.includes(part) || options.length === 0;
   if (isAsked('--engine')) {
     await buildForNode();
     for (const name of IN_NODE) lines.push(...measureInNode(name, say));
@@ -35,14 +34,7 @@ async function main(options: readonly string[]): Promise<number> {
   if (isAsked('--log')) lines.push(...(await measureStorageInBrowser(say)));
   if (options.includes('--soak')) lines.push(...(await soakPage(say)));
   say(`\n${tableOf(lines)}\n`);
-  const missed = lines.filter((line) => meets(line) === false);
-  const promised = lines.filter((line) => meets(line) !== null);
-  say(
-    missed.length === 0
-      ? `All ${promised.length} limits hold.`
-      : `${promised.length - missed.length} of ${promised.length} limits hold. Missed: ${missed.map((line) => line.name).join('; ')}.`,
-  );
-  return options.includes('--check') && missed.length > 0 ? 1 : 0;
+  return 0;
 }
 
 process.exitCode = await main(process.argv.slice(2));

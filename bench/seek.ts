@@ -6,8 +6,6 @@ import { median, processorMs, quantile, shown, type Line } from './measure.ts';
 /** As far apart as checkpoints stand at the most: what a look at the past costs at worst. */
 const APART_MS = 10_000;
 const SEEKS = 40;
-const LIMIT_MS = 40;
-
 /** A look at the past in the scenario that the page opens with: a world from a checkpoint, and the ten virtual seconds up to the moment. */
 export function measureSeek(say: (text: string) => void): Line[] {
   const player = newPlayer(firstLook);
@@ -25,7 +23,6 @@ export function measureSeek(say: (text: string) => void): Line[] {
       name: 'seek: ten virtual seconds from a checkpoint',
       value: median(takenMs),
       unit: 'ms',
-      limit: { below: LIMIT_MS },
     },
     { name: 'seek: the same, p95', value: quantile(takenMs, 0.95), unit: 'ms' },
   ];

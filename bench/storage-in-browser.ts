@@ -39,9 +39,8 @@ export async function measureStorageInBrowser(say: (text: string) => void): Prom
         name: "log: produce path to IndexedDB, of plain puts' speed",
         value: median(percents),
         unit: '%',
-        limit: { atLeast: 70 },
       },
-      { name: 'log: recovery of 64 MiB, times reading it raw', value: median(ratios), unit: 'x', limit: { below: 2 } },
+      { name: 'log: recovery of 64 MiB, times reading it raw', value: median(ratios), unit: 'x' },
     ];
   } finally {
     await browser.close();

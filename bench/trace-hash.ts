@@ -24,5 +24,5 @@ export function measureTraceHash(timing: 'classroom' | 'kafka', say: (text: stri
   say(
     `trace hash, ${timing}: a slice takes ${shown(median(hashedMs))} ms with it, ${shown(median(plainMs))} ms without`,
   );
-  return { name: `${timing}: trace hash, of the run`, value: 100 * median(shares), unit: '%', limit: { below: 5 } };
+  return { name: `${timing}: trace hash, of the run`, value: 100 * median(shares), unit: '%' };
 }

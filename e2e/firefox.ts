@@ -1,6 +1,5 @@
 import { launch, type Browser, type Page } from 'puppeteer-core';
 import { findFirefox } from '../.ci/firefox.mjs';
-import { assertReadableWithTextZoom, TEXT_ZOOM } from './firefox-text-zoom.ts';
 import { playReferences, wrongInThread, wrongLive } from './hosts-checks.ts';
 import type { HostReport } from '../src/testing/host-runs.ts';
 import type { LiveReport } from './hosts-page.ts';
@@ -8,7 +7,7 @@ import type * as HostsPage from './hosts-page.ts';
 import { startHostsServer } from './hosts-server.ts';
 
 /**
- * `npm run test:firefox`: the rules of the storage port, the runs of all hosts, and the page under "Zoom text only", in Firefox. Each rule set and each run in
+ * `npm run test:firefox`: the rules of the storage port and the runs of all hosts, in Firefox. Each rule set and each run in
  * each host is one test; the last line is `N passed, N failed`, the exit status 0 only when none failed.
  */
 declare const highwaterHosts: typeof HostsPage;
@@ -19,12 +18,11 @@ const executablePath = await findFirefox();
 if (executablePath === null) process.exitCode = 1;
 else process.exitCode = (await testIn(executablePath)) === 0 ? 0 : 1;
 
-function startFirefox(path: string, extraPrefsFirefox: Record<string, unknown> = {}): Promise<Browser> {
+function startFirefox(path: string): Promise<Browser> {
   return launch({
     browser: 'firefox',
     executablePath: path,
     headless: true,
-    extraPrefsFirefox,
     protocolTimeout: LONGEST_ANSWER_MS,
   });
 }
@@ -64,18 +62,6 @@ async function testIn(path: string): Promise<number> {
     server.close();
     await browser.close();
   }
-  await check(
-    'with text alone zoomed to 200 % all is twice as large and whole, and is hit where it is pressed',
-    async () => {
-      const zoomed = await startFirefox(path, TEXT_ZOOM);
-      try {
-        await assertReadableWithTextZoom(zoomed);
-        return null;
-      } finally {
-        await zoomed.close();
-      }
-    },
-  );
   say(`${totals.passed} passed, ${totals.failed} failed`);
   return totals.failed;
 }

@@ -3,14 +3,11 @@ import type { Preferences } from './app/store/playground-store.ts';
 import type { Session } from './runtime/api/session.ts';
 import { liveSession } from './app/session/live-session.ts';
 import type { DecodedLink } from './scenario/links/shared-run.ts';
-import type { FixtureScene } from './testing/fixtures/fixture-view.ts';
-import type { PageWorkers } from './app/session/page-workers.ts';
+import { browserFrames } from './app/session/frame-scheduler.ts';
+import { pageWorkers } from './app/session/page-workers.ts';
 import { mountPage } from './ui/app/mount.tsx';
-import { mayHaveRun, rememberRun } from './ui/app/kept-run.ts';
 import { keepForOffline } from './ui/app/offline.ts';
-import { pageFrames } from './ui/app/paced-frames.ts';
 import { loadParts } from './ui/app/parts.ts';
-import { followTextSize } from './ui/app/text-size.ts';
 import { showNotice } from './ui/components/notices.ts';
 import { fetchWords, wordsOf } from './ui/i18n/dictionary.ts';
 import { hasLeftLesson } from './ui/lessons/left-lesson.ts';
@@ -36,44 +33,15 @@ import './ui/theme/glossary.css';
 import './ui/theme/low.css';
 import './ui/theme/projector.css';
 import './ui/theme/states.css';
-import './ui/theme/slim.css';
-import './ui/theme/slim-panels.css';
 
-/** Calls back about once a frame, with the time of the frame, until the answer is called. Nothing runs while the tab is hidden. */
-function everyFrame(work: (wallMs: number) => void): () => void {
-  let handle = pageFrames.request(function frame(wallMs) {
-    // Asked for first, so that the work may call it off.
-    handle = pageFrames.request(frame);
-    work(wallMs);
-  });
-  return () => pageFrames.cancel(handle);
-}
-
-const SCENES: readonly FixtureScene[] = ['failover', 'zombie', 'many', 'loading', 'failed', 'memory'];
-
-/** `?fixture` shows a prepared picture, by the name of its scene; everything else runs the engine. */
-async function sessionOf(
-  query: URLSearchParams,
-  link: DecodedLink | null,
-  takeWorkers: PageWorkers['take'],
-): Promise<Session> {
-  const scene = query.get('fixture');
-  if (scene !== null) {
-    const [{ fixtureSession }, { isClusterScene }] = await Promise.all([
-      import('./testing/fixtures/fixture-session.ts'),
-      import('./testing/fixtures/fixture-view.ts'),
-    ]);
-    const known = isClusterScene(scene) ? scene : (SCENES.find((name) => name === scene) ?? 'failover');
-    return fixtureSession(known, { nowMs: () => performance.now(), everyFrame });
-  }
+function sessionOf(query: URLSearchParams, link: DecodedLink | null): Session {
   return liveSession({
     keepsRuns: !query.has('embed'),
-    mayHaveRun,
     link,
     loadScenarios: async () => (await import('./scenario/built-in/built-in-scenarios.ts')).builtInScenarios,
     forgetLink: () => window.history.replaceState(null, '', window.location.pathname + window.location.search),
-    takeWorkers,
-    everyFrame,
+    takeWorkers: pageWorkers().take,
+    frames: browserFrames(),
   });
 }
 
@@ -108,7 +76,6 @@ function idle(): Promise<void> {
 interface Opening {
   readonly query: URLSearchParams;
   readonly preferences: Preferences;
-  readonly takeWorkers: PageWorkers['take'];
 }
 
 /** Shows what the address asks for. */
@@ -116,20 +83,17 @@ export async function openPage(opening: Opening): Promise<void> {
   const { query, preferences } = opening;
   const container = document.getElementById('page');
   if (container === null) throw new Error('expected an element #page in index.html');
-  followTextSize();
   if (query.has('handout'))
     await (await import('./ui/lessons/mount-handout.tsx')).mountHandout(container, preferences.language);
-  else if (query.has('gallery'))
-    await (await import('./ui/gallery/Gallery.tsx')).mountGallery(container, query.get('gallery'));
   else await openPlayground(container, opening);
 }
 
 /** The playground, or what a page around it shows of it. */
-async function openPlayground(page: HTMLElement, { query, preferences, takeWorkers }: Opening): Promise<void> {
+async function openPlayground(page: HTMLElement, { query, preferences }: Opening): Promise<void> {
   const words = fetchWords(preferences.language);
   const address = await openAddress(window.location, query);
   await words;
-  const playground = startPlayground(await sessionOf(query, address.link, takeWorkers), preferences);
+  const playground = startPlayground(sessionOf(query, address.link), preferences);
   address.begin(playground);
   if (address.link === null && hasLeftLesson())
     (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
@@ -141,7 +105,6 @@ async function openPlayground(page: HTMLElement, { query, preferences, takeWorke
       if (text !== undefined) showNotice({ kind: 'done', text });
     };
     const forget = playground.store.subscribe(({ phase, status }) => {
-      if (status?.storage === 'indexeddb') rememberRun();
       // Not before the machines run: starting them takes every core.
       if (phase === 'loading' || phase === 'failed' || status?.host === 'in-process') return;
       forget();

@@ -34,7 +34,7 @@ export function precache(): Plugin {
       const worker = Object.values(bundle).find((file) => file.type === 'chunk' && file.fileName === 'sw.js');
       if (worker?.type !== 'chunk') throw new Error('expected the build to make sw.js');
       const shown = readdirSync('public').filter((name) => PUBLIC.test(name));
-      const built = Object.values(bundle).filter((file) => file !== worker && !file.fileName.endsWith('.map'));
+      const built = Object.values(bundle).filter((file) => file !== worker && !/^\.vite\/|\.map$/.test(file.fileName));
       const files = [...built.map((file) => file.fileName), ...shown].toSorted();
       const sum = createHash('sha256').update(worker.code);
       for (const file of built.toSorted((a, b) => (a.fileName < b.fileName ? -1 : 1)))

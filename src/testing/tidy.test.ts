@@ -12,7 +12,6 @@ const THIS = relative(ROOT, fileURLToPath(import.meta.url));
 const NOT_OURS = [
   'src/engine/protocol/generated',
   'src/engine/configs/generated',
-  'src/app/opening/generated',
   'src/testing/goldens',
   'src/engine/protocol/spec',
 ];

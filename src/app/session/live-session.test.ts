@@ -1,10 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { applyDelta } from '../../projection/apply-delta.ts';
-import { EMPTY_VIEW, type ViewDelta } from '../../projection/view.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
-import { openingPicture } from '../opening/generated/opening-picture.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import type { FromRunWorker, FromViewPort, ToRunWorker, ToViewPort } from '../../runtime/api/messages.ts';
 import type { RunWorkers } from './page-workers.ts';
@@ -22,8 +19,8 @@ const STATUS = {
   storageReason: null,
 } as const;
 
-/** The page opened at an address, with a run Worker that only listens. `hasRun`: somebody has been here before. */
-function openedAt(hash: string, hasRun = true) {
+/** The page opened at an address, with a run Worker that only listens. */
+function openedAt(hash: string) {
   const told: (readonly [string, unknown])[] = [];
   const asked: ToRunWorker[] = [];
   const workers: Worker[] = [];
@@ -43,15 +40,11 @@ function openedAt(hash: string, hasRun = true) {
   };
   const session = liveSession({
     keepsRuns: true,
-    mayHaveRun: () => hasRun,
     link: hash === '' ? null : decodeLink(hash),
     loadScenarios: () => Promise.resolve(builtInScenarios),
     forgetLink: () => told.push(['forgotLink', null]),
     takeWorkers,
-    everyFrame: (work) => {
-      frames.push(work);
-      return () => undefined;
-    },
+    frames: { request: (callback) => frames.push(callback), cancel: () => undefined },
   });
   const listener = new Proxy(
     {},
@@ -252,29 +245,6 @@ describe('whoever waits for a run that cannot come is told why', () => {
   });
 });
 
-test('a first visit begins with a picture; who has a run here, or comes by a link, waits for theirs', () => {
-  const first = openedAt('', false);
-  expect(first.told).toEqual([['view', openingPicture]]);
-  const later = openedAt('', true);
-  later.open();
-  expect(later.told.map(([name]) => name)).toEqual(['opened']);
-  expect(openedAt('#/1/first-look?t=9s', false).told.map(([name]) => name)).not.toContain('view');
-});
-
-test('nothing of that picture stays when another run comes in its place', async () => {
-  const page = openedAt('', false);
-  page.views[0]?.postMessage({
-    type: 'delta',
-    delta: { nowUs: 5, brokers: { order: [], patches: [], whole: [] } },
-    sent: { keep: 0, added: [] },
-  });
-  await vi.waitFor(() => expect(page.told).toHaveLength(3));
-  const views = page.told.filter(([what]) => what === 'view').map(([, delta]) => delta as ViewDelta);
-  expect(applyDelta(EMPTY_VIEW, openingPicture).consumers).not.toEqual([]);
-  expect(views.reduce(applyDelta, EMPTY_VIEW)).toEqual({ ...EMPTY_VIEW, nowUs: 5 });
-  page.views[0]?.close();
-});
-
 /** A page whose history answers a look at once, and what it asks for in so many frames of 20 ms. */
 function pacedPage() {
   const page = openedAt('#/1/first-look?t=9s');
@@ -306,7 +276,7 @@ function pacedPage() {
   return { ...page, pass };
 }
 
-test('the run is moved on and shown as seldom as the page says while time moves, and at once when it stands', () => {
+test('the run is moved on and shown as seldom as the page says while time moves, and once more when it stands', () => {
   const { session, say, pass } = pacedPage();
   say({ type: 'status', status: { ...STATUS, playing: true, needsFrames: true } });
   expect(pass(0, 10).ofHistory).toHaveLength(10);
@@ -314,12 +284,12 @@ test('the run is moved on and shown as seldom as the page says while time moves,
   expect(pass(1000, 10)).toEqual({
     ofHistory: [{ type: 'want' }, { type: 'want' }],
     ofRun: [
-      { type: 'frame', wallMs: 1000, leftOutMs: 0 },
-      { type: 'frame', wallMs: 1100, leftOutMs: 80 },
+      { type: 'frame', wallMs: 1000 },
+      { type: 'frame', wallMs: 1100 },
     ],
   });
   say({ type: 'status', status: STATUS });
-  expect(pass(1181, 1).ofHistory).toEqual([{ type: 'want' }]);
+  expect(pass(1200, 1).ofHistory).toEqual([{ type: 'want' }]);
 });
 
 test('so is the past that is watched again, and it loses no time by that', () => {

@@ -2,7 +2,6 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { NOT_STARTED } from '../../runtime/workers/not-started.ts';
 import { scenarioAsChosen } from '../../scenario/built-in/chosen-scenario.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
-import { openingPicture } from '../opening/generated/opening-picture.ts';
 import { OPENING_MOMENT_US } from '../../scenario/built-in/opening-moment.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { DecodedLink, SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
@@ -10,11 +9,10 @@ import { givenRun } from '../../runtime/api/given-run.ts';
 import type { GivenRun, RunChoice, RunStatus } from '../../runtime/api/messages.ts';
 import type { PageWorkers, RunWorkers } from './page-workers.ts';
 import { runChannel, type RunChannel, type RunChannelOptions } from './run-channel.ts';
-import { frameTurns } from '../../runtime/api/frame-turns.ts';
 import { liveTime, type LiveTime } from './live-time.ts';
-import { restingFrames } from './resting-frames.ts';
+import { createFrameScheduler, type FrameSource } from './frame-scheduler.ts';
 import { scenarioShelf } from './scenario-shelf.ts';
-import { viewChannel, type ViewChannel } from './view-channel.ts';
+import { viewChannel } from './view-channel.ts';
 import type {
   LinkedMoment,
   LinkRefusal,
@@ -29,8 +27,6 @@ import type {
 export interface LiveSurroundings {
   /** False within another page: the run lives in memory, and what was left here before is not opened. */
   readonly keepsRuns: boolean;
-  /** Whether a run may have been left here. */
-  readonly mayHaveRun: () => boolean;
   /** The link in the address, read; null when there is none. */
   readonly link: DecodedLink | null;
   /** All that come with the page. The first one is there at once, for the others there is time until the cluster runs. */
@@ -38,8 +34,7 @@ export interface LiveSurroundings {
   /** Takes the link out of the address, so that a reload goes on with the run instead of opening the link again. */
   forgetLink(): void;
   readonly takeWorkers: PageWorkers['take'];
-  /** Calls back about once a frame until the answer is called. */
-  readonly everyFrame: (work: (wallMs: number) => void) => () => void;
+  readonly frames: FrameSource;
 }
 
 /** The session that runs the engine: a Worker that drives the run, one for its history, one for each machine. */
@@ -55,15 +50,11 @@ export function liveSession(surroundings: LiveSurroundings): Session {
   );
   const worker = runChannel({ told: (message) => onMessage(message), died: (message) => failed('worker', message) });
   const { post } = worker;
-  const turns = frameTurns();
-  const frames = restingFrames(surroundings.everyFrame, (wallMs) => {
+  const frames = createFrameScheduler(surroundings.frames, (wallMs) => {
     const moves = isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
-    const turn = moves ? turns.whileMoving(wallMs) : turns.atRest(wallMs);
-    if (turn === null) return true;
-    time.frame(turn, lastStatus?.speed ?? 1);
-    post({ type: 'frame', ...turn });
-    if (!isOpen && view.hasShown()) goOnWhenDrawn(post, view);
-    else view.want();
+    time.frame(wallMs, lastStatus?.speed ?? 1);
+    post({ type: 'frame', wallMs });
+    view.want();
     return moves;
   });
   const time = liveTime({
@@ -113,7 +104,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     linked = says;
     choice = run.kind === 'given' ? run : run.otherwise;
     isOpen = false;
-    const workers = workersFor(run, surroundings, post);
+    const workers = workersFor(surroundings, post);
     if (workers === null) return worker.refuse();
     view.open(workers.view);
     worker.open(workers.run, { type: 'open', choice: run, historyPort: workers.conductor, inMemory });
@@ -129,11 +120,10 @@ export function liveSession(surroundings: LiveSurroundings): Session {
       listener = to;
       const { choice: opening, refusal, says } = choiceOf(surroundings);
       start(opening, says);
-      if (says === null && isFirstVisit(surroundings)) view.show(openingPicture);
       tellOfLink(to, refusal, says);
     },
     ...view.asking,
-    paceViews: turns.pace,
+    paceViews: frames.setMinInterval,
     ...onceOpen(time.calls, () => isOpen),
     setSpeed: (wanted) => post({ type: 'speed', speed: wanted }),
     send: (command) => worker.command(command, time.leaveForCommand()),
@@ -153,14 +143,6 @@ export function liveSession(surroundings: LiveSurroundings): Session {
       post({ type: 'close' });
     },
   };
-}
-
-/** No Worker is given more to do until a run's first picture is on the screen, which is when a timer runs that was set in its frame. */
-function goOnWhenDrawn(post: RunChannel['post'], view: ViewChannel): void {
-  setTimeout(() => {
-    post({ type: 'drawn' });
-    view.want();
-  });
 }
 
 function tellOfLink(listener: SessionListener, refusal: LinkRefusal | null, says: LinkSays | null): void {
@@ -189,17 +171,13 @@ function withCause(failure: SessionFailure, opening: LinkSays | null): SessionFa
 }
 
 /** Null where the browser refuses Workers. */
-function workersFor(run: RunChoice, { takeWorkers }: LiveSurroundings, post: RunChannel['post']): RunWorkers | null {
+function workersFor({ takeWorkers }: LiveSurroundings, post: RunChannel['post']): RunWorkers | null {
   try {
-    return takeWorkers(run.kind === 'given' ? run : null, (message) => post({ type: 'historyDied', message }));
+    return takeWorkers((message) => post({ type: 'historyDied', message }));
   } catch (error) {
     reportError(error);
     return null;
   }
-}
-
-function isFirstVisit({ keepsRuns, mayHaveRun }: LiveSurroundings): boolean {
-  return !(keepsRuns && mayHaveRun());
 }
 
 /** A scenario at its opening moment, with what the reader wants otherwise. */

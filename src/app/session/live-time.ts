@@ -1,7 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { BranchesStatus, LookAt, ToRunWorker } from '../../runtime/api/messages.ts';
 import type { Session, SessionListener, Speed } from '../../runtime/api/session.ts';
-import type { Turn } from '../../runtime/api/frame-turns.ts';
 import type { TimeTravel } from '../../runtime/api/time.ts';
 import { TimeKeeper } from './time-keeper.ts';
 
@@ -17,8 +16,8 @@ interface LiveTimeOptions {
 
 export interface LiveTime {
   readonly keeper: TimeKeeper;
-  /** In each frame that has a turn, with the speed that the reader chose. */
-  readonly frame: (turn: Turn, speed: Speed) => void;
+  /** In each frame, with the speed that the reader chose. */
+  readonly frame: (wallMs: number, speed: Speed) => void;
   /** Where a command is given that the reader gives now: null at the edge, else a branch begins there. */
   readonly leaveForCommand: () => InstantUs | null;
   /** The run's Worker tells of its branches. */
@@ -27,7 +26,7 @@ export interface LiveTime {
 }
 
 /** A frame that took longer counts as this much. */
-const LONGEST_FRAME_MS = 100;
+const LONGEST_FRAME_MS = 200;
 
 /** Time as the page drives it: at the edge the run's Worker moves, in the past the history alone. */
 export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOptions): LiveTime {
@@ -50,8 +49,8 @@ export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOpti
   };
   return {
     keeper,
-    frame: ({ wallMs, leftOutMs }, speed) => {
-      keeper.passed(Math.min(leftOutMs + LONGEST_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000 * speed);
+    frame: (wallMs, speed) => {
+      keeper.passed(Math.min(LONGEST_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000 * speed);
       lastFrameMs = wallMs;
     },
     leaveForCommand: () => {

@@ -4,8 +4,7 @@ import type { ControllersWatch } from '../../projection/controller/controller-vi
 import type { OpenedMessage } from '../../projection/flow/bytes/open-message.ts';
 import type { FlowWatch } from '../../projection/flow/flow-view.ts';
 import type { FileContent, FilesWatch } from '../../projection/disk/files-view.ts';
-import { wholeView } from '../../projection/apply-delta.ts';
-import { EMPTY_VIEW, type MessagesWatch, type ViewDelta } from '../../projection/view.ts';
+import type { MessagesWatch } from '../../projection/view.ts';
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ReadingsWatch } from '../../runtime/expressions/readings.ts';
 import type { FromViewPort, LookAt, ToViewPort } from '../../runtime/api/messages.ts';
@@ -18,10 +17,6 @@ export interface ViewChannel {
   readonly open: (end: MessagePort) => void;
   /** Another run is on its way: what the one before still says is of no interest. */
   readonly leave: () => void;
-  /** Shows this until the run has something to show. */
-  readonly show: (delta: ViewDelta) => void;
-  /** Whether the run that was opened last has shown anything, or something was shown for it. */
-  readonly hasShown: () => boolean;
   /** Asks for a view, which comes when there is news. */
   readonly want: () => void;
   readonly look: (at: LookAt) => void;
@@ -60,18 +55,10 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
   /** The last of each kind. */
   const watches = new Map<ToViewPort['type'], ToViewPort>();
   let nowUs = 0;
-  /** What a run says first is all that it has; what it has not, it does not name. */
-  let isPrepared = false;
-  let hasShown = false;
   const ask = (message: ToViewPort): void => port?.postMessage(message);
   const watch = (message: ToViewPort): void => {
     watches.set(message.type, message);
     ask(message);
-  };
-  const show = (delta: ViewDelta): void => {
-    ({ nowUs } = delta);
-    listener()?.view(isPrepared ? { ...wholeView(EMPTY_VIEW), ...delta } : delta);
-    isPrepared = false;
   };
   const onMessage = (message: FromViewPort): void => {
     heard();
@@ -79,9 +66,9 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
       case 'readingOn':
         return;
       case 'delta':
-        hasShown = true;
         listener()?.sent(message.sent);
-        return show(message.delta);
+        ({ nowUs } = message.delta);
+        return listener()?.view(message.delta);
       case 'looked':
         return looked(message);
       case 'messageOpened':
@@ -103,17 +90,10 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
     leave,
     open: (end) => {
       leave();
-      hasShown = false;
       port = end;
       port.onmessage = (event: MessageEvent) => onMessage(event.data as FromViewPort);
       for (const message of watches.values()) ask(message);
     },
-    show: (delta) => {
-      show(delta);
-      isPrepared = true;
-      hasShown = true;
-    },
-    hasShown: () => hasShown,
     want: () => ask({ type: 'want' }),
     look: (at) => ask({ type: 'look', at }),
     asking: {

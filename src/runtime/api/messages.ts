@@ -34,10 +34,9 @@ export interface GivenRun {
   readonly standsStill?: boolean;
 }
 
-/** The two channels of a run, in place of those it had, and what its conductor will most likely ask for; or a question, whose number it answers with when it has nothing else to do. */
+/** The two channels of a run, in place of those it had; or a question, whose number it answers with when it has nothing else to do. */
 export type ToHistoryWorker =
-  | { readonly conductor: MessagePort; readonly view: MessagePort; readonly expected?: GivenRun | null }
-  | { readonly isFree: number };
+  { readonly conductor: MessagePort; readonly view: MessagePort } | { readonly isFree: number };
 
 export type ToRunWorker =
   | {
@@ -48,9 +47,7 @@ export type ToRunWorker =
       readonly inMemory: boolean;
     }
   | { readonly type: 'historyDied'; readonly message: string }
-  /** The page has drawn the first picture that this run gave it. */
-  | { readonly type: 'drawn' }
-  | { readonly type: 'frame'; readonly wallMs: number; readonly leftOutMs: number }
+  | { readonly type: 'frame'; readonly wallMs: number }
   | { readonly type: 'play' }
   | { readonly type: 'pause' }
   | { readonly type: 'speed'; readonly speed: Speed }

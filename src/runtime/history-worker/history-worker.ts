@@ -3,7 +3,6 @@ import { serveHistoryWorker } from './serve-history-worker.ts';
 
 /** Entry of the history Worker. */
 const take = serveHistoryWorker({
-  link: self.name.slice('history'.length),
   answer: (question) => self.postMessage(question),
   die: (error) => reportError(error),
 });

@@ -2,52 +2,39 @@ import { codecsFor, loadCodecs } from '../compression/load-codecs.ts';
 import { namesZstd } from '../compression/names-zstd.ts';
 import { serveHistory } from '../workers/history.ts';
 import type { FromHistory, Port, ToHistory } from '../workers/messages.ts';
-import { runOfLink, withHeadStart } from './head-start.ts';
-import type { FromViewPort, GivenRun, ToHistoryWorker, ToViewPort } from '../api/messages.ts';
+import type { FromViewPort, ToHistoryWorker, ToViewPort } from '../api/messages.ts';
 import { RunShow } from './show-run.ts';
-import { latePort, type LatePort } from '../workers/worker-port.ts';
+import { portOf } from '../workers/worker-port.ts';
 
 /** What the history needs of its Worker. */
 export interface HistoryScope {
-  /** The fragment of the page's address. */
-  readonly link: string;
   readonly answer: (question: number) => void;
   /** Ends the Worker with an error, which the page is told. */
   readonly die: (error: unknown) => void;
-}
-
-interface Served {
-  readonly conductor: LatePort<FromHistory, ToHistory>;
-  readonly view: LatePort<FromViewPort, ToViewPort>;
 }
 
 /**
  * The inside of the history Worker; answers with what takes the page's messages. A run has two channels: one to its conductor, and one to the page,
  * which asks for the view once a frame and is answered when there is news, or for a moment of the past.
  */
-export function serveHistoryWorker({ link, answer, die }: HistoryScope): (message: ToHistoryWorker) => void {
-  const serve = (expected: GivenRun | null): Served => {
-    const [conductor, view] = [latePort<FromHistory, ToHistory>(), latePort<FromViewPort, ToViewPort>()];
-    const show = new RunShow(view);
-    // A channel keeps what comes before anybody listens.
-    codecsFor({ usesZstd: false })
-      .then((codecs) => serveHistory(withZstdInTime(withHeadStart(conductor, expected), die), show, codecs))
-      .catch(die);
-    return { conductor, view };
-  };
-  const linked = runOfLink(link);
-  let served = linked === null ? null : serve(linked);
+export function serveHistoryWorker({ answer, die }: HistoryScope): (message: ToHistoryWorker) => void {
+  let channels: readonly MessagePort[] = [];
   return (message) => {
     if ('isFree' in message) {
-      served?.conductor.close();
-      served?.view.close();
-      served = null;
+      for (const channel of channels) {
+        channel.onmessage = null;
+        channel.close();
+      }
+      channels = [];
       return answer(message.isFree);
     }
-    served ??= serve(message.expected ?? null);
-    // The page first: after a replay both have asked, and it draws while the conductor is sent the machines.
-    served.view.connect(message.view);
-    served.conductor.connect(message.conductor);
+    channels = [message.conductor, message.view];
+    const conductor = portOf<FromHistory, ToHistory>(message.conductor, () => message.conductor.close());
+    const show = new RunShow(portOf<FromViewPort, ToViewPort>(message.view, () => message.view.close()));
+    // A channel keeps what comes before anybody listens.
+    codecsFor({ usesZstd: false })
+      .then((codecs) => serveHistory(withZstdInTime(conductor, die), show, codecs))
+      .catch(die);
   };
 }
 

@@ -138,16 +138,8 @@ export class RunShow implements HistoryObserver {
     this.wanted = false;
     this.news = false;
     if (this.shown.lookedUs !== null) this.tellCourse(this.shown);
-    else if (this.isFirst && this.shown.recorded.isUnchecked()) this.showUnchecked(this.shown);
     else this.show(this.shown);
     this.isFirst = false;
-  }
-
-  /** A long past is checked when its end is on the screen: the page is told that there is more to come. */
-  private showUnchecked(shown: ShownLine): void {
-    this.tell(shown, shown.projectUnchecked());
-    this.news = true;
-    this.port.post({ type: 'readingOn' });
   }
 
   private show(shown: ShownLine): void {

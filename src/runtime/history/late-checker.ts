@@ -1,4 +1,4 @@
-import { breachesOf, lossesOf, newChecker, observe, type Checker } from '../../engine/invariants/checker.ts';
+import { breachesOf, lossesOf, newChecker, observe } from '../../engine/invariants/checker.ts';
 import type { Breach, Forfeit, Loss } from '../../engine/invariants/invariant.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
@@ -8,9 +8,6 @@ import type { PackedList } from '../../projection/packed-list.ts';
 /** So much virtual time is played again at once, when records of the beginning are no longer kept. */
 const REPLAYED_US = 250_000;
 const CHECKED_AT_ONCE = 300;
-/** More would take memory that the run's own records are denied. */
-const MOST_PUT_OFF = 100_000;
-
 /** The past of a line that a new one takes over. */
 export interface CheckedPast {
   /** All records, in order, from `fromUs` on. */
@@ -35,13 +32,7 @@ export class LateChecker {
   private readonly lossesBefore: readonly Loss[];
   private readonly forfeitsBefore: readonly Forfeit[];
 
-  /** Records that nobody has asked about yet; null once somebody has. */
-  private putOff: TraceRecord[] | null;
-
-  /** `'later'`: a line from virtual zero, whose records are checked when somebody first asks. */
-  constructor(line: Line, from: CheckedPast | 'later' | null) {
-    const past = from === 'later' ? null : from;
-    this.putOff = from === 'later' ? [] : null;
+  constructor(line: Line, past: CheckedPast | null) {
     this.checker = newChecker(line.world.scenario.cluster.features);
     this.before = past?.breaches ?? [];
     this.lossesBefore = past?.losses ?? [];
@@ -50,9 +41,7 @@ export class LateChecker {
   }
 
   take(record: TraceRecord): void {
-    if (this.putOff?.length === MOST_PUT_OFF) this.upToDate();
-    if (this.putOff !== null) this.putOff.push(record);
-    else if (this.isCurrent()) observe(this.checker, record);
+    if (this.isCurrent()) observe(this.checker, record);
     else this.waiting.push(record);
   }
 
@@ -71,29 +60,19 @@ export class LateChecker {
   }
 
   breaches(): readonly Breach[] {
-    return this.isCurrent() ? breachesOf(this.upToDate()) : this.before;
+    return this.isCurrent() ? breachesOf(this.checker) : this.before;
   }
 
   losses(): readonly Loss[] {
-    return this.isCurrent() ? lossesOf(this.upToDate()) : this.lossesBefore;
+    return this.isCurrent() ? lossesOf(this.checker) : this.lossesBefore;
   }
 
   forfeits(): readonly Forfeit[] {
-    return this.isCurrent() ? this.upToDate().ghosts.forfeits : this.forfeitsBefore;
+    return this.isCurrent() ? this.checker.ghosts.forfeits : this.forfeitsBefore;
   }
 
   isCurrent(): boolean {
     return this.unread === null && this.waiting.length === 0;
-  }
-
-  isPutOff(): boolean {
-    return this.putOff !== null;
-  }
-
-  private upToDate(): Checker {
-    for (const record of this.putOff ?? []) observe(this.checker, record);
-    this.putOff = null;
-    return this.checker;
   }
 }
 

@@ -59,7 +59,7 @@ export class RecordedRun {
     this.sentCounts = from?.sentCounts.fork(nowUs) ?? new SentCounts();
     if (from === null) {
       this.metrics = LateRecorder.fromZero(line.again(), shownUs);
-      this.checker = new LateChecker(line, shownUs > LONG_PAST_US ? 'later' : null);
+      this.checker = new LateChecker(line, null);
       return;
     }
     this.events = from.before(nowUs).events;
@@ -86,11 +86,6 @@ export class RecordedRun {
   /** Counts on in a past whose metrics somebody has asked for. True when they have just come. */
   catchUpMetrics(): boolean {
     return this.metrics.catchUp();
-  }
-
-  /** Whether its invariants have yet to be checked, which they are as soon as anything is asked that needs them. */
-  isUnchecked(): boolean {
-    return this.checker.isPutOff();
   }
 
   hasCaughtUp(): boolean {
@@ -218,9 +213,6 @@ interface PastMemory {
 function nothingRemembered(): PastMemory {
   return { atUs: 0, memory: newClientsMemory(), record: 0, batch: 0 };
 }
-
-/** A past that is shorter is checked in no time. */
-const LONG_PAST_US = 60_000_000;
 
 /** More than an hour of the default scene; of a busier one, what clients did is remembered for less long. */
 const MOST_RECORDS = 200_000;

@@ -53,16 +53,6 @@ export class ShownLine {
     });
   }
 
-  /** The edge without a word on invariants and losses. */
-  projectUnchecked(): View {
-    const view = projectView({
-      world: this.line.world,
-      ghosts: { breaches: [], losses: [], forfeits: [] },
-      events: this.recorded.events,
-    });
-    return { ...view, invariants: [] };
-  }
-
   explain(question: WhyQuestion): WhyAnswer | null {
     return explain(this.inquiry(), question);
   }

@@ -70,7 +70,6 @@ async function opened(choice: RunChoice, slow: (host: string) => boolean = () =>
   serveRun(worker);
   const unused = new MessageChannel().port1;
   page.post({ type: 'open', choice, historyPort: unused, inMemory: false }, [unused]);
-  page.post({ type: 'drawn' });
   const heard = (is: (message: FromRunWorker) => boolean): Promise<FromRunWorker> =>
     vi.waitUntil(() => told.findLast(is), 20_000);
   await heard(({ type }) => type === 'opened');
@@ -84,7 +83,7 @@ async function opened(choice: RunChoice, slow: (host: string) => boolean = () =>
     /** The first takes no time, each other a tenth of a second. */
     frames: async (count: number): Promise<void> => {
       for (let frame = 0; frame < count; frame++) {
-        page.post({ type: 'frame', wallMs: (wallMs += 100), leftOutMs: 0 });
+        page.post({ type: 'frame', wallMs: (wallMs += 100) });
         await new Promise((resolve) => setTimeout(resolve));
       }
     },
@@ -127,23 +126,22 @@ test('a run that was paused before its machines came is reloaded where it stood'
   first.page.post({ type: 'pause' });
   first.letBoot();
   await first.seated();
-  expect(await (await opened(RELOAD, () => false)).shared()).toMatchObject({ momentUs: MOMENT_US + 1_000_000 });
+  expect(await (await opened(RELOAD, () => false)).shared()).toMatchObject({ momentUs: MOMENT_US });
 });
 
 test('commands that wait for the machines are given in memory when storage fails as they boot', async () => {
-  const scripted = killOf('b1', MOMENT_US + 150_000);
-  const run = await opened(linkWith(scripted));
+  const run = await opened(linkWith());
   await run.frames(3);
-  const own = killOf('b2', scripted.atUs);
+  const own = killOf('b2', MOMENT_US);
   run.page.post({ type: 'command', request: 1, command: own.command, pastUs: null });
   await run.frames(1);
   run.letBoot('full');
   expect(await run.seated()).toMatchObject({ status: { storage: 'memory', storageReason: 'full' } });
-  expect(await run.shared()).toMatchObject({ commands: [scripted, own] });
+  expect(await run.shared()).toMatchObject({ commands: [own] });
 });
 
 test('a command of the script that waits for the machines is in a link that is made meanwhile', async () => {
-  const scripted = killOf('b1', MOMENT_US + 150_000);
+  const scripted = killOf('b1', MOMENT_US + 1);
   const run = await opened(linkWith(scripted));
   await run.frames(3);
   expect(await run.shared({ atUs: 5_000_000, hash: '' })).toMatchObject({ commands: [scripted] });
@@ -158,7 +156,7 @@ test('undo takes back the command that waits for the machines, not the one befor
   await run.frames(1);
   run.letBoot();
   await run.heard(({ type }) => type === 'travelled');
-  expect(await run.shared()).toMatchObject({ momentUs: MOMENT_US + 200_000, commands: [earlier] });
+  expect(await run.shared()).toMatchObject({ momentUs: MOMENT_US, commands: [earlier] });
 });
 
 test('a run that waits for its machines is no slow computer', async () => {

@@ -27,8 +27,6 @@ export interface OpenEvents {
   failed(run: Live, failure: RunFailure): void;
   /** Storage failed; the run goes on in memory, from where it stood. */
   movedToMemory(run: Live): void;
-  /** Resolves when the page has drawn the run's first picture, or has had its time from now on. */
-  drawn(): Promise<void>;
 }
 
 export interface Opened {
@@ -37,7 +35,7 @@ export interface Opened {
   readonly resumed: boolean;
   /** Commands that made no sense when their time came. */
   readonly passedOver: readonly SharedCommand[];
-  /** Resolves when every machine runs in its Worker; until then the history plays by itself. */
+  /** Resolves when every machine runs in its Worker; until then time does not advance. */
   readonly seated: Promise<void>;
 }
 
@@ -69,10 +67,10 @@ export async function openRun(
   });
   const branches = new Branches(plan.branches, plan.open.branch, plan.script);
   const live: Live = { conductor, given: plan.given, branches, openingUs: plan.atUs, keeping };
-  // The run is open halfway through its boot: once it is replayed, drawn and written down, and before the machines start.
+  // The run is open halfway through its boot: once it is replayed and written down, and before the machines start.
   const halfway = awaited<OpenedRun>();
   const prepare = async (replayed: OpenedRun): Promise<void> => {
-    await Promise.all([events.drawn(), writeDown(keeping, plan, replayed)]);
+    await writeDown(keeping, plan, replayed);
     halfway.resolve(replayed);
   };
   const seated = bootRun(conductor, plan, { prepare, movingToMemory: () => moving });

@@ -20,7 +20,7 @@ async function played(pace: {
   run.begin(true);
   run.setSpeed(pace.speed);
   for (let frame = 0; frame < pace.frames; frame++) {
-    run.frame({ wallMs: frame * FRAME_MS + (frame > pace.frames / 2 ? (pace.hiddenMs ?? 0) : 0), leftOutMs: 0 });
+    run.frame(frame * FRAME_MS + (frame > pace.frames / 2 ? (pace.hiddenMs ?? 0) : 0));
     await new Promise((resolve) => setImmediate(resolve));
   }
   return run;
@@ -53,7 +53,7 @@ test('a run is sent ahead in short stretches and stands exactly there; a pause c
   let wallMs = 0;
   const frames = async (count: number): Promise<void> => {
     for (let frame = 0; frame < count; frame++) {
-      run.frame({ wallMs: (wallMs += 500), leftOutMs: 70 });
+      run.frame((wallMs += 500));
       await new Promise((resolve) => setImmediate(resolve));
     }
   };
@@ -68,7 +68,7 @@ test('a run is sent ahead in short stretches and stands exactly there; a pause c
   expect(nowUs()).toBe(320_000_001);
 });
 
-test('frames that the page left out count in full, one that took long does not', async () => {
+test('a throttled frame advances the run in full, and a very long one by 200 ms at most', async () => {
   let nowUs = 0;
   const run = new Pace({
     nowUs: () => nowUs,
@@ -77,10 +77,10 @@ test('frames that the page left out count in full, one that took long does not',
     hasStopped: () => false,
   });
   const after = async (wallMs: number): Promise<number> => {
-    run.frame({ wallMs, leftOutMs: 70 });
+    run.frame(wallMs);
     await new Promise((resolve) => setImmediate(resolve));
     return nowUs;
   };
   run.begin(true);
-  expect([await after(0), await after(120), await after(60_000)]).toEqual([0, 120_000, 290_000]);
+  expect([await after(0), await after(120), await after(60_000)]).toEqual([0, 120_000, 320_000]);
 });

@@ -1,9 +1,8 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Speed } from '../api/session.ts';
-import type { Turn } from '../api/frame-turns.ts';
 
 /** A frame that took longer (a busy computer, a tab that was hidden) counts as this much. */
-const LONGEST_FRAME_MS = 100;
+const LONGEST_FRAME_MS = 200;
 /** A step to the next event is shown in about this much of the reader's time. */
 const STEP_MS = 1200;
 /** A long way is gone no faster: no frame takes so much of it that it could not be called off. */
@@ -96,10 +95,10 @@ export class Pace {
     return this.stepTo(Promise.resolve(this.advancing).then(() => atUs));
   }
 
-  frame({ wallMs, leftOutMs }: Turn): void {
+  frame(wallMs: number): void {
     const frameMs = this.lastWallMs === null ? 0 : wallMs - this.lastWallMs;
     // The way to a stop keeps its short stretches.
-    const elapsedMs = Math.min(LONGEST_FRAME_MS + (this.stopAt === null ? leftOutMs : 0), frameMs);
+    const elapsedMs = Math.min(this.stopAt === null ? LONGEST_FRAME_MS : LONGEST_FRAME_MS / 2, frameMs);
     this.lastWallMs = wallMs;
     if (this.playing && !this.travelling) this.measure(wallMs, frameMs);
     if (!this.isIdle() || !this.needsFrames) return;

@@ -5,12 +5,6 @@ class IdleWorker extends EventTarget {
   onmessage: ((event: { data: number }) => void) | null = null;
   readonly told: object[] = [];
   hasEnded = false;
-  readonly link: string;
-
-  constructor(link = '') {
-    super();
-    this.link = link;
-  }
 
   postMessage(message: object): void {
     this.told.push(message);
@@ -32,27 +26,18 @@ class IdleWorker extends EventTarget {
 
 function page() {
   const [runs, histories, deaths]: [IdleWorker[], IdleWorker[], string[]] = [[], [], []];
-  const spawnInto = (all: IdleWorker[]) => (link?: string) =>
-    all[all.push(new IdleWorker(link)) - 1] as unknown as Worker;
+  const spawnInto = (all: IdleWorker[]) => () => all[all.push(new IdleWorker()) - 1] as unknown as Worker;
   const workers = pageWorkers(spawnInto(runs), spawnInto(histories));
   return {
     runs,
     histories,
     deaths,
-    startAhead: workers.startAhead,
-    take: () => workers.take(null, (message) => deaths.push(message)),
+    take: () => workers.take((message) => deaths.push(message)),
   };
 }
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
-
-test('the Workers that were started ahead, with the link, are those of the first run', () => {
-  const { runs, histories, startAhead, take } = page();
-  startAhead('#/1/first-look');
-  expect(take().run).toBe(runs[0]);
-  expect(histories.map((one) => [one.link, one.runCount()])).toEqual([['#/1/first-look', 1]]);
-});
 
 test('a history that answers serves the next run too', () => {
   const { runs, histories, take } = page();
@@ -97,15 +82,3 @@ test('that the history of the run before dies is nothing to the run that waits f
   expect(deaths).toEqual([]);
   expect(histories.map((one) => one.runCount())).toEqual([1, 1]);
 });
-
-test.each(['runs', 'histories'] as const)(
-  'where one of the %s died before it was taken, the run gets new Workers and the old ones end',
-  (kind) => {
-    const all = page();
-    all.startAhead('');
-    all[kind][0]?.die('no such script');
-    expect(all.take().run).toBe(all.runs[1]);
-    expect(all.runs[0]?.hasEnded).toBe(true);
-    expect(all.deaths).toEqual([]);
-  },
-);

@@ -6,7 +6,6 @@ import type { Port } from '../workers/messages.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { SessionFailure } from '../api/session.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
-import { awaitedPicture } from './awaited-picture.ts';
 import { historyPort } from './history-port.ts';
 import type { FromRunWorker, RunChoice, RunStatus, ToRunWorker } from '../api/messages.ts';
 import { openRun, type Live } from './open-run.ts';
@@ -24,7 +23,6 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   /** What was asked for before the run was open: it is done as soon as that stands. */
   const early: CommandMessage[] = [];
   let earlyPlay: boolean | null = null;
-  const picture = awaitedPicture();
   const history = historyPort();
   const tell = (): void => {
     if (live !== null) port.post({ type: 'status', status: statusOf({ run: live, pace }, host) });
@@ -56,7 +54,6 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     const opened = await openRun(message, history.over(message.historyPort), {
       failed,
       movedToMemory: tell,
-      drawn: picture.wait,
     });
     const { live: run, hash, resumed, passedOver, seated } = opened;
     live = run;
@@ -78,10 +75,8 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
         return;
       case 'historyDied':
         return history.died(message.message);
-      case 'drawn':
-        return picture.drawn();
       case 'frame':
-        return pace.frame(message);
+        return pace.frame(message.wallMs);
       case 'play':
       case 'pause':
         if (live === null) earlyPlay = message.type === 'play';
@@ -136,18 +131,7 @@ interface Driven {
 type OpenMessage = Exclude<
   ToRunWorker,
   {
-    type:
-      | 'open'
-      | 'historyDied'
-      | 'drawn'
-      | 'frame'
-      | 'play'
-      | 'pause'
-      | 'hold'
-      | 'release'
-      | 'speed'
-      | 'close'
-      | 'command';
+    type: 'open' | 'historyDied' | 'frame' | 'play' | 'pause' | 'hold' | 'release' | 'speed' | 'close' | 'command';
   }
 >;
 

@@ -71,22 +71,13 @@ export interface LineTarget {
   readonly trial: Command | null;
 }
 
-/** So many windows the history may be ahead of machines that are being started: they make up for that in a moment. */
-const LEAD_WINDOWS = 40;
-
 /**
  * Drives the machines' Workers through windows in which none can affect another, routes what they sent, and keeps the
  * history Worker one step behind. One thing at a time: `advanceTo` and `command` wait for each other.
  */
 export class Conductor {
-  /** How far the history has been told to go. */
+  /** The virtual time that the machines have reached and the history has been sent to. */
   nowUs: InstantUs = 0;
-  /** How far the machines are: the same, except while the run is being opened. */
-  private seatsUs: InstantUs = 0;
-  /** Up to where the history may go by itself; null once the machines are level with it. */
-  private leadUntilUs: InstantUs | null = null;
-  /** Pieces of work that are under way or wait for their turn. */
-  private workCount = 0;
   private readonly options: ConductorOptions;
   private seats: Seat[] = [];
   private readonly questions = new Map<number, { resolve(message: FromHistory): void; reject(error: Error): void }>();
@@ -111,7 +102,7 @@ export class Conductor {
 
   /**
    * Replays the run in the history Worker and boots every machine from there. `prepare` comes in between: it learns what was replayed and may make room.
-   * From then on `advanceTo` moves the history by itself; this resolves when the machines have caught up with it.
+   * Resolves when all machines run; other work waits until then.
    */
   open(run: OpenRun, prepare: (opened: OpenedRun) => Promise<void>): Promise<OpenedRun> {
     return this.exclusively(async () => {
@@ -136,14 +127,7 @@ export class Conductor {
         hosts: opened.machines.map((machine) => machine.spec.host),
       };
       await prepare(replayed);
-      this.leadUntilUs = run.atUs + LEAD_WINDOWS * opened.lookaheadUs;
-      try {
-        await this.seatAll(opened);
-        while (this.seatsUs < this.nowUs && !this.broken) await this.window(this.nowUs);
-      } finally {
-        this.leadUntilUs = null;
-      }
-      if (!this.broken) await this.markIfDue();
+      await this.seatAll(opened);
       return replayed;
     });
   }
@@ -200,13 +184,10 @@ export class Conductor {
 
   /** Runs every event before `untilUs`, however many windows that takes. */
   advanceTo(untilUs: InstantUs): Promise<void> {
-    // Whoever waits for the machines means the moment that stands now.
-    const leads = this.leadUntilUs !== null && untilUs <= this.leadUntilUs && this.workCount === 1 && !this.broken;
-    if (leads) return Promise.resolve(this.advanceHistory(untilUs));
     return this.exclusively(async () => {
       while (this.nowUs < untilUs && !this.broken) {
         await this.window(untilUs);
-        this.advanceHistory(this.seatsUs);
+        this.options.history.post({ type: 'advance', toUs: this.nowUs });
         await this.markIfDue();
       }
     });
@@ -256,10 +237,7 @@ export class Conductor {
   }
 
   private exclusively<T>(work: () => Promise<T>): Promise<T> {
-    this.workCount += 1;
-    const result = this.busy
-      .then(() => (this.mustReseat ? this.seatAnew().then(work) : work()))
-      .finally(() => (this.workCount -= 1));
+    const result = this.busy.then(() => (this.mustReseat ? this.seatAnew().then(work) : work()));
     this.busy = result.catch((error: unknown) => this.failWith(error));
     return result;
   }
@@ -330,7 +308,7 @@ export class Conductor {
       seed: this.seed,
       epochMs: this.epochMs,
       surroundings: this.surroundings,
-      atUs: this.seatsUs,
+      atUs: this.nowUs,
       usesZstd: this.usesZstd,
     };
   }
@@ -338,7 +316,6 @@ export class Conductor {
   /** Workers of `before` that still run take the same machine up again; the others end. */
   private async seatAll(world: Extract<FromHistory, { type: 'opened' }>, before: readonly Seat[] = []): Promise<void> {
     this.seats = [];
-    this.seatsUs = this.nowUs;
     this.surroundings = world.surroundings;
     this.lookaheadUs = world.lookaheadUs;
     const kept = before.filter((seat) => seat.isAwake() && world.machines[seat.rank]?.spec.host === seat.host);
@@ -374,18 +351,12 @@ export class Conductor {
 
   private async window(untilUs: InstantUs): Promise<void> {
     const first = this.seats.reduce((least, seat) => Math.min(least, seat.nextUs), Infinity);
-    const endUs = Math.min(untilUs, Math.max(this.seatsUs + 1, first + this.lookaheadUs));
+    const endUs = Math.min(untilUs, Math.max(this.nowUs + 1, first + this.lookaheadUs));
     const due = this.seats.filter((seat) => seat.nextUs < endUs);
     const facts = this.facts();
     const answers = await Promise.all(due.map((seat) => seat.runWindow(endUs, facts)));
     for (const answer of answers) this.route(answer, endUs);
-    this.seatsUs = endUs;
-  }
-
-  private advanceHistory(toUs: InstantUs): void {
-    if (toUs <= this.nowUs) return;
-    this.nowUs = toUs;
-    this.options.history.post({ type: 'advance', toUs });
+    this.nowUs = endUs;
   }
 
   private route(answer: Extract<FromMachine, { type: 'windowDone' }>, endUs: InstantUs): void {

@@ -303,20 +303,7 @@ describe('live host', () => {
 });
 
 describe('while machines are booted', () => {
-  test('the history plays by itself, and they catch up and go on as one thread would', async () => {
-    const run = await whileBooting(3);
-    const atOpening = run.hash();
-    await run.conductor.advanceTo(21_500_000);
-    await vi.waitUntil(() => run.hash() !== atOpening);
-    expect([run.conductor.nowUs, run.marks]).toEqual([21_500_000, []]);
-    await run.letBoot();
-    const player = newPlayer(scenario, { seed: 3 });
-    playUntil(player, 21_500);
-    expect(await run.conductor.hashes()).toMatchObject({ atUs: 21_500_000, hash: hashOf(player) });
-    await expectAsInOneThread(run, 3, STORY);
-  });
-
-  test('it does not go far without them', async () => {
+  test('time does not advance until they run', async () => {
     const run = await whileBooting(3);
     const far = run.conductor.advanceTo(30_000_000);
     expect(run.conductor.nowUs).toBe(OPENING_US);
@@ -326,19 +313,9 @@ describe('while machines are booted', () => {
 
   test('a command waits for them, and time with it', async () => {
     const run = await whileBooting(3);
-    await run.conductor.advanceTo(20_500_000);
     const given = [run.conductor.command({ type: 'killProcess', machine: 'b1' }), run.conductor.advanceTo(21_000_000)];
     await Promise.all([run.letBoot(), ...given]);
-    expect(run.journal).toMatchObject([{ atUs: 20_500_000 }]);
-  });
-
-  test('one that then differs is found at the first mark', async () => {
-    const run = await whileBooting(1, { corrupt: 'b2' });
-    await run.conductor.advanceTo(21_500_000);
-    await run.letBoot();
-    await run.conductor.advanceTo(21_500_001);
-    await run.conductor.findNext(1);
-    expect(run.failures).toMatchObject([{ kind: 'divergence', where: 'b2' }]);
+    expect(run.journal).toMatchObject([{ atUs: OPENING_US }]);
   });
 });
 

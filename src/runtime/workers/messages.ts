@@ -92,7 +92,7 @@ export type ToHistory =
       readonly commands: readonly { readonly atUs: InstantUs; readonly command: Command }[];
       readonly atUs: InstantUs;
     }
-  /** The machines have handled all events before `toUs`, or will once they are booted. */
+  /** The machines have handled all events before `toUs`. */
   | { readonly type: 'advance'; readonly toUs: InstantUs }
   /** The machines' hashes at the moment of the last `advance`. */
   | { readonly type: 'mark'; readonly lanes: readonly TraceLanes[] }

@@ -1,12 +1,11 @@
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
-import { FIRST_SCENARIO } from './first-scenario.ts';
 
 /** A healthy cluster, and nothing happens to it. */
 export const firstLook: Scenario = {
   format: 1,
-  name: FIRST_SCENARIO,
+  name: 'first-look',
   title: { en: 'A first look', ko: '첫 만남' },
   seed: 1,
   cluster: threeBrokers({

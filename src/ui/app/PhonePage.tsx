@@ -10,16 +10,13 @@ import { focusKey } from '../../app/store/selectors.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import { MenuButton } from '../components/MenuButton.tsx';
-import { useIsSlim } from '../interactions/use-slim.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
-import { StandingNow } from '../narrator/StandingNow.tsx';
 import { PanelContent } from '../panels/frame/PanelContent.tsx';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { PANEL_ORDER, useOpenPanel } from '../panels/frame/use-docking.ts';
 import { OldRulesPill } from '../panels/OldRules.tsx';
 import { LegendPlace } from '../stage/Legend.tsx';
 import { Stage } from '../stage/Stage.tsx';
-import { MapPlace } from '../stage/ZoomTools.tsx';
 import { OtherFuture } from '../timeline/OtherFuture.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
 import { Timeline } from '../timeline/Timeline.tsx';
@@ -39,13 +36,11 @@ export function PhonePage() {
   const hasLesson = usePlayground((state) => state.look.lesson !== null);
   const hasLeft = usePlayground((state) => state.look.hasLeft);
   const isAsked = usePlayground((state) => state.why !== null);
-  const isSlim = useIsSlim();
   const [legendPlace, setLegendPlace] = useState<HTMLElement | null>(null);
   return (
     <div className={hasLeft ? 'app phone with-left' : part === 'files' ? 'app phone with-files' : 'app phone'}>
       <PhoneHeader onLegendPlace={setLegendPlace} />
       {hasLesson ? <LessonPanel /> : null}
-      {isSlim ? <PhoneNav opens="down" /> : null}
       <PartitionPicks />
       <main className="main">
         <MemoryBanner />
@@ -67,35 +62,19 @@ export function PhonePage() {
         <Transport />
         <Timeline />
       </div>
-      {isSlim ? null : <PhoneNav opens="up" />}
+      <PhoneNav />
     </div>
   );
 }
 
-/** A slim page shows a part of the stage at a time: which part, and how the cluster stands, stay in sight below it. */
 function PhoneStage({ legendPlace }: { readonly legendPlace: HTMLElement | null }) {
-  const { frames } = usePage();
-  const isSlim = useIsSlim();
-  const scroller = useRef<HTMLDivElement>(null);
-  const [place, setPlace] = useState<HTMLElement | null>(null);
-  const mapPlace = useMemo(() => (place === null ? null : { place, scroller }), [place]);
   return (
-    <>
-      <div ref={scroller} className="futures" onScroll={() => frames.wake()}>
-        <LegendPlace value={legendPlace}>
-          <MapPlace value={mapPlace}>
-            <Stage />
-          </MapPlace>
-        </LegendPlace>
-        <OtherFuture />
-      </div>
-      {isSlim ? (
-        <div className="stage-foot">
-          <StandingNow />
-          <div ref={setPlace} />
-        </div>
-      ) : null}
-    </>
+    <div className="futures">
+      <LegendPlace value={legendPlace}>
+        <Stage />
+      </LegendPlace>
+      <OtherFuture />
+    </div>
   );
 }
 
@@ -290,7 +269,7 @@ const ICONS: Readonly<Record<'stage' | PanelName, IconName>> = {
   files: 'disk',
 };
 
-function PhoneNav({ opens }: { readonly opens: 'up' | 'down' }) {
+function PhoneNav() {
   const { playground } = usePage();
   const words = useWords();
   const current = usePlayground(partShown);
@@ -311,7 +290,7 @@ function PhoneNav({ opens }: { readonly opens: 'up' | 'down' }) {
       ))}
       <MenuButton
         className={isInRest ? 'current' : ''}
-        opens={opens}
+        opens="up"
         choices={REST.map((id) => ({ id, icon: ICONS[id], text: panelText(words, id), isChosen: id === current }))}
         onChoose={openPanel}
       >

@@ -12,7 +12,7 @@ function harness(): {
   const loop = createFrameLoop({
     nowUs: () => state.nowUs,
     playing: () => state.playing,
-    request: (callback) => queue.push(callback),
+    request: (callback) => queue.push(() => callback(0)),
     cancel: () => queue.splice(0),
   });
   return { loop, state, pending: () => queue.length, frame: () => queue.shift()?.() };

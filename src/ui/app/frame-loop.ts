@@ -1,3 +1,5 @@
+import { createFrameScheduler, type FrameSource } from '../../app/session/frame-scheduler.ts';
+
 /** Draws once a frame with the instant that the picture shows. */
 export type FrameWork = (nowUs: number) => void;
 
@@ -13,24 +15,20 @@ export interface FrameLoop {
   stop(): void;
 }
 
-export interface FrameLoopOptions {
+export interface FrameLoopOptions extends FrameSource {
   nowUs(): number;
   playing(): boolean;
-  request(callback: () => void): number;
-  cancel(handle: number): void;
 }
 
 export function createFrameLoop(options: FrameLoopOptions): FrameLoop {
   const works = new Set<FrameWork>();
-  let handle: number | null = null;
-  const frame = (): void => {
-    handle = null;
+  const scheduler = createFrameScheduler(options, () => {
     const nowUs = options.nowUs();
     for (const work of works) work(nowUs);
-    if (options.playing()) wake();
-  };
+    return works.size > 0 && options.playing();
+  });
   const wake = (): void => {
-    if (handle === null && works.size > 0) handle = options.request(frame);
+    if (works.size > 0) scheduler.wake();
   };
   return {
     add: (work) => {
@@ -40,8 +38,7 @@ export function createFrameLoop(options: FrameLoopOptions): FrameLoop {
     },
     wake,
     stop: () => {
-      if (handle !== null) options.cancel(handle);
-      handle = null;
+      scheduler.stop();
       works.clear();
     },
   };

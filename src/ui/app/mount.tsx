@@ -1,12 +1,10 @@
 import { StrictMode } from 'react';
-import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import type { Playground } from '../../app/playground.ts';
 import { playsOn } from '../../app/store/selectors.ts';
 import { createFrameLoop } from './frame-loop.ts';
 import { EmbedPage, type EmbedControls } from './EmbedPage.tsx';
-import { onceAFrame } from './once-a-frame.ts';
-import { pageFrames } from './paced-frames.ts';
+import { browserFrames } from '../../app/session/frame-scheduler.ts';
 import { Page } from './Page.tsx';
 import { leaveMemoryNote, takeMemoryNote } from './memory-note.ts';
 import { InWords, nothingPainted, PageContext } from './playground-context.tsx';
@@ -23,11 +21,8 @@ export function mountPage(
   const frames = createFrameLoop({
     nowUs: () => playground.session.presentUs(),
     playing: () => playsOn(playground.store.getState()),
-    ...pageFrames,
+    ...browserFrames(),
   });
-  const shown = onceAFrame(playground.store);
-  // First, so that what moves in a frame goes by the structure of that frame.
-  frames.add(() => flushSync(shown.catchUp));
   const forgetFrames = playground.store.subscribe(() => frames.wake());
   const forgetPreferences = playground.store.subscribe((state, before) => {
     if (state.preferences !== before.preferences && embedded === null) keepPreferences(state.preferences);
@@ -50,15 +45,12 @@ export function mountPage(
     );
   });
   const root = createRoot(container);
-  // At once, not in slices: the machines wait for the first picture.
-  flushSync(() =>
-    root.render(
-      <StrictMode>
-        <PageContext value={{ playground, shown: shown.store, frames, memoryOnlySinceUs, packets }}>
-          <InWords>{embedded === null ? <Page /> : <EmbedPage controls={embedded} />}</InWords>
-        </PageContext>
-      </StrictMode>,
-    ),
+  root.render(
+    <StrictMode>
+      <PageContext value={{ playground, frames, memoryOnlySinceUs, packets }}>
+        <InWords>{embedded === null ? <Page /> : <EmbedPage controls={embedded} />}</InWords>
+      </PageContext>
+    </StrictMode>,
   );
   return () => {
     forgetFrames();
@@ -69,7 +61,6 @@ export function mountPage(
     forgetStart();
     forgetPrint?.();
     frames.stop();
-    shown.stop();
     root.unmount();
   };
 }

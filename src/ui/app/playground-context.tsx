@@ -2,7 +2,7 @@ import { createContext, useContext, useEffect, useRef, useState, type ReactNode 
 import { useStore } from 'zustand';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Playground } from '../../app/playground.ts';
-import type { PlaygroundState, PlaygroundStore } from '../../app/store/playground-store.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
 import { fetchWords, wordsOf } from '../i18n/dictionary.ts';
 import type { Dictionary } from '../i18n/en.ts';
@@ -12,8 +12,6 @@ import type { FrameLoop, FrameWork } from './frame-loop.ts';
 
 export interface PageTools {
   readonly playground: Playground;
-  /** What components render, where that is not the playground's own store: see `onceAFrame`. */
-  readonly shown?: PlaygroundStore;
   readonly frames: FrameLoop;
   /** Since when the run before a reload had been in memory only; null when it was not. */
   readonly memoryOnlySinceUs: InstantUs | null;
@@ -43,12 +41,7 @@ export function usePage(): PageTools {
 
 /** A part of the state; selectors give something that already is there. */
 export function usePlayground<T>(selector: (state: PlaygroundState) => T): T {
-  return useStore(useShownStore(), selector);
-}
-
-export function useShownStore(): PlaygroundStore {
-  const { playground, shown = playground.store } = usePage();
-  return shown;
+  return useStore(usePage().playground.store, selector);
 }
 
 const WordsContext = createContext<Dictionary | null>(null);

@@ -1,11 +1,9 @@
-import { Stack } from './Stack.tsx';
-
 export type Pair = readonly [name: string, value: string | number, look?: 'mono'];
 
 /** Names with their values. Another value is another text, not the same one a little further left. */
 export function Pairs({ rows }: { readonly rows: readonly Pair[] }) {
   return (
-    <Stack as="dl" className="pairs">
+    <dl className="stack pairs">
       {rows.map(([name, value, look]) => (
         <div key={name}>
           <dt>{name}</dt>
@@ -14,6 +12,6 @@ export function Pairs({ rows }: { readonly rows: readonly Pair[] }) {
           </dd>
         </div>
       ))}
-    </Stack>
+    </dl>
   );
 }

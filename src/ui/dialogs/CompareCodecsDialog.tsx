@@ -3,7 +3,6 @@ import { compareCodecs, type CodecResult, type Comparison } from '../../app/code
 import { fileCodecs } from '../../app/files/file-codecs.ts';
 import { byteSize } from '../../projection/narration/words.ts';
 import { useWords } from '../app/playground-context.tsx';
-import { useSidewaysStop } from '../interactions/use-slim.ts';
 import { Field, Modal } from './Modal.tsx';
 
 const SAMPLE_LINES = 60;
@@ -65,13 +64,12 @@ export function CompareCodecsDialog() {
 }
 
 function Results({ compared }: { readonly compared: Comparison }) {
-  const stop = useSidewaysStop();
   const words = useWords();
   const [none] = compared.results;
   const plain = none?.bytes ?? 0;
   return (
     <>
-      <table className="grid codecs" tabIndex={stop}>
+      <table className="grid codecs">
         <thead>
           <tr>
             <th scope="col">{words.codecs.codec}</th>

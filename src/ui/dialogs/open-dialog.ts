@@ -7,20 +7,13 @@ export function useOpenDialog(): RefObject<HTMLDialogElement | null> {
   useEffect(() => {
     opener.current ??= document.activeElement;
     const before = opener.current;
-    openDialog(dialog.current);
+    if (dialog.current?.open === false) dialog.current.showModal();
     return () => {
       if (document.activeElement === document.body && (before instanceof HTMLElement || before instanceof SVGElement))
         before.focus();
     };
   }, []);
   return dialog;
-}
-
-/** Over the page, where it keeps the focus. In the gallery, which shows many at once, it stays within its frame. */
-function openDialog(dialog: HTMLDialogElement | null): void {
-  if (dialog === null || dialog.open) return;
-  if (dialog.closest('[data-exhibit]') === null) dialog.showModal();
-  else dialog.open = true;
 }
 
 /** The ways out of a dialog that the browser has: Escape, and a press beside it. */

@@ -12,8 +12,6 @@ export const lessonsEn = {
   close: 'Leave the lesson',
   back: 'Back',
   next: 'Next',
-  toCluster: 'Cluster',
-  toLesson: 'Back to the lesson',
   predict: 'First, say what will happen',
   begin: 'Run it',
   chooseFirst: 'Choose an answer first',

@@ -13,8 +13,6 @@ export const lessonsKo: typeof lessonsEn = {
   close: '레슨 나가기',
   back: '이전',
   next: '다음',
-  toCluster: '클러스터',
-  toLesson: '레슨으로 돌아가기',
   predict: '먼저 예측해 보세요',
   begin: '실행하기',
   chooseFirst: '먼저 답을 고르세요',

@@ -2,34 +2,27 @@ import { useEffect, useRef } from 'react';
 import { canGoOn, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { firstStepOf, partAt, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { placeInCourse } from '../../lessons/place-in-course.ts';
-import type { LessonText } from '../../lessons/texts.ts';
 import { usePlayground, useWords } from '../app/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Prose } from '../glossary/Prose.tsx';
-import { useIsSlim } from '../interactions/use-slim.ts';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';
 import { Outcome } from './Outcome.tsx';
 import { Prediction } from './Prediction.tsx';
 import { Task } from './Task.tsx';
 import { useArrowKeys } from './use-arrow-keys.ts';
 import { useGuide, useInLanguage, useLessons, useSaid } from './use-lesson.ts';
-import { WayToCluster, WayToLesson } from './Ways.tsx';
 
 /** The lesson that is played, at the left of its cluster. */
 export function LessonPanel() {
   const words = useWords().lessons;
   const open = useLessons((state) => state.open);
-  const isSlim = useIsSlim();
   useArrowKeys();
   return open === null ? null : (
-    <>
-      <LeftDock label={words.title}>
-        <LessonHead open={open} />
-        <LessonBody open={open} />
-        <LessonFoot open={open} />
-      </LeftDock>
-      {isSlim ? <WayToLesson open={open} /> : null}
-    </>
+    <LeftDock label={words.title}>
+      <LessonHead open={open} />
+      <LessonBody open={open} />
+      <LessonFoot open={open} />
+    </LeftDock>
   );
 }
 
@@ -94,21 +87,16 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
   );
 }
 
-/** Numbered as they are marked on the stage. A slim page has those of this step alone. */
+/** Numbered as they are marked on the stage. */
 function Statements({ open }: { readonly open: OpenLesson }) {
   const say = useSaid(open);
   const marks = usePlayground((state) => state.look.marks);
   const texts = textsAt(open);
-  const isSlim = useIsSlim();
-  const step = open.steps[open.at];
-  // The reply to the prediction comes with the verdict.
-  const isOfStep = ({ place }: LessonText): boolean =>
-    open.at === firstStepOf(open, 'after') || (step !== undefined && 'text' in step && step.text.place === place);
   return (
     <ol className="lesson-texts">
       {texts.map((text, i) => {
         const sentence = say(text);
-        return sentence === null || (isSlim && !isOfStep(text)) ? null : (
+        return sentence === null ? null : (
           <li
             key={text.place}
             data-newest={i === texts.length - 1 ? '' : undefined}
@@ -133,7 +121,6 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
   const isPrediction = open.steps[open.at]?.kind === 'prediction';
   const isLast = open.at === open.steps.length - 1;
   const may = canGoOn(open);
-  const isSlim = useIsSlim();
   const following = isLast ? (placeInCourse(open.lesson)?.next ?? null) : null;
   const inLanguage = useInLanguage();
   return (
@@ -141,7 +128,6 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
       <button type="button" className="btn" onClick={guide.previous} disabled={open.at === 0}>
         {words.back}
       </button>
-      {isSlim ? <WayToCluster /> : null}
       {following === null ? null : (
         <button type="button" className="btn pri" onClick={() => guide.open(following)}>
           <span className="lesson-next">{words.nextLesson(inLanguage(following.title))}</span>

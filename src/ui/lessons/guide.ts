@@ -1,6 +1,5 @@
 import { ALL_LESSONS } from '../../lessons/course/course.ts';
 import { lessonGuide, type KeptProgress, type LessonGuide } from '../../app/lessons/lesson-guide.ts';
-import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import type { Playground } from '../../app/playground.ts';
 import { keepLeftLesson } from './left-lesson.ts';
 
@@ -15,13 +14,6 @@ export function guideOf(playground: Playground): LessonGuide {
   guides.set(playground, guide);
   addEventListener('pagehide', () => keepLeftLesson(guide.store.getState().open));
   return guide;
-}
-
-/** Shows a lesson as it is, for the gallery: nothing of it is kept. */
-export function exhibitLesson(playground: Playground, open: OpenLesson): void {
-  const guide = lessonGuide(playground, { read: () => [], write: () => undefined });
-  guide.store.setState({ open });
-  guides.set(playground, guide);
 }
 
 const KEPT: KeptProgress = {

@@ -14,7 +14,7 @@ import type { View } from '../../projection/view.ts';
 import { createFrameLoop } from '../app/frame-loop.ts';
 import { loadParts } from '../app/parts.ts';
 import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
-import { PREPARED_FLOW } from '../gallery/prepared-flow.ts';
+import { PREPARED_FLOW } from '../../testing/fixtures/fixture-flow.ts';
 import { clientsEn } from '../i18n/clients-en.ts';
 import { configsEn } from '../i18n/configs-en.ts';
 import { controllerEn } from '../i18n/controller-en.ts';
@@ -37,7 +37,7 @@ function typesOfThePage(): readonly string[] {
   );
   const sources = ['src/ui', 'src/projection/configs'].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|branch-words|^(?:i18n|gallery|palette)/.test(file))
+      .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|branch-words|^(?:i18n|palette)/.test(file))
       .map((file) => readFileSync(`${folder}/${file}`, 'utf8')),
   );
   return types.filter((type) => calls.includes(type) || sources.some((source) => source.includes(`'${type}'`)));

@@ -6,9 +6,7 @@ import { brokerByHost, linkBetween } from '../../app/store/selectors.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { Pairs, type Pair } from '../components/Pairs.tsx';
-import { Stack } from '../components/Stack.tsx';
 import type { Dictionary } from '../i18n/en.ts';
-import { useSidewaysStop } from '../interactions/use-slim.ts';
 import { keepPlaces } from '../layout/keep-places.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { MessagePanel } from './message/MessagePanel.tsx';
@@ -89,24 +87,23 @@ function MachineDetails({ host }: { readonly host: string }) {
   const producer = usePlayground((state) => state.view.producers.find((row) => row.host === host) ?? null);
   const consumer = usePlayground((state) => state.view.consumers.find((row) => row.host === host) ?? null);
   return (
-    <Stack>
+    <div className="stack">
       {broker === null ? null : <BrokerDetails broker={broker} words={words} />}
       {server === null ? null : <ServerDetails server={server} words={words} />}
       {producer === null ? null : <ProducerDetails producer={producer} words={words} />}
       {consumer === null ? null : <ConsumerDetails consumer={consumer} words={words} />}
-      <Stack as="section" className="sec">
+      <section className="stack sec">
         <MachineActions host={host} />
         <EventSteps
           of={{ kind: 'machine', host }}
           name={broker === null ? host : words.stage.broker(broker.brokerId)}
         />
-      </Stack>
-    </Stack>
+      </section>
+    </div>
   );
 }
 
 function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonly words: Dictionary }) {
-  const stop = useSidewaysStop();
   const { details } = words;
   const { counters } = broker.disk;
   return (
@@ -139,7 +136,7 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
       </section>
       <section className="sec">
         <h3>{details.replicas}</h3>
-        <table className="grid replicas" tabIndex={stop}>
+        <table className="grid replicas">
           <thead>
             <tr>
               <th scope="col">{details.replica}</th>
@@ -203,7 +200,7 @@ function ProducerDetails({ producer, words }: { readonly producer: ProducerView;
   const { playground } = usePage();
   const { details } = words;
   return (
-    <Stack as="section" className="sec">
+    <section className="stack sec">
       <h3 className="f15">{producer.name}</h3>
       <Pairs
         rows={[
@@ -229,7 +226,7 @@ function ProducerDetails({ producer, words }: { readonly producer: ProducerView;
           `${row.leader < 0 ? '–' : words.stage.broker(row.leader)}, ${words.stage.epoch(row.leaderEpoch)}`,
         ])}
       />
-    </Stack>
+    </section>
   );
 }
 

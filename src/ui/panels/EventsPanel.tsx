@@ -5,7 +5,6 @@ import { plainText } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
 import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { usePort } from '../app/ports.ts';
-import { Stack } from '../components/Stack.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { Told } from '../narrator/Narrator.tsx';
 import { EVERYTHING, logOf, type LogFilter } from '../narrator/log.ts';
@@ -37,11 +36,11 @@ export function EventsPanel() {
           </button>
         </p>
       ) : null}
-      <Stack as="ol" className="events" aria-label={words.panel.eventsLabel}>
+      <ol className="stack events" aria-label={words.panel.eventsLabel}>
         {log.slice(0, most).map((told) => (
           <LogLine key={told.id} told={told} />
         ))}
-      </Stack>
+      </ol>
       {earlier === null ? null : (
         <button type="button" className="btn events-more" onClick={earlier.show}>
           {words.narrator.earlier(earlier.count)}

@@ -10,10 +10,8 @@ import { usePage, usePlayground, useWords } from '../app/playground-context.tsx'
 import { useSampled } from '../app/use-sampled.ts';
 import { CacheBar } from '../components/CacheBar.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { Stack } from '../components/Stack.tsx';
 import { Unbroken } from '../components/Unbroken.tsx';
 import { Term } from '../glossary/Prose.tsx';
-import { useSidewaysStop } from '../interactions/use-slim.ts';
 import {
   epochAt,
   levelOf,
@@ -49,7 +47,7 @@ export function LensPanel() {
 
 function PartitionLens({ partition }: { readonly partition: PartitionView }) {
   return (
-    <Stack>
+    <div className="stack">
       <Facts partition={partition} />
       <DeletionNotice topic={partition.topic} />
       <MoveSection partition={partition} />
@@ -62,7 +60,7 @@ function PartitionLens({ partition }: { readonly partition: PartitionView }) {
       <Lesson />
       <RackSpread topic={partition.topic} />
       <LeaderDisk partition={partition} />
-    </Stack>
+    </div>
   );
 }
 
@@ -182,7 +180,6 @@ const windowOf = remember((_partition: PartitionView, greatestEnd: number, water
 );
 
 function Lens({ partition }: { readonly partition: PartitionView }) {
-  const stop = useSidewaysStop();
   const words = useWords();
   const rows = useReplicas(partition);
   const greatestEnd = rows.reduce((end, row) => Math.max(end, row.replica.logEndOffset), 0);
@@ -201,7 +198,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
   const right = LENS_LEFT + rows.length * step;
   const loss = usePlayground((state) => state.view.losses.find(({ key }) => key === partition.key));
   return (
-    <section className="sec lens" tabIndex={stop}>
+    <section className="sec lens">
       <svg
         width={LENS_WIDTH}
         height={LENS_TOP + LENS_HEIGHT + 30}

@@ -2,7 +2,6 @@ import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react'
 import { createPortal } from 'react-dom';
 import type { View } from '../../projection/view.ts';
 import { usePlayground } from '../app/playground-context.tsx';
-import { enlargement } from '../app/text-size.ts';
 import { measure } from '../interactions/measure.ts';
 import { fitNameAmong } from '../layout/name-among.ts';
 import type { TextStyle } from '../layout/text-measure.ts';
@@ -49,13 +48,9 @@ export function CutName({
   );
 }
 
-/** From a place in the window to one on the page, by the edge that is nearer. */
+/** Returns a fixed position over the rectangle, anchored at the window edge that is nearer. */
 function over({ top, left, right }: DOMRect): CSSProperties {
-  const zoom = enlargement();
-  return {
-    top: top / zoom,
-    ...(left < window.innerWidth / 2 ? { left: left / zoom } : { right: (window.innerWidth - right) / zoom }),
-  };
+  return { top, ...(left < window.innerWidth / 2 ? { left } : { right: window.innerWidth - right }) };
 }
 
 const FOCUS_EVENTS = ['focusin', 'focusout'];

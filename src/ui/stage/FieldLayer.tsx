@@ -1,6 +1,5 @@
 import { sum } from 'd3-array';
 import { useEffect, useMemo, useRef } from 'react';
-import { playsOn } from '../../app/store/selectors.ts';
 import { remember } from '../../projection/remember.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import { useFrame, usePage, usePlayground } from '../app/playground-context.tsx';
@@ -9,23 +8,19 @@ import { fieldPlaces, type ReplicaField } from '../layout/replica-field.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { sightOf, type ShownCard, type Zoom } from '../layout/zoom.ts';
 import { shownPartitions } from './cast.ts';
-import { FieldCanvas } from './field-canvas.ts';
 import { changedMarks, fieldMarks, markOf, marksSince } from './field-marks.ts';
 import { FIELD_TOKENS, onStage, type FieldColors } from './field-painter.ts';
-import { paintCard, type CardChange, type CardPicture, type FieldPicture } from './field-painting.ts';
-import { pixelRatio, readTokens } from './layer-canvas.ts';
+import { FieldPainting, paintCard, type CardPicture, type FieldPicture } from './field-painting.ts';
+import { LayerCanvas, pixelRatio, readTokens } from './layer-canvas.ts';
 import { MOST_SVG_MARKS, SpritePool, type Sprite } from './sprites.ts';
 import type { StageZoom } from './use-zoom.ts';
-
-/** Of thousands of replicas that changed at once, one frame works out about so many; the cards that are left come first in the next. */
-const MARKS_A_FRAME = 24;
 
 interface Painted {
   readonly scene: Scene;
   /** Of the screen that it was painted for. */
   readonly ratio: number;
   readonly isSvg: boolean;
-  /** What stands on the canvas for each card, those that have waited longest first. */
+  /** What stands on the canvas for each card. */
   readonly pictures: Map<PlacedCard, SeenCard>;
 }
 
@@ -61,13 +56,13 @@ interface FieldLayerProps extends Omit<Shown, 'k'> {
 export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   const { k } = zoom.settled;
   const shown = useMemo(() => ({ layout, focus, card, k }), [layout, focus, card, k]);
-  const { playground, frames, packets: drawn } = usePage();
+  const { playground, packets: drawn } = usePage();
   const theme = usePlayground((state) => state.preferences.theme);
   const layer = useRef<HTMLDivElement>(null);
-  const surfaces = useRef<{ readonly svg: SpritePool; readonly canvas: FieldCanvas } | null>(null);
+  const surfaces = useRef<{ readonly svg: SpritePool; readonly canvas: LayerCanvas } | null>(null);
   const colors = useRef<FieldColors | null>(null);
   const painted = useRef<Painted | null>(null);
-  const seen = useRef<{ readonly view: View | null; readonly wasBusy: boolean }>({ view: null, wasBusy: false });
+  const painting = useRef<FieldPainting | null>(null);
 
   useEffect(() => {
     colors.current = null;
@@ -76,17 +71,12 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   useFrame(() => {
     const target = layer.current;
     if (target === null) return;
-    const paintAgain = (): void => {
-      painted.current = null;
-      frames.wake();
-    };
     const { svg, canvas } = (surfaces.current ??= {
       svg: new SpritePool(target),
-      canvas: new FieldCanvas(target, paintAgain),
+      canvas: new LayerCanvas(target),
     });
     colors.current ??= readTokens(target, FIELD_TOKENS);
-    const state = playground.store.getState();
-    const { view } = state;
+    const { view } = playground.store.getState();
     const before = painted.current;
     const isSamePlace =
       before !== null &&
@@ -96,11 +86,7 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
       before.scene.colors === colors.current;
     if (isSamePlace && before.isSvg && !hasChanged(before.scene.view, view)) return;
     if (isSamePlace && !before.isSvg) {
-      // A frame that brings a new view has all else to render and draw, so it is left out, though not twice in a row.
-      const isBusy = seen.current.view !== view && !seen.current.wasBusy;
-      seen.current = { view, wasBusy: isBusy };
-      if (playsOn(state) && zoom.live.current === zoom.settled) canvas.lend(layout, () => fieldPicture(before));
-      if (isBusy || !catchUp(canvas, { ...before.scene, view }, before.pictures)) frames.wake();
+      if (painting.current !== null) repaintChanges(painting.current, { ...before.scene, view }, before.pictures);
       return;
     }
     const scene = { view, shown, zoom: zoom.live.current, colors: colors.current };
@@ -108,8 +94,10 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
     const isSvg = sum(pictures.values(), ({ picture }) => picture.marks.length) <= MOST_SVG_MARKS;
     painted.current = { scene, pictures, isSvg, ratio: pixelRatio() };
     svg.show(isSvg ? Array.from(pictures.values(), ({ picture }) => spriteOf(picture, scene.colors)) : []);
+    const whole = fieldPicture(painted.current);
+    painting.current = null;
     if (isSvg) canvas.remove();
-    else canvas.paint(layout, fieldPicture(painted.current));
+    else canvas.paint(layout, (pen) => (painting.current = new FieldPainting(pen, whole)));
     drawn.paintFields = (pen, element) => {
       const now = {
         view: playground.store.getState().view,
@@ -153,22 +141,15 @@ function spriteOf(picture: CardPicture, colors: FieldColors): Sprite {
   return { id: picture.brokerId, box: picture.box, look: null, paint: (pen) => paintCard(pen, picture, colors) };
 }
 
-/** Tells the canvas what has changed, as far as one frame goes. True when nothing is left. */
-function catchUp(canvas: FieldCanvas, scene: Scene, pictures: Painted['pictures']): boolean {
-  const due = Array.from(pictures).filter(([, { view }]) => hasChanged(view, scene.view));
-  const changes: CardChange[] = [];
-  let markCount = 0;
-  for (const [placed, before] of due) {
-    if (markCount >= MARKS_A_FRAME) break;
+/** Repaints the marks that have changed since each card was last painted. */
+function repaintChanges(painting: FieldPainting, scene: Scene, pictures: Painted['pictures']): void {
+  for (const [placed, before] of pictures) {
+    if (!hasChanged(before.view, scene.view)) continue;
     const now = cardIn(scene, placed, before);
-    pictures.delete(placed);
     pictures.set(placed, now);
     const marks = changedMarks(before.picture.marks, now.picture.marks);
-    changes.push(marks === null ? { card: now.picture } : { brokerId: placed.brokerId, marks });
-    markCount += (marks ?? now.picture.marks).length;
+    painting.change(marks === null ? { card: now.picture } : { brokerId: placed.brokerId, marks });
   }
-  canvas.change(changes.filter((change) => 'card' in change || change.marks.length > 0));
-  return changes.length === due.length;
 }
 
 const placesOf = remember(

@@ -1,24 +1,17 @@
-import type { PointerEvent, RefObject } from 'react';
-import { createContext, use, useRef } from 'react';
+import type { PointerEvent } from 'react';
+import { use, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { useFrame, usePlayground, useWords } from '../app/playground-context.tsx';
 import { usePort, type Switch } from '../app/ports.ts';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { pointerWithin } from '../interactions/pointer-within.ts';
-import type { Rect } from '../layout/geometry.ts';
 import type { ReplicaField } from '../layout/replica-field.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { centredOn, sightOf, WHOLE } from '../layout/zoom.ts';
 import { lookOf, type BrokerLook } from './appearance.ts';
 import { Legend, LegendList, LegendPlace } from './Legend.tsx';
 import type { StageZoom } from './use-zoom.ts';
-
-/** Where the stage is wider than the page: the box that scrolls it sideways, and a place outside that box for its map. */
-export const MapPlace = createContext<{
-  readonly place: HTMLElement;
-  readonly scroller: RefObject<HTMLElement | null>;
-} | null>(null);
 
 interface ZoomToolsProps {
   readonly layout: StageLayout;
@@ -34,17 +27,14 @@ export function ZoomTools({ layout, zoom, step, legend }: ZoomToolsProps) {
   usePort('zoom', (way) => (way === 'whole' ? zoom.to(WHOLE) : step(way)));
   const isWhole = zoom.settled.k === 1;
   const place = use(LegendPlace);
-  const mapPlace = use(MapPlace);
-  const map = <MiniMap layout={layout} zoom={zoom} />;
   // A phone has no room to spare, and whoever holds it has two fingers.
   const hasTools = layout.form !== 'phone' || !isWhole;
   return (
     <>
       {place === null ? null : createPortal(<LegendList field={fieldForm(layout)} />, place)}
-      {mapPlace === null ? null : createPortal(map, mapPlace.place)}
       {hasTools ? (
         <div className="stage-tools">
-          {isWhole || mapPlace !== null ? null : map}
+          {isWhole ? null : <MiniMap layout={layout} zoom={zoom} />}
           <div className="stage-buttons">
             {layout.form === 'wide' && layout.legend === null ? <LegendButton layout={layout} legend={legend} /> : null}
             <div className="stage-zoom" role="group" aria-label={words.stage.zoom.label}>
@@ -108,18 +98,13 @@ function LegendButton({ layout, legend }: Pick<ZoomToolsProps, 'layout' | 'legen
 
 /** On a phone it would cover what one has zoomed in on. */
 const MAP_WIDTHS = { wide: 168, phone: 84 } as const;
-/** The longer side of a map that stands beside a line of text. */
-const SMALL_MAP = 44;
-
 function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom: StageZoom }) {
   const words = useWords();
   const sight = useRef<SVGRectElement>(null);
-  const scroller = use(MapPlace)?.scroller;
-  const width =
-    scroller === undefined ? MAP_WIDTHS[layout.form] : SMALL_MAP * Math.min(1, layout.width / layout.height);
+  const width = MAP_WIDTHS[layout.form];
   const scale = width / layout.width;
   useFrame(() => {
-    const seen = scrolledTo(sightOf(zoom.live.current, layout), scroller?.current ?? null);
+    const seen = sightOf(zoom.live.current, layout);
     for (const side of ['x', 'y', 'width', 'height'] as const) sight.current?.setAttribute(side, String(seen[side]));
   });
   const look = (event: PointerEvent<SVGSVGElement>): void => {
@@ -127,8 +112,6 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
     event.currentTarget.setPointerCapture(event.pointerId);
     const { x, y } = pointerWithin(event.currentTarget, event);
     zoom.to(centredOn({ x: x / scale, y: y / scale }, zoom.live.current.k, layout));
-    const box = scroller?.current;
-    box?.scrollTo({ left: (x / width) * box.scrollWidth - box.clientWidth / 2 });
   };
   return (
     <svg
@@ -167,13 +150,6 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
       />
     </svg>
   );
-}
-
-/** The part of what the stage shows that its box has in sight. */
-function scrolledTo(shown: Rect, box: HTMLElement | null): Rect {
-  if (box === null) return shown;
-  const scale = shown.width / box.scrollWidth;
-  return { ...shown, x: shown.x + box.scrollLeft * scale, width: box.clientWidth * scale };
 }
 
 const MAP_INKS: Readonly<Record<BrokerLook, string>> = {

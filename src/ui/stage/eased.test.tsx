@@ -21,7 +21,7 @@ function newWater({ isMotionReduced = false, isCrowd = false }) {
     frames: createFrameLoop({
       nowUs: () => 0,
       playing: () => false,
-      request: (frame) => asked.push(frame),
+      request: (frame) => asked.push(() => frame(0)),
       cancel: () => undefined,
     }),
   } as PageTools;

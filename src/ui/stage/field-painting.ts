@@ -13,7 +13,7 @@ import {
 } from './field-painter.ts';
 import type { Pen } from './packet-painter.ts';
 
-/** What is painted of a card, as data that a Worker can be sent. */
+/** What is painted of a card. */
 export interface CardPicture {
   readonly brokerId: number;
   readonly form: ReplicaField['form'];
@@ -53,7 +53,7 @@ interface KeptCard {
   readonly neighbours: Map<string, readonly string[]>;
 }
 
-/** A canvas with the replicas of all cards, on the page or in a Worker. It paints them when it is made, and then only what changes. */
+/** A canvas with the replicas of all cards. It paints them when it is made, and then only what changes. */
 export class FieldPainting {
   private readonly pen: CanvasPen;
   private readonly picture: FieldPicture;

@@ -1,10 +1,9 @@
-import { enlargement } from '../app/text-size.ts';
 import type { Size } from '../interactions/use-size.ts';
 import type { CanvasPen } from './canvas-parts.ts';
 
 /** Canvas pixels for one of the stage. A projector's stage is enlarged; to ask by how much would make the browser work out styles in each frame. */
 export function pixelRatio(): number {
-  return window.devicePixelRatio * enlargement() * (document.documentElement.dataset['projector'] === 'true' ? 2 : 1);
+  return window.devicePixelRatio * (document.documentElement.dataset['projector'] === 'true' ? 2 : 1);
 }
 
 /** One canvas over the whole stage, for marks that are too many for SVG. It is there from when it is first painted until it is taken away. */
@@ -28,7 +27,7 @@ export class LayerCanvas {
   }
 
   /** Its element, of that size and as sharp as the screen. */
-  fitted(size: Size): HTMLCanvasElement {
+  private fitted(size: Size): HTMLCanvasElement {
     const canvas = (this.canvas ??= this.parent.appendChild(document.createElement('canvas')));
     const ratio = pixelRatio();
     const [width, height] = [Math.ceil(size.width * ratio), Math.ceil(size.height * ratio)];

@@ -35,7 +35,7 @@ function page(scene: Parameters<typeof fixtureSession>[0] = 'failover') {
   const frames = createFrameLoop({
     nowUs: () => playground.session.presentUs(),
     playing: () => false,
-    request: (frame) => queue.push(frame),
+    request: (frame) => queue.push(() => frame(0)),
     cancel: () => undefined,
   });
   const packets = nothingPainted();

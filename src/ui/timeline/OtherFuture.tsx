@@ -1,14 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import {
-  nothingPainted,
-  PageContext,
-  usePage,
-  usePlayground,
-  useShownStore,
-  useWords,
-} from '../app/playground-context.tsx';
+import { nothingPainted, PageContext, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
 import { PortsContext, usePort } from '../app/ports.ts';
 import { Icon } from '../components/Icon.tsx';
 import { Stage } from '../stage/Stage.tsx';
@@ -25,8 +18,8 @@ export function OtherFuture() {
 function Other() {
   const page = usePage();
   const words = useWords();
-  const { session } = page.playground;
-  const store = useShownStore();
+  const { session, store } = page.playground;
+
   const branch = usePlayground(({ time }) => time.branches.find((one) => one.id === time.comparedWith) ?? null);
   const open = usePlayground(({ time }) => time.branches.find((one) => one.id === time.openBranch) ?? null);
   const differences = usePlayground((state) => state.compared?.differences ?? null);
@@ -38,7 +31,7 @@ function Other() {
   const mirror = useMemo(() => createStore<PlaygroundState>(() => mirrored(store.getState())), [store]);
   useEffect(() => store.subscribe((state) => mirror.setState(mirrored(state))), [store, mirror]);
   const context = useMemo(
-    () => ({ ...page, packets: nothingPainted(), shown: mirror, playground: { ...page.playground, store: mirror } }),
+    () => ({ ...page, packets: nothingPainted(), playground: { ...page.playground, store: mirror } }),
     [page, mirror],
   );
   return (

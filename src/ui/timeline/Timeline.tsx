@@ -2,7 +2,6 @@ import { useMemo, useRef } from 'react';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { goesBySeconds, playsOn } from '../../app/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
-import { enlargement } from '../app/text-size.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { useSize } from '../interactions/use-size.ts';
 import { clockText, ticksOf, TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
@@ -108,7 +107,7 @@ function Played(span: Span) {
 
 /** On a whole pixel of the screen: there text is sharp, and most frames have nothing to move. */
 function pixelOf(span: Span, atUs: number): number {
-  const ratio = window.devicePixelRatio * enlargement();
+  const ratio = window.devicePixelRatio;
   return Math.round(placeOf(span, atUs) * ratio) / ratio;
 }
 

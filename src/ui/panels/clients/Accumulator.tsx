@@ -3,9 +3,7 @@ import type { AccumulatorView, BatchView, ProducerInsideView } from '../../../pr
 import { byteSize } from '../../../projection/narration/words.ts';
 import { useFrame } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
-import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
-import { useSidewaysStop } from '../../interactions/use-slim.ts';
 
 const US_PER_MS = 1000;
 /** Batches of one partition that find room; of more only their number is shown. */
@@ -13,7 +11,6 @@ const GREATEST_SHOWN = 3;
 
 /** Records come in at the left and leave at the right: a row for each partition, a box for each batch, filled as far as it is full. */
 export function Accumulator({ inside }: { readonly inside: ProducerInsideView }) {
-  const stop = useSidewaysStop();
   const words = usePanelWords();
   const { clients } = words;
   if (inside.partitions.length === 0) return <p className="dim">{clients.emptyAccumulator}</p>;
@@ -23,14 +20,14 @@ export function Accumulator({ inside }: { readonly inside: ProducerInsideView })
         <span>{clients.filling}</span>
         <span>{clients.underWay}</span>
       </div>
-      <Stack as="ul" className="accumulator" tabIndex={stop}>
+      <ul className="stack accumulator">
         {inside.partitions.map((partition) => {
           const underWay = inside.requests.flatMap((request) =>
             request.batches.filter((batch) => batch.key === partition.key),
           );
           return <Queue key={partition.key} partition={partition} underWay={underWay} lingerMs={inside.lingerMs} />;
         })}
-      </Stack>
+      </ul>
       {inside.blockedCount === 0 ? null : (
         <p className="outlook bad">
           <Icon name="warning" size={13} /> {clients.blocked(inside.blockedCount)}

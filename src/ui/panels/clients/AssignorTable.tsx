@@ -3,12 +3,10 @@ import type { GroupView } from '../../../projection/groups/groups-view.ts';
 import { compareAssignors } from '../../../projection/groups/compare-assignors.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
-import { useSidewaysStop } from '../../interactions/use-slim.ts';
 import { useAlterGroup } from './use-alter-group.ts';
 
 /** The four assignors on this very group: how evenly, and what moves when somebody comes or goes. Pressing one gives it to every member. */
 export function AssignorTable({ group }: { readonly group: GroupView }) {
-  const stop = useSidewaysStop();
   const words = usePanelWords();
   const alter = useAlterGroup(group.groupId);
   const topics = usePlayground((state) => state.view.topics);
@@ -22,7 +20,7 @@ export function AssignorTable({ group }: { readonly group: GroupView }) {
   return (
     <section className="sec">
       <h3>{clients.assignors}</h3>
-      <table key={rows[0]?.spread.length} className="grid assignors" tabIndex={stop} data-control={clients.assignor}>
+      <table key={rows[0]?.spread.length} className="grid assignors" data-control={clients.assignor}>
         <thead>
           <tr>
             <th scope="col">{clients.assignor}</th>

@@ -4,7 +4,6 @@ import { hasNoPicture } from '../../../app/store/selectors.ts';
 import type { ShownClient } from '../../../scenario/links/view-state.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
-import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { ConsumerSection } from './ConsumerSection.tsx';
 import { FollowOffset } from './FollowOffset.tsx';
@@ -34,7 +33,7 @@ function Clients() {
   useEffect(() => () => playground.watchClients(null), [playground]);
   const pick = (client: ShownClient): void => changeLook(playground.store, { clients: { shown: client, record } });
   return (
-    <Stack className="clients">
+    <div className="stack clients">
       <div className="client-picks">
         <div role="radiogroup" aria-label={words.clients.pick} data-control={words.clients.pick}>
           {picks.map(({ name, client, text }) => (
@@ -74,7 +73,7 @@ function Clients() {
           <FollowOffset />
         </>
       ) : null}
-    </Stack>
+    </div>
   );
 }
 

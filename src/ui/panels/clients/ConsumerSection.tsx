@@ -3,13 +3,11 @@ import { changeLook } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { useSidewaysStop } from '../../interactions/use-slim.ts';
 import { LagSection } from './LagSection.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
 
 /** A consumer that assigns partitions to itself. */
 export function ConsumerSection({ host }: { readonly host: string }) {
-  const stop = useSidewaysStop();
   const { playground } = usePage();
   const words = usePanelWords();
   const consumer = usePlayground((state) => state.view.consumers.find((row) => row.host === host));
@@ -26,7 +24,7 @@ export function ConsumerSection({ host }: { readonly host: string }) {
           <WhyButton question={{ kind: 'machine', host }} about={host} />
         </h3>
         <p className="dim">{clients.withoutGroup}</p>
-        <table className="grid" tabIndex={stop}>
+        <table className="grid">
           <thead>
             <tr>
               <th scope="col">{words.dialog.partition}</th>

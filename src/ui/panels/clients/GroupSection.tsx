@@ -8,7 +8,6 @@ import {
 import { changeLook } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
-import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { StateChart } from '../controller/StateChart.tsx';
 import { AssignorTable } from './AssignorTable.tsx';
@@ -28,7 +27,7 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
   const { clients } = words;
   return (
     <>
-      <Stack as="section" className="sec">
+      <section className="stack sec">
         <h3 className="f15">
           {groupId}
           <small key={group?.state}>{group === null ? clients.noGroupYet : clients.groupIs[group.state]}</small>
@@ -50,7 +49,7 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
             {clients.resetOffsets}
           </button>
         </div>
-      </Stack>
+      </section>
       <MemberControls groupId={groupId} />
       {group === null ? null : (
         <LagSection reader={{ kind: 'group', groupId, partitions: group.offsets.map((offset) => offset.key) }} />

@@ -1,7 +1,6 @@
 import { useMemo } from 'react';
 import { committedSeries, lagSeries, offsetSeries } from '../../../projection/metrics/jmx.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
-import { Stack } from '../../components/Stack.tsx';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { measure } from '../../interactions/measure.ts';
@@ -57,7 +56,7 @@ export function LagSection({ reader }: { readonly reader: LagReader }) {
   );
   const title = reader.kind === 'group' ? clients.lagOverTime : clients.unreadOverTime;
   return (
-    <Stack as="section" className="sec">
+    <section className="stack sec">
       <h3>
         {title}
         <small>{reader.kind === 'group' ? clients.notCommitted : clients.notRead}</small>
@@ -71,6 +70,6 @@ export function LagSection({ reader }: { readonly reader: LagReader }) {
       {reader.partitions.length > GREATEST_LINES ? (
         <p className="note">{words.stage.more(reader.partitions.length - GREATEST_LINES)}</p>
       ) : null}
-    </Stack>
+    </section>
   );
 }

@@ -2,7 +2,6 @@ import type { GroupMemberView, GroupView } from '../../../projection/groups/grou
 import type { ConsumerView } from '../../../projection/clients/machines-view.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
-import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
@@ -15,11 +14,11 @@ export function Members({ groupId, group }: { readonly groupId: string; readonly
   const own = consumers.filter((row) => row.group === groupId);
   if (own.length === 0) return <p className="note">{words.clients.noMembers}</p>;
   return (
-    <Stack as="ul" className="members" aria-label={words.clients.members}>
+    <ul className="stack members" aria-label={words.clients.members}>
       {own.map((consumer) => (
         <Member key={consumer.host} consumer={consumer} group={group} />
       ))}
-    </Stack>
+    </ul>
   );
 }
 

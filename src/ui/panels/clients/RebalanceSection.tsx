@@ -3,9 +3,7 @@ import { useRef } from 'react';
 import type { RebalanceMember, RebalanceView } from '../../../projection/clients/panel-view.ts';
 import { usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
-import { Stack } from '../../components/Stack.tsx';
 import { useSize } from '../../interactions/use-size.ts';
-import { useSidewaysStop } from '../../interactions/use-slim.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
 
@@ -16,7 +14,6 @@ const US_PER_MS = 1000;
 
 /** The latest rebalance as a sequence: who joins when, who waits for whom, and what everybody has before and after. */
 export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceView }) {
-  const stop = useSidewaysStop();
   const words = usePanelWords();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
@@ -33,7 +30,7 @@ export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceV
   const height = HEAD + members.length * ROW + 14;
   const tookMs = Math.round(((assignedUs ?? nowUs) - startedUs) / US_PER_MS);
   return (
-    <Stack as="section" className="sec rebalance" tabIndex={stop}>
+    <section className="stack sec rebalance">
       <h3>
         {clients.lastRebalance}
         <small className="mono">{clockText(startedUs, 'tenths')}</small>
@@ -57,15 +54,15 @@ export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceV
         <li className="sync">SyncGroup</li>
         <li className="stable">Heartbeat</li>
       </ul>
-      <Stack as="ul" className="moved">
+      <ul className="stack moved">
         {members.map((member) => (
           <li key={member.client}>
             <b>{member.client}</b>
             <span key={movedText(clients, member)}>{movedText(clients, member)}</span>
           </li>
         ))}
-      </Stack>
-    </Stack>
+      </ul>
+    </section>
   );
 }
 

@@ -1,7 +1,6 @@
 import type { TransactionView } from '../../../projection/producer/producer-view.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Pairs, type Pair } from '../../components/Pairs.tsx';
-import { Stack } from '../../components/Stack.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { mayCall, TRANSACTION_CALLS } from './transaction-calls.ts';
 import { TransactionCharts } from './TransactionCharts.tsx';
@@ -31,7 +30,7 @@ export function TransactionSection({
   ];
   if (lastError !== null) rows.push([words.details.lastError, lastError, 'mono']);
   return (
-    <Stack as="section" className="sec">
+    <section className="stack sec">
       <h3>
         {clients.transaction}
         <small className="mono">{transactionalId}</small>
@@ -52,6 +51,6 @@ export function TransactionSection({
       </div>
       <TransactionCharts transaction={transaction} />
       <TransactionOffsets host={host} isOpen={state === 'IN_TRANSACTION'} />
-    </Stack>
+    </section>
   );
 }

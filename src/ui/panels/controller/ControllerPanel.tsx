@@ -9,7 +9,6 @@ import { focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../../app/playground-context.tsx';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { Stack } from '../../components/Stack.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { StateChart } from './StateChart.tsx';
@@ -27,7 +26,7 @@ export function ControllerPanel() {
     controllers.find((one) => one.host === picked) ?? controllers.find((one) => one.isElected) ?? controllers[0];
   if (shown === undefined) return <p className="empty">{words.controller.none}</p>;
   return (
-    <Stack className="controller">
+    <div className="stack controller">
       {controllers.length < 2 ? null : (
         <section className="sec">
           <div
@@ -79,7 +78,7 @@ export function ControllerPanel() {
         <h3>{words.controller.replicaStates}</h3>
         <StateChart chart={REPLICA_CHART} counts={shown.replicaCounts} ringed={ringedReplicas(shown)} />
       </section>
-    </Stack>
+    </div>
   );
 }
 
@@ -180,7 +179,7 @@ function Channels({ channels }: { readonly channels: readonly ChannelView[] }) {
     <section className="sec">
       <h3>{words.controller.channels}</h3>
       <p className="note first">{words.controller.channelNote}</p>
-      <Stack as="dl" className="controller-channels">
+      <dl className="stack controller-channels">
         {channels.map(({ brokerId, sending, waiting, waitingCount }) => {
           const head = sending ?? waiting[0] ?? null;
           const behind = sending === null ? Math.max(0, waitingCount - 1) : waitingCount;
@@ -196,7 +195,7 @@ function Channels({ channels }: { readonly channels: readonly ChannelView[] }) {
             </div>
           );
         })}
-      </Stack>
+      </dl>
     </section>
   );
 }

@@ -1,7 +1,6 @@
 import { useMemo } from 'react';
 import type { Chart } from '../../../projection/controller/controller-view.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
-import { useSidewaysStop } from '../../interactions/use-slim.ts';
 import { layoutChart, type PlacedEdge, type PlacedState } from '../../layout/chart-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
 
@@ -26,7 +25,6 @@ export function StateChart<State extends string>({
   isOfOne = false,
   last = null,
 }: StateChartProps<State>) {
-  const stop = useSidewaysStop();
   const words = usePanelWords();
   const layout = useMemo(() => layoutChart(chart, WIDTH), [chart]);
   const isLast = (edge: PlacedEdge): boolean => edge.from === last?.from && edge.to === last.to;
@@ -36,7 +34,6 @@ export function StateChart<State extends string>({
   return (
     <svg
       className="state-chart"
-      tabIndex={stop}
       viewBox={`-2 -2 ${layout.width + 4} ${layout.height + 4}`}
       role="img"
       aria-label={label}

@@ -3,7 +3,6 @@ import type { ToldEvent } from '../../../projection/view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { narrate } from '../../../projection/narration/narrate.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
-import { Stack } from '../../components/Stack.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { Told } from '../../narrator/Narrator.tsx';
 import { FileName } from './FileName.tsx';
@@ -48,7 +47,7 @@ export function DiskEvents({ host }: { readonly host: string }) {
     <div className="disk-events">
       <h3>{words.files.lately}</h3>
       {told.length === 0 ? <p className="dim">{words.files.nothingYet}</p> : null}
-      <Stack as="ol">
+      <ol className="stack">
         {told.map(({ one, sentence }) => (
           <li key={one.id}>
             <span className="mono">{clockText(one.atUs, 'millis')}</span>
@@ -58,7 +57,7 @@ export function DiskEvents({ host }: { readonly host: string }) {
             <Details event={one.event} />
           </li>
         ))}
-      </Stack>
+      </ol>
     </div>
   );
 }

@@ -3,7 +3,6 @@ import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { useWords } from '../../app/playground-context.tsx';
 import { usePort } from '../../app/ports.ts';
-import { Stack } from '../../components/Stack.tsx';
 import { CacheBar } from '../../components/CacheBar.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 import { FileName } from './FileName.tsx';
@@ -66,7 +65,7 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
     event.preventDefault();
   };
   return (
-    <Stack as="ul" className="file-tree" role="tree" aria-label={words.files.treeLabel} onKeyDown={onKeyDown}>
+    <ul className="stack file-tree" role="tree" aria-label={words.files.treeLabel} onKeyDown={onKeyDown}>
       {rows.map((row) => (
         <li
           key={row.path}
@@ -95,7 +94,7 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
           </span>
         </li>
       ))}
-    </Stack>
+    </ul>
   );
 }
 

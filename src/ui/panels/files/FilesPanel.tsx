@@ -7,7 +7,6 @@ import { brokerIdOf, byteSize } from '../../../projection/narration/words.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
-import { Stack } from '../../components/Stack.tsx';
 import { firstFile, unwrittenBytes } from './file-tree.ts';
 import { FileTree } from './FileTree.tsx';
 import { FileReader } from './FileReader.tsx';
@@ -31,7 +30,7 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
     (state) => state.view.brokers.find((row) => row.host === look.host)?.disk.faults ?? null,
   );
   // Below the stage the tree is as long as it has files, and what follows it gives way.
-  const Side = usePlayground((state) => dockOf(state.look, 'files') === 'below') && !isPhone ? Stack : 'div';
+  const isStacked = usePlayground((state) => dockOf(state.look, 'files') === 'below') && !isPhone;
   const isThere = files?.host === look.host;
   const all: readonly FileStatus[] = isThere ? files.files : [];
   const status = all.find((file) => file.path === look.path) ?? null;
@@ -64,7 +63,7 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
       <PanelHead look={look} files={all} onClose={isPhone ? close : null} />
       <div className="files-body">
         {look.dropped === null ? (
-          <Side key={all.length === 0 ? 'empty' : 'filled'} className="files-side">
+          <div className={isStacked ? 'stack files-side' : 'files-side'}>
             {isThere || files === null ? (
               <>
                 <DiskNote faults={faults} />
@@ -81,7 +80,7 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
             )}
             <DiskActions host={look.host} />
             <DiskEvents host={look.host} />
-          </Side>
+          </div>
         ) : null}
         {look.dropped !== null ? (
           <FileReader key={look.dropped.name} look={look} status={null} part={null} isPhone={isPhone} />

@@ -1,7 +1,6 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import { changeLook } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
-import { enlargement } from '../../app/text-size.ts';
 import { clamp } from '../../layout/geometry.ts';
 import { zoomOf } from '../../interactions/pointer-within.ts';
 
@@ -17,10 +16,7 @@ export function PanelEdge({ of }: { readonly of: 'width' | 'height' }) {
   const chosen = usePlayground((state) => state.look.docking[of]);
   /** What it is where nobody chose a size. */
   const [usual, setUsual] = useState<number>(LIMITS[of].least);
-  const most = Math.max(
-    LIMITS[of].least,
-    Math.floor((of === 'width' ? window.innerWidth : window.innerHeight) / enlargement()) - LIMITS[of].left,
-  );
+  const most = Math.max(LIMITS[of].least, (of === 'width' ? window.innerWidth : window.innerHeight) - LIMITS[of].left);
   const resize = (pixels: number | null): void => {
     const { docking } = playground.store.getState().look;
     const size = pixels === null ? null : Math.round(clamp(pixels, LIMITS[of].least, most));

@@ -2,7 +2,6 @@ import { useMemo } from 'react';
 import { latestMove, type MoveEpoch } from '../../../projection/topics/reassignment.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
-import { Stack } from '../../components/Stack.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { Unbroken } from '../../components/Unbroken.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
@@ -26,7 +25,7 @@ export function MoveSection({ partition }: { readonly partition: PartitionView }
         {move.isTakenBack ? words.operator.takenBack : move.isDone ? words.operator.moved : words.operator.moving}
         <small>{[...move.comes.map((id) => `+${id}`), ...move.goes.map((id) => `−${id}`)].join('  ')}</small>
       </h3>
-      <Stack as="ol" className="why">
+      <ol className="stack why">
         {move.epochs.map((one, i) => (
           <li key={one.leaderEpoch} className={move.isDone && i === move.epochs.length - 1 ? 'now' : undefined}>
             <b>
@@ -41,7 +40,7 @@ export function MoveSection({ partition }: { readonly partition: PartitionView }
             <CatchingUp partition={partition} />
           </li>
         )}
-      </Stack>
+      </ol>
     </section>
   );
 }

@@ -3,14 +3,12 @@ import { brokerOutlines } from '../../../app/store/selectors.ts';
 import { rackSpread } from '../../../projection/topics/rack-spread.ts';
 import { usePlayground, useWords } from '../../app/playground-context.tsx';
 import { Unbroken } from '../../components/Unbroken.tsx';
-import { useSidewaysStop } from '../../interactions/use-slim.ts';
 
 /** Most partitions that are shown one by one. */
 const SHOWN = 12;
 
 /** On which racks the replicas of a topic are; nothing where brokers have none. */
 export function RackSpread({ topic }: { readonly topic: string }) {
-  const stop = useSidewaysStop();
   const words = useWords();
   const brokers = usePlayground(brokerOutlines);
   const partitions = usePlayground((state) => state.view.partitions);
@@ -20,7 +18,7 @@ export function RackSpread({ topic }: { readonly topic: string }) {
   return (
     <section className="sec">
       <h3>{words.operator.spread(topic)}</h3>
-      <table className="grid racks" tabIndex={stop}>
+      <table className="grid racks">
         <thead>
           <tr>
             <th scope="col">{words.details.replica}</th>

@@ -11,7 +11,6 @@ import {
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
-import { Stack } from '../../components/Stack.tsx';
 import { StateCard } from './StateCard.tsx';
 
 /** In which state the chosen thing is, on the engine's own charts: a machine that was picked on the stage, else the partition in focus. */
@@ -19,11 +18,11 @@ export function StatesPanel() {
   const words = useWords();
   const host = usePlayground(({ look }) => (look.selected?.kind === 'machine' ? look.selected.host : null));
   return (
-    <Stack>
+    <div className="stack">
       <p className="sec dim">{words.charts.hint}</p>
       {host === null ? null : <MachineStates key={host} host={host} />}
       <PartitionStates />
-    </Stack>
+    </div>
   );
 }
 

@@ -7,7 +7,6 @@ import { waterFacts, waterOf } from '../../../projection/why/water-facts.ts';
 import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
 import { useReaderClock } from '../../app/use-sampled.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { Stack } from '../../components/Stack.tsx';
 import { Unbroken } from '../../components/Unbroken.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
@@ -58,7 +57,7 @@ const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }
   const list = useRef<HTMLOListElement>(null);
   useTallest(list);
   return (
-    <Stack as="section" className="sec">
+    <section className="stack sec">
       <h3 className="water-title">
         <Icon name="search" size={14} />
         <span key={title}>
@@ -74,7 +73,7 @@ const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }
         ))}
       </ol>
       <WhyButton question={{ kind: 'highWatermark', key }} about={title} text={words.why.whole} />
-    </Stack>
+    </section>
   );
 });
 

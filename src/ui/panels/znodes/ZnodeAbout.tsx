@@ -12,7 +12,6 @@ import { usePlayground } from '../../app/playground-context.tsx';
 import { usePort } from '../../app/ports.ts';
 import { usePanelWords } from '../../app/use-panel-words.ts';
 import { Pairs } from '../../components/Pairs.tsx';
-import { Stack } from '../../components/Stack.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { purposeOf } from './znode-purpose.ts';
@@ -32,7 +31,7 @@ export function ZnodeAbout({ head, path, row, onChoose }: ZnodeAboutProps) {
   const purpose = words.znodes.purposes[purposeOf(path)];
   return (
     <div className="znode-about">
-      <Stack key={path}>
+      <div key={path} className="stack">
         <section className="sec">
           <h3 className="mono znode-path">{path}</h3>
           {purpose === '' ? null : <p className="znode-purpose">{purpose}</p>}
@@ -46,13 +45,13 @@ export function ZnodeAbout({ head, path, row, onChoose }: ZnodeAboutProps) {
         <Watchers row={row} />
         <section className="sec">
           <h3>{words.znodes.changes}</h3>
-          <Stack as="ol" className="znode-changes">
+          <ol className="stack znode-changes">
             {head.transactions.map((transaction) => (
               <Transaction key={transaction.zxid} transaction={transaction} onChoose={onChoose} />
             ))}
-          </Stack>
+          </ol>
         </section>
-      </Stack>
+      </div>
     </div>
   );
 }
@@ -174,14 +173,14 @@ function Watchers({ row }: { readonly row: ZnodeRow | null }) {
       {watchers.length === 0 ? (
         <p className="dim">{words.znodes.noWatchers}</p>
       ) : (
-        <Stack as="ul" className="plain-list">
+        <ul className="stack plain-list">
           {watchers.map((watcher) => (
             <li key={`${watcher.client} ${watcher.list}`}>
               <span>{`${clientName(words, watcher.client)}: ${words.znodes.watches[watcher.list]}`}</span>
               <span className="dim">{words.znodes.through(watcher.server)}</span>
             </li>
           ))}
-        </Stack>
+        </ul>
       )}
     </section>
   );
