@@ -1,10 +1,17 @@
 import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
-import type { Playground } from '../playground.ts';
+import type { Session } from '../../runtime/api/session.ts';
+import type { PlaygroundStore } from '../store/playground-store.ts';
 import { branchOf, lookOf } from './page-look.ts';
 import { forkProblem, type SharedRun } from '../../scenario/links/shared-run.ts';
 
 /** The run up to the moment that is shown, with its branch and where the reader looks: what a link carries. */
-export async function runNow({ session, store }: Pick<Playground, 'session' | 'store'>): Promise<SharedRun> {
+export async function runNow({
+  session,
+  store,
+}: {
+  readonly session: Session;
+  readonly store: PlaygroundStore;
+}): Promise<SharedRun> {
   const state = store.getState();
   const look = lookOf(state);
   const ownBranch = branchOf(state.time);

@@ -8,9 +8,9 @@ import { Stage } from '../stage/Stage.tsx';
 import { StageDefs } from '../stage/StageDefs.tsx';
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
 import { usePageAttributes } from './Page.tsx';
-import { Flow } from './parts.ts';
-import { usePage, usePlayground, useWords } from './playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Failed, LinkRefused, Loading } from './RunStates.tsx';
+import { Flow } from '../panels/frame/parts.ts';
 
 /** `none`: the stage and what is told; `minimal`: also play, pause, the time, and a way to the whole page. */
 export type EmbedControls = 'none' | 'minimal';

@@ -1,14 +1,14 @@
 import { showPanel } from '../../app/store/panels.ts';
 import { changeLook, changePreferences } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
-import { usePort } from './ports.ts';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePort } from '../context/ports.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
 import { ViewSwitch } from '../flow/ViewSwitch.tsx';
 import { useKeptFocus } from '../interactions/use-kept-focus.ts';
 import { useIsPanelOpen } from '../panels/frame/use-docking.ts';
 import { OldRulesPill } from '../panels/OldRules.tsx';
 import { HelpMenu } from './HelpMenu.tsx';
-import { timingChoice } from './timing-choice.ts';
+import { timingChoice } from '../context/timing-choice.ts';
 
 /** What runs here, whether it is sound, and how to take it along. */
 export function Header() {

@@ -1,8 +1,8 @@
 import { changeLook, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
 import { Icon } from '../components/Icon.tsx';
 import { MenuButton } from '../components/MenuButton.tsx';
-import { usePage, usePlayground, useWords } from './playground-context.tsx';
-import { timingChoice } from './timing-choice.ts';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { timingChoice } from '../context/timing-choice.ts';
 
 /** Ways to find things out, and to show them to a whole room. */
 export function HelpMenu() {

@@ -23,10 +23,10 @@ import { Timeline } from '../timeline/Timeline.tsx';
 import { Transport } from '../timeline/Transport.tsx';
 import { InvariantsPill, ShareButton } from './Header.tsx';
 import { LessonPanel } from '../lessons/parts.ts';
-import { WhyPanel } from './parts.ts';
-import { usePage, usePlayground, useWords } from './playground-context.tsx';
-import { usePort } from './ports.ts';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePort } from '../context/ports.ts';
 import { MemoryBanner, MomentBanner } from './RunStates.tsx';
+import { WhyPanel } from '../panels/frame/parts.ts';
 
 type PhonePart = PlaygroundState['look']['phonePart'];
 

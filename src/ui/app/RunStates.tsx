@@ -3,11 +3,11 @@ import type { LinkedMoment, LinkRefusal, SessionFailure } from '../../runtime/ap
 import { hasNoPicture } from '../../app/store/selectors.ts';
 import { commandText } from '../../scenario/links/write-command.ts';
 import type { EventView } from '../../projection/view.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon, Logo } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { clockText } from '../layout/timeline-layout.ts';
-import { sameChoice } from './timing-choice.ts';
+import { sameChoice } from '../context/timing-choice.ts';
 
 export function Loading() {
   const words = useWords();

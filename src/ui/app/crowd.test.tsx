@@ -11,8 +11,8 @@ import { fetchWords } from '../i18n/dictionary.ts';
 import { DetailsPanel } from '../panels/DetailsPanel.tsx';
 import { LensPanel } from '../panels/LensPanel.tsx';
 import { TrafficWave } from '../timeline/TrafficWave.tsx';
-import { InWords, PageContext, type PageTools } from './playground-context.tsx';
-import { useSampled } from './use-sampled.ts';
+import { InWords, PageContext, type PageTools } from '../context/playground-context.tsx';
+import { useSampled } from '../context/use-sampled.ts';
 
 /** What the page leaves out to be fast must not make it wrong. */
 

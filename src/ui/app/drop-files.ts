@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { usePage, useWords } from './playground-context.tsx';
+import { usePage, useWords } from '../context/playground-context.tsx';
 
 /** The whole page takes a file that is dropped on it. */
 export function useDropFiles(): void {

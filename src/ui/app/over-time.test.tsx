@@ -12,8 +12,8 @@ import { CutName } from '../stage/CutName.tsx';
 import { StageInWords } from '../stage/StageInWords.tsx';
 import { ConfigsPanel } from '../panels/ConfigsPanel.tsx';
 import { InvariantsPill } from './Header.tsx';
-import { createFrameLoop } from './frame-loop.ts';
-import { InWords, nothingPainted, PageContext } from './playground-context.tsx';
+import { createFrameLoop } from '../context/frame-loop.ts';
+import { InWords, nothingPainted, PageContext } from '../context/playground-context.tsx';
 
 /** Parts of the page while the view changes under them, by a clock that the test moves. */
 

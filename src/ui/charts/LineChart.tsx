@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { usePanelWords } from '../app/use-panel-words.ts';
+import { usePanelWords } from '../context/use-panel-words.ts';
 import { useSize } from '../interactions/use-size.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { useTimeWindow } from '../timeline/use-time-window.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react';
 import type { MetricsView } from '../../projection/metrics/metrics-view.ts';
-import { usePage, usePlayground } from '../app/playground-context.tsx';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
 
 const NO_SAMPLES: MetricsView = { first: 0, timesUs: [], series: {} };
 

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { useWords } from '../app/playground-context.tsx';
+import { useWords } from '../context/playground-context.tsx';
 import { Icon } from './Icon.tsx';
 import { dropNotice, notices } from './notices.ts';
 

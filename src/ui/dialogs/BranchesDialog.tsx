@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import type { Branch, BranchId } from '../../runtime/api/time.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
-import { sameChoice } from '../app/timing-choice.ts';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { sameChoice } from '../context/timing-choice.ts';
 import { Icon } from '../components/Icon.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { branchName } from '../timeline/branch-words.ts';
-import { Modal } from './Modal.tsx';
+import { Modal } from '../components/Modal.tsx';
 
 const LONGEST_NAME = 60;
 

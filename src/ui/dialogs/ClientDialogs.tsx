@@ -2,11 +2,11 @@ import { useState } from 'react';
 import type { ConsumerSpec } from '../../engine/world/command.ts';
 import { changeLook, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { leavesSomeWithoutRack, rackForNewBroker } from '../../projection/topics/rack-spread.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { nextName } from './next-name.ts';
-import { Field, Modal } from './Modal.tsx';
-import { Progress } from './Progress.tsx';
-import { useCommand } from './use-command.ts';
+import { Field, Modal } from '../components/Modal.tsx';
+import { Progress } from '../commands/Progress.tsx';
+import { useCommand } from '../commands/use-command.ts';
 
 const VALUE_BYTES = 24;
 

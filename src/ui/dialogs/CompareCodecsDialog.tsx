@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { compareCodecs, type CodecResult, type Comparison } from '../../app/codecs/compare-codecs.ts';
 import { fileCodecs } from '../../app/files/file-codecs.ts';
 import { byteSize } from '../../projection/narration/words.ts';
-import { useWords } from '../app/playground-context.tsx';
-import { Field, Modal } from './Modal.tsx';
+import { useWords } from '../context/playground-context.tsx';
+import { Field, Modal } from '../components/Modal.tsx';
 
 const SAMPLE_LINES = 60;
 const CITIES = ['Seoul', 'Busan', 'Incheon', 'Daegu', 'Jeju'];

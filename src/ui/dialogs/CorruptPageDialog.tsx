@@ -1,10 +1,10 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { brokerByHost } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { useSend } from '../menus/use-send.ts';
 import { pageState } from '../panels/files/pages.ts';
-import { Field, Modal } from './Modal.tsx';
+import { Field, Modal } from '../components/Modal.tsx';
 
 /** Behind the header of the first batch: its checksum covers this byte, so the damage can be found. */
 const FIRST_RECORD_AT = 61;

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
-import { Field, Modal } from './Modal.tsx';
-import { Progress } from './Progress.tsx';
-import { useCommand } from './use-command.ts';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { Field, Modal } from '../components/Modal.tsx';
+import { Progress } from '../commands/Progress.tsx';
+import { useCommand } from '../commands/use-command.ts';
 
 /** What the form holds, as typed: Kafka judges it, not the form. */
 interface TopicForm {

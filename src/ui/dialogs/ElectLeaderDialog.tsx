@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { electionOutlook, type ElectionOutlook } from '../../projection/topics/elections.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
-import { Modal } from './Modal.tsx';
-import { Progress } from './Progress.tsx';
-import { useCommand } from './use-command.ts';
+import { Modal } from '../components/Modal.tsx';
+import { Progress } from '../commands/Progress.tsx';
+import { useCommand } from '../commands/use-command.ts';
 
 type ElectionType = 'PREFERRED' | 'UNCLEAN';
 

@@ -1,5 +1,5 @@
 import { RunGone } from '../../app/session/run-gone.ts';
-import { useWords } from '../app/playground-context.tsx';
+import { useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 
 /** Says why a link or a file could not be made, by what was thrown or given as the reason. */

@@ -2,10 +2,10 @@ import { useDeferredValue, useMemo, useState } from 'react';
 import { noteWords } from '../../kafka-tools/import/import-notes.ts';
 import { readGiven, type Given } from '../../app/files/read-given.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { Modal } from './Modal.tsx';
-import { TextFileButton } from './TextFileButton.tsx';
+import { Modal } from '../components/Modal.tsx';
+import { TextFileButton } from '../components/TextFileButton.tsx';
 
 /** Opens what was given: a scenario, a link, or what Kafka's tools say of a cluster. What it will be stands below before it begins. */
 export function OpenDialog() {

@@ -2,12 +2,12 @@ import { useState } from 'react';
 import { aliveBrokers } from '../../projection/topics/alive-brokers.ts';
 import { planMove, type MovePlan } from '../../projection/topics/reassignment.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
-import { Modal } from './Modal.tsx';
-import { Progress } from './Progress.tsx';
-import { useCommand } from './use-command.ts';
+import { Modal } from '../components/Modal.tsx';
+import { Progress } from '../commands/Progress.tsx';
+import { useCommand } from '../commands/use-command.ts';
 
 /** Picks the brokers of the partition in focus, and says what the move will mean. */
 export function ReassignDialog() {

@@ -2,13 +2,13 @@ import { useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import type { ConsumerView } from '../../projection/clients/machines-view.ts';
-import { usePage, usePlayground } from '../app/playground-context.tsx';
-import { usePanelWords } from '../app/use-panel-words.ts';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
+import { usePanelWords } from '../context/use-panel-words.ts';
 import { Icon } from '../components/Icon.tsx';
 import { useSend } from '../menus/use-send.ts';
-import { Field, Modal } from './Modal.tsx';
-import { PausedNote, Progress } from './Progress.tsx';
-import { useCommand } from './use-command.ts';
+import { Field, Modal } from '../components/Modal.tsx';
+import { PausedNote, Progress } from '../commands/Progress.tsx';
+import { useCommand } from '../commands/use-command.ts';
 
 type Target = 'earliest' | 'latest' | 'offset';
 

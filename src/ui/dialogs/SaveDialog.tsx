@@ -3,12 +3,12 @@ import { composeFile } from '../../kafka-tools/export/compose-file.ts';
 import { scenarioOfRun, scenarioText } from '../../scenario/links/exported-scenario.ts';
 import { realClusterOf } from '../../kafka-tools/export/real-cluster.ts';
 import { runNow } from '../../app/sharing/run-now.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { saveFile } from '../interactions/save-file.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { pngOf, captionOf, stagePicture, type Picture } from '../picture/stage-picture.ts';
-import { Modal } from './Modal.tsx';
+import { Modal } from '../components/Modal.tsx';
 import { NotMade } from './NotMade.tsx';
 import { writeTrace, type TraceWriting } from './write-trace.ts';
 

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { ENSEMBLE_SIZES, type EnsembleSize } from '../../runtime/api/session.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { Modal } from './Modal.tsx';
+import { Modal } from '../components/Modal.tsx';
 
 /** Each scenario begins a new run. */
 export function ScenariosDialog() {

@@ -4,13 +4,13 @@ import { encodeLink } from '../../scenario/links/link.ts';
 import { runNow } from '../../app/sharing/run-now.ts';
 import { momentProblem, type SharedLook, type SharedRun } from '../../scenario/links/shared-run.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { copyText } from '../interactions/copy-text.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import { clockText } from '../layout/timeline-layout.ts';
-import { Modal } from './Modal.tsx';
+import { Modal } from '../components/Modal.tsx';
 import { NotMade } from './NotMade.tsx';
 
 type Form = 'link' | 'embed';

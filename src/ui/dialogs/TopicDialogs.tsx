@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { aliveBrokers } from '../../projection/topics/alive-brokers.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
-import { Field, Modal } from './Modal.tsx';
-import { Progress } from './Progress.tsx';
-import { useCommand } from './use-command.ts';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { Field, Modal } from '../components/Modal.tsx';
+import { Progress } from '../commands/Progress.tsx';
+import { useCommand } from '../commands/use-command.ts';
 
 /** Kafka judges the number: fewer than there are is refused in its words. */
 export function AddPartitionsDialog() {

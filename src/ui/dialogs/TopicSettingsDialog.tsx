@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { focusPartition } from '../../app/store/selectors.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
-import { Field, Modal } from './Modal.tsx';
-import { Progress } from './Progress.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { Field, Modal } from '../components/Modal.tsx';
+import { Progress } from '../commands/Progress.tsx';
 import {
   alterCommand,
   CHOICES,
@@ -14,7 +14,7 @@ import {
   type ShownConfig,
   type TopicSettings,
 } from '../../projection/topics/topic-settings.ts';
-import { useCommand } from './use-command.ts';
+import { useCommand } from '../commands/use-command.ts';
 
 /** The overrides of the topic in the lens, to be altered while the cluster runs. */
 export function TopicSettingsDialog() {

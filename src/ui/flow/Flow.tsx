@@ -3,8 +3,8 @@ import { FLOW_GROUPS, type FlowMark, type FlowView, type FlowWatch } from '../..
 import { selectMessage } from '../../app/show-message.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { focusKey, hasNoPicture } from '../../app/store/selectors.ts';
-import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
-import { usePort } from '../app/ports.ts';
+import { useFrame, usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePort } from '../context/ports.ts';
 import { useSize, type Size } from '../interactions/use-size.ts';
 import { AXIS_PIXELS } from '../layout/flow-layout.ts';
 import { flowScale } from '../layout/flow-scale.ts';

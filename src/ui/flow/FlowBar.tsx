@@ -1,7 +1,7 @@
 import { FLOW_GROUPS, type FlowGroup } from '../../projection/flow/flow-view.ts';
 import { changeLook, type FlowLook } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { FLOW_ZOOMS } from '../layout/flow-scale.ts';

@@ -2,7 +2,7 @@ import { memo } from 'react';
 import type { FlowDowntime, FlowReign, FoldedCount } from '../../projection/flow/flow-view.ts';
 import { Glyph } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
-import { useWords } from '../app/playground-context.tsx';
+import { useWords } from '../context/playground-context.tsx';
 import { pressable } from '../interactions/press.ts';
 import { measure } from '../interactions/measure.ts';
 import { fitText } from '../layout/text-measure.ts';

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { useWords } from '../app/playground-context.tsx';
+import { useWords } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import type { FlowLayout } from '../layout/flow-layout.ts';
 import { SvgText } from '../stage/SvgText.tsx';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../projection/view.ts';
 import { focusKey } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { PacketShape } from '../stage/PacketShape.tsx';
 

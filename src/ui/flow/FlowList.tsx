@@ -1,5 +1,5 @@
 import { useId, type KeyboardEvent } from 'react';
-import { useWords } from '../app/playground-context.tsx';
+import { useWords } from '../context/playground-context.tsx';
 import type { PlacedLine } from '../layout/flow-layout.ts';
 import { messageLine } from './flow-text.ts';
 import type { FlowColumn } from './use-columns.ts';

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { useFrame, useWords } from '../app/playground-context.tsx';
+import { useFrame, useWords } from '../context/playground-context.tsx';
 import { AXIS_PIXELS, type FlowLayout, type PlacedLine } from '../layout/flow-layout.ts';
 import { secondsText } from '../layout/flow-scale.ts';
 import { PacketShape } from '../stage/PacketShape.tsx';

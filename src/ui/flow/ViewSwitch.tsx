@@ -1,6 +1,6 @@
 import { showView } from '../../app/store/panels.ts';
 import { MAIN_VIEWS } from '../../scenario/links/view-state.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 
 /** The cluster as it is, or who told whom what. */
 export function ViewSwitch() {

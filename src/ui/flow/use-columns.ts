@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { ENSEMBLE, type FlowMessage } from '../../projection/flow/flow-view.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { isAtWork } from '../../projection/standing.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 
 /** A column of the flow: who it is, and how it stands with it now. */

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { FlowView } from '../../projection/flow/flow-view.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { layoutFlow, type FlowLayout } from '../layout/flow-layout.ts';
 import { markLook, saidText } from './flow-text.ts';

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
-import { Field, Modal } from '../dialogs/Modal.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { Field, Modal } from '../components/Modal.tsx';
 import { findTerms } from './find-terms.ts';
 import { explanationsIn, Meaning } from './TermCard.tsx';
 

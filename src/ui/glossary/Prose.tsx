@@ -13,10 +13,10 @@ import {
   type PointerEvent,
   type RefObject,
 } from 'react';
-import { usePlayground } from '../app/playground-context.tsx';
+import { usePlayground } from '../context/playground-context.tsx';
 import { Unbroken } from '../components/Unbroken.tsx';
 import { markTerms, type MarkedPart } from './mark-terms.ts';
-import { TERM_IDS, type TermId } from './terms.ts';
+import { TERM_IDS, type TermId } from '../i18n/terms.ts';
 
 const TermCard = lazy(async () => ({ default: (await import('./TermCard.tsx')).TermCard }));
 

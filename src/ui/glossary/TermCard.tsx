@@ -4,12 +4,12 @@ import { showPanel } from '../../app/store/panels.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { glossaryEn } from '../i18n/glossary-en.ts';
 import { glossaryKo } from '../i18n/glossary-ko.ts';
 import { clamp } from '../layout/geometry.ts';
 import { TERM_FACTS } from './term-facts.ts';
-import type { Explanation, Explanations, TermId } from './terms.ts';
+import type { Explanation, Explanations, TermId } from '../i18n/terms.ts';
 import { zoomOf } from '../interactions/pointer-within.ts';
 
 interface TermCardProps {

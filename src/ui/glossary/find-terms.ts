@@ -1,6 +1,6 @@
 import type { Language } from '../../projection/narration/sentence.ts';
 import { TERM_FACTS } from './term-facts.ts';
-import { TERM_IDS, type Explanations, type TermId } from './terms.ts';
+import { TERM_IDS, type Explanations, type TermId } from '../i18n/terms.ts';
 
 /** Terms whose name or name in Kafka has what is wanted come first, then those that only speak of it; each part in the order of names. */
 export function findTerms(explanations: Explanations, language: Language, wanted: string): readonly TermId[] {

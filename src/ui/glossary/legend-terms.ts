@@ -1,5 +1,5 @@
 import type { Dictionary } from '../i18n/en.ts';
-import type { TermId } from './terms.ts';
+import type { TermId } from '../i18n/terms.ts';
 
 type LegendWords = Dictionary['stage']['legend'];
 

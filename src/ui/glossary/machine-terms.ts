@@ -1,5 +1,5 @@
 import type { View } from '../../projection/view.ts';
-import type { TermId } from './terms.ts';
+import type { TermId } from '../i18n/terms.ts';
 
 const OF_BROKER: readonly TermId[] = [
   'highWatermark',

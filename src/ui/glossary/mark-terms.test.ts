@@ -3,7 +3,7 @@ import { glossaryEn } from '../i18n/glossary-en.ts';
 import { glossaryKo } from '../i18n/glossary-ko.ts';
 import { findTerms } from './find-terms.ts';
 import { markTerms } from './mark-terms.ts';
-import { TERM_IDS, type TermId } from './terms.ts';
+import { TERM_IDS, type TermId } from '../i18n/terms.ts';
 
 function marked(language: 'en' | 'ko', text: string): readonly string[] {
   const parts = markTerms(language, text);

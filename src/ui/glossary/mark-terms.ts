@@ -1,5 +1,5 @@
 import type { Language } from '../../projection/narration/sentence.ts';
-import { TERM_IDS, TERMS, type TermId } from './terms.ts';
+import { TERM_IDS, TERMS, type TermId } from '../i18n/terms.ts';
 
 /** A stretch of a text; `term` is the glossary's, where there is one. */
 export interface MarkedPart {

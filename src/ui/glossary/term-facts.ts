@@ -1,5 +1,5 @@
 import type { PanelTab } from '../../scenario/links/view-state.ts';
-import type { TermId } from './terms.ts';
+import type { TermId } from '../i18n/terms.ts';
 
 interface TermFacts {
   /** What Kafka's own documents, configs or classes call it. */

@@ -1,4 +1,4 @@
-import type { DiskTrouble } from '../stage/disk-trouble.ts';
+import type { DiskTrouble } from '../../app/store/disk-trouble.ts';
 /** Words of the Files panel in English. */
 export const filesEn = {
   label: 'Files',

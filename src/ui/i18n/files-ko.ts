@@ -1,4 +1,4 @@
-import type { DiskTrouble } from '../stage/disk-trouble.ts';
+import type { DiskTrouble } from '../../app/store/disk-trouble.ts';
 import type { CodecsWords, FilesWords } from './files-en.ts';
 
 /** Words of the Files panel in Korean. */

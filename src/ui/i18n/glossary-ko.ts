@@ -1,4 +1,4 @@
-import type { Explanations } from '../glossary/terms.ts';
+import type { Explanations } from './terms.ts';
 
 /** What Kafka's words mean, in Korean. */
 export const glossaryKo: Explanations = {

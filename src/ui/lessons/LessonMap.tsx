@@ -3,9 +3,9 @@ import { COURSE, INCIDENTS } from '../../lessons/course/course.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { placeInCourse } from '../../lessons/place-in-course.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { Modal } from '../dialogs/Modal.tsx';
+import { Modal } from '../components/Modal.tsx';
 import { useGuide, useInLanguage, useLessons } from './use-lesson.ts';
 
 /** All lessons, in the order in which one leads to the next, or by what somebody asks. */

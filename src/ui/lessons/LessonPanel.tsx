@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { canGoOn, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { firstStepOf, partAt, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { placeInCourse } from '../../lessons/place-in-course.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';

@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { cameTrue, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { textsOf } from '../../lessons/texts.ts';
-import { useWords } from '../app/playground-context.tsx';
+import { useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { showNotice } from '../components/notices.ts';
 import { Unbroken } from '../components/Unbroken.tsx';

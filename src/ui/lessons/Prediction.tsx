@@ -1,6 +1,6 @@
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { textsOf } from '../../lessons/texts.ts';
-import { useWords } from '../app/playground-context.tsx';
+import { useWords } from '../context/playground-context.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { useGuide, useSaid } from './use-lesson.ts';
 

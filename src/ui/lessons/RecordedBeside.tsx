@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { withSecondRecording } from '../../lessons/recorded/anchor.ts';
 import { onOneClock } from '../../lessons/recorded/one-clock.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { useInLanguage } from './use-lesson.ts';
 
 /** What a real cluster did beside what this one did, on one clock; a second timeline is folded under its title. */

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { textsOf, type LessonText } from '../../lessons/texts.ts';
-import { useWords } from '../app/playground-context.tsx';
+import { useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Unbroken } from '../components/Unbroken.tsx';
 import { Prose } from '../glossary/Prose.tsx';

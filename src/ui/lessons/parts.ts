@@ -1,4 +1,4 @@
-import { lazyPart } from '../app/lazy-part.tsx';
+import { lazyPart } from '../components/lazy-part.tsx';
 
 /** Lessons are scripts of their own; the dialogs open two of them. */
 export const LessonPanel = lazyPart(async () => (await import('./LessonPanel.tsx')).LessonPanel);

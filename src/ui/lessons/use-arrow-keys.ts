@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { canGoOn, type LessonGuide } from '../../app/lessons/lesson-guide.ts';
-import { usePage } from '../app/playground-context.tsx';
+import { usePage } from '../context/playground-context.tsx';
 import { useGuide } from './use-lesson.ts';
 
 const HAS_OWN_KEYS =

@@ -4,7 +4,7 @@ import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { valuesAt } from '../../lessons/open-lesson.ts';
 import type { Words } from '../../lessons/lesson.ts';
 import { said, type LessonText } from '../../lessons/texts.ts';
-import { usePage, usePlayground } from '../app/playground-context.tsx';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { guideOf } from './guide.ts';
 
 export function useGuide(): LessonGuide {

@@ -1,6 +1,6 @@
 import type { IconName } from '../components/icons.ts';
 import { showFiles } from '../../app/store/panels.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Icon } from '../components/Icon.tsx';
 import { useKeptFocus } from '../interactions/use-kept-focus.ts';

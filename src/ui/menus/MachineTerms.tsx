@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import { usePlayground } from '../app/playground-context.tsx';
+import { usePlayground } from '../context/playground-context.tsx';
 import { termsOf } from '../glossary/machine-terms.ts';
 import { explanationsIn } from '../glossary/TermCard.tsx';
 

@@ -1,6 +1,6 @@
 import type { WindowPlace } from '../../app/store/playground-store.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { partitionItems, topicItems } from './menu-items.ts';
 import { Item, Popover } from './Popover.tsx';
 

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, useWords } from '../app/playground-context.tsx';
+import { usePage, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import type { PressPlace } from '../interactions/press.ts';

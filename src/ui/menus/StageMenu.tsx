@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { showZnode } from '../../app/store/panels.ts';
 import { changeLook, type MachineMenuPlace, type WindowPlace } from '../../app/store/playground-store.ts';
 import { isCut } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { brokerIdOf } from '../../projection/narration/words.ts';
 import { peersOf } from './machine-actions.ts';

@@ -2,7 +2,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { Playground } from '../../app/playground.ts';
 import { changeLook, type PlaygroundStore } from '../../app/store/playground-store.ts';
 import { answerTo } from '../../app/store/selectors.ts';
-import { usePage } from '../app/playground-context.tsx';
+import { usePage } from '../context/playground-context.tsx';
 import { showNotice } from '../components/notices.ts';
 import type { Sent } from '../components/sent.ts';
 

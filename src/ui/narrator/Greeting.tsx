@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { hasNoPicture } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 
 const KEY = 'highwater.greeted';

@@ -3,13 +3,13 @@ import { plainText, type Sentence, type Tone } from '../../projection/narration/
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
 import { showPanel } from '../../app/store/panels.ts';
 import { focusKey } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { useKeptFocus } from '../interactions/use-kept-focus.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { markTerms } from '../glossary/mark-terms.ts';
 import { Marked } from '../glossary/Prose.tsx';
-import type { TermId } from '../glossary/terms.ts';
+import type { TermId } from '../i18n/terms.ts';
 import { GreetingButtons, useGreeting, type Greeting } from './Greeting.tsx';
 import { sentenceOf } from './reading.ts';
 import { StandingNow } from './StandingNow.tsx';

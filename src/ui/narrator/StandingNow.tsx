@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { standingOf, type Standing } from '../../projection/standing.ts';
 import { brokerOutlines, focusKey, isChecked } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Icon } from '../components/Icon.tsx';
 

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { PlaygroundStore } from '../../app/store/playground-store.ts';
 import { focusKey, playsOn } from '../../app/store/selectors.ts';
-import { usePage, usePlayground } from '../app/playground-context.tsx';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { heardIn, newsOf } from './news.ts';
 import { NOTHING_READ, readOn, type Reading } from './reading.ts';
 

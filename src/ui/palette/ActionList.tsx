@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type RefObject } from 'react';
-import { useWords } from '../app/playground-context.tsx';
+import { useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { isMac, keyText } from '../shortcuts/shortcuts.ts';
 import type { PaletteAction } from './action.ts';

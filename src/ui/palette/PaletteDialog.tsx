@@ -1,9 +1,9 @@
 import { useId } from 'react';
 import { useStore } from 'zustand';
 import { withWord } from '../../kafka-tools/commands/complete-line.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { useOpenDialog, waysOut } from '../dialogs/open-dialog.ts';
+import { useOpenDialog, waysOut } from '../components/open-dialog.ts';
 import { ActionList, optionId } from './ActionList.tsx';
 import { terminal } from './terminal.ts';
 import { TerminalLines } from './TerminalLines.tsx';

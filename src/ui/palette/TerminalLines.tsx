@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
-import { useWords } from '../app/playground-context.tsx';
+import { useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { Waiting } from '../dialogs/Progress.tsx';
+import { Waiting } from '../commands/Progress.tsx';
 import { terminal } from './terminal.ts';
 
 /** Command lines with what they printed, the newest right below the field. */

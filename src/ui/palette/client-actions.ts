@@ -3,7 +3,7 @@ import { showClient, showPanel } from '../../app/store/panels.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
 import type { ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
-import { otherProtocolChoice } from '../app/other-choices.ts';
+import { otherProtocolChoice } from '../context/other-choices.ts';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { mayCall, TRANSACTION_CALLS } from '../panels/clients/transaction-calls.ts';

@@ -2,7 +2,7 @@ import type { Playground } from '../../app/playground.ts';
 import { openPanels, showPanel } from '../../app/store/panels.ts';
 import { changeLook, type FlowLook } from '../../app/store/playground-store.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
-import type { FoldAll, Ports, Switch } from '../app/ports.ts';
+import type { FoldAll, Ports, Switch } from '../context/ports.ts';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
 import { panelText } from '../panels/frame/panel-text.ts';

@@ -4,7 +4,7 @@ import { messageCountOf, type BrokerView, type MessageView, type ZooKeeperServer
 import { byteSize } from '../../projection/narration/words.ts';
 import { brokerByHost, linkBetween } from '../../app/store/selectors.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Pairs, type Pair } from '../components/Pairs.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { keepPlaces } from '../layout/keep-places.ts';

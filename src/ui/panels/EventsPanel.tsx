@@ -3,8 +3,8 @@ import { EVENT_SUBJECTS, partitionOf, subjectOf } from '../../projection/narrati
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
-import { usePort } from '../app/ports.ts';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePort } from '../context/ports.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { Told } from '../narrator/Narrator.tsx';
 import { EVERYTHING, logOf, type LogFilter } from '../narrator/log.ts';

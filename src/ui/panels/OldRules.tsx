@@ -1,8 +1,8 @@
 import type { Playground } from '../../app/playground.ts';
 import type { FeatureSwitches } from '../../engine/protocol/features.ts';
 import { showPanel } from '../../app/store/panels.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
-import { sameChoice } from '../app/timing-choice.ts';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { sameChoice } from '../context/timing-choice.ts';
 import { Icon } from '../components/Icon.tsx';
 import type { OldRulesWords, Rule } from '../i18n/old-rules-en.ts';
 

@@ -5,9 +5,9 @@ import { expect, test, vi } from 'vitest';
 import { startPlayground } from '../../app/playground.ts';
 import type { Session } from '../../runtime/api/session.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
-import { createFrameLoop } from '../app/frame-loop.ts';
+import { createFrameLoop } from '../context/frame-loop.ts';
 import { loadParts } from '../app/parts.ts';
-import { InWords, nothingPainted, PageContext } from '../app/playground-context.tsx';
+import { InWords, nothingPainted, PageContext } from '../context/playground-context.tsx';
 import { ProtocolSection } from './clients/ProtocolSection.tsx';
 import { OldRules } from './OldRules.tsx';
 

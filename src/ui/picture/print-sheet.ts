@@ -1,4 +1,4 @@
-import type { PageTools } from '../app/playground-context.tsx';
+import type { PageTools } from '../context/playground-context.tsx';
 import { captionOf, stagePicture } from './stage-picture.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import type { PaintedPackets } from '../app/playground-context.tsx';
+import type { PaintedPackets } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { plainAttributes, plainLook } from './plain-style.ts';
 import { escaped, svgTextOf } from './svg-text.ts';

@@ -1,5 +1,5 @@
-import type { Pen } from '../stage/packet-painter.ts';
 import { svgMarksOf } from '../stage/svg-marks.ts';
+import type { Pen } from '../layout/pen.ts';
 
 /** What `paint` draws, as it stands in a file of SVG. */
 export function svgTextOf(paint: (pen: Pen) => void): string {

@@ -1,5 +1,5 @@
-import { useWords } from '../app/playground-context.tsx';
-import { Modal } from '../dialogs/Modal.tsx';
+import { useWords } from '../context/playground-context.tsx';
+import { Modal } from '../components/Modal.tsx';
 import { isMac, keyText, SHORTCUTS } from './shortcuts.ts';
 
 /** What the keyboard does on this page. */

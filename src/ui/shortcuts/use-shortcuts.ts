@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { usePage } from '../app/playground-context.tsx';
+import { usePage } from '../context/playground-context.tsx';
 import { handleKey } from './shortcuts.ts';
 
 /** Lets the keyboard do what the shortcut sheet says. */

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { changeLook, type DialogName } from '../../app/store/playground-store.ts';
-import { usePage, useWords } from '../app/playground-context.tsx';
+import { usePage, useWords } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { outlineOf, type Rect } from '../layout/geometry.ts';

@@ -2,7 +2,7 @@ import { memo } from 'react';
 import type { BrokerView } from '../../projection/view.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { brokerByHost } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { CARD_PAD, type CardLayout } from '../layout/broker-card.ts';
@@ -16,7 +16,7 @@ import { CardFrame, ControllerMark, OtherwiseMark, STATE_INKS, StateGlyph } from
 import { Chips } from './Chips.tsx';
 import { DenseCard } from './DenseCard.tsx';
 import { DiskBar, troubleColor } from './DiskBar.tsx';
-import { diskTrouble } from './disk-trouble.ts';
+import { diskTrouble } from '../../app/store/disk-trouble.ts';
 import { Pressable } from './Pressable.tsx';
 import { Replicas } from './Replicas.tsx';
 import { SvgText } from './SvgText.tsx';

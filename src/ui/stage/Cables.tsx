@@ -4,7 +4,7 @@ import { changeLook, type PlaygroundState } from '../../app/store/playground-sto
 import { isDown } from '../../projection/leading-replica.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import { brokerByHost, brokerOutlines, isCut } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { pressable } from '../interactions/press.ts';

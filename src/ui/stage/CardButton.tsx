@@ -1,4 +1,4 @@
-import { usePage, useWords } from '../app/playground-context.tsx';
+import { usePage, useWords } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { pressable, type PressPlace } from '../interactions/press.ts';
 

@@ -1,4 +1,4 @@
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import type { BrokerLook } from './appearance.ts';

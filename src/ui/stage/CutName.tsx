@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
 import { createPortal } from 'react-dom';
 import type { View } from '../../projection/view.ts';
-import { usePlayground } from '../app/playground-context.tsx';
+import { usePlayground } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { fitNameAmong } from '../layout/name-among.ts';
 import type { TextStyle } from '../layout/text-measure.ts';

@@ -2,7 +2,7 @@ import { memo, useMemo } from 'react';
 import { partitionsByKey } from '../../projection/look-up.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { brokerByHost } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import { measure } from '../interactions/measure.ts';

@@ -4,7 +4,7 @@ import { Glyph } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import { CARD_PAD } from '../layout/broker-card.ts';
-import { diskTrouble, type DiskTrouble } from './disk-trouble.ts';
+import { diskTrouble, type DiskTrouble } from '../../app/store/disk-trouble.ts';
 import { SvgText } from './SvgText.tsx';
 
 interface DiskBarProps {

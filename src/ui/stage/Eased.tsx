@@ -1,5 +1,5 @@
 import { useContext, useLayoutEffect, useRef, type ReactNode } from 'react';
-import { PageContext, type PageTools } from '../app/playground-context.tsx';
+import { PageContext, type PageTools } from '../context/playground-context.tsx';
 
 interface EasedProps {
   readonly x: number;

@@ -5,7 +5,7 @@ import type { TruthView, ZooKeeperServerView } from '../../projection/view.ts';
 import { showZnode } from '../../app/store/panels.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { focusKey, focusPartition } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import { outlineOf, type Rect } from '../layout/geometry.ts';

@@ -2,7 +2,7 @@ import { sum } from 'd3-array';
 import { useEffect, useMemo, useRef } from 'react';
 import { remember } from '../../projection/remember.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
-import { useFrame, usePage, usePlayground } from '../app/playground-context.tsx';
+import { useFrame, usePage, usePlayground } from '../context/playground-context.tsx';
 import { overlaps } from '../layout/geometry.ts';
 import { fieldPlaces, type ReplicaField } from '../layout/replica-field.ts';
 import type { StageLayout } from '../layout/stage-types.ts';

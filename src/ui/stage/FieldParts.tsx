@@ -1,6 +1,6 @@
 import { memo, useMemo, useRef, type KeyboardEvent } from 'react';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import type { PressPlace } from '../interactions/press.ts';
 import { NOTE, placeBlockHead, TAG } from '../layout/card-labels.ts';

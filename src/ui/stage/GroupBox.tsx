@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { showClient } from '../../app/store/panels.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { GROUP_HEAD, type GroupFrame } from '../layout/side-column.ts';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';

@@ -2,7 +2,7 @@ import { createContext, memo, type ReactNode } from 'react';
 import { partitionsByKey } from '../../projection/look-up.ts';
 import { isDown } from '../../projection/leading-replica.ts';
 import type { View } from '../../projection/view.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { legendTerm } from '../glossary/legend-terms.ts';
 import type { Dictionary } from '../i18n/en.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { LossView } from '../../projection/view.ts';
-import { usePage, useWords } from '../app/playground-context.tsx';
+import { usePage, useWords } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { pressable } from '../interactions/press.ts';
 

@@ -2,7 +2,7 @@ import { useEffect, useRef, type RefObject } from 'react';
 import type { MessageView, View } from '../../projection/view.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { focusKey, isCut } from '../../app/store/selectors.ts';
-import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { useFrame, usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { useMedia } from '../interactions/use-media.ts';
 import { cutLabels } from '../layout/cut-label.ts';

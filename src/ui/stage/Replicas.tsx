@@ -2,7 +2,7 @@ import { memo } from 'react';
 import type { ConsumerView } from '../../projection/clients/machines-view.ts';
 import type { BrokerView, LossView, PartitionView, ReplicaView } from '../../projection/view.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import type { PressPlace } from '../interactions/press.ts';

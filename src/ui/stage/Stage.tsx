@@ -11,7 +11,7 @@ import {
 import { selectMessage } from '../../app/show-message.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { focusKey, hasNoPicture } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { DrawnTerms } from '../glossary/Prose.tsx';
 import { useSize, type Size } from '../interactions/use-size.ts';
 import type { Point, Rect } from '../layout/geometry.ts';

@@ -4,8 +4,8 @@ import { idList } from '../../projection/narration/words.ts';
 import type { BrokerView, PartitionView } from '../../projection/view.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
-import { useSampled } from '../app/use-sampled.ts';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { useSampled } from '../context/use-sampled.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
 /** A screen reader is told no more often than this; water that rises is little reason to interrupt it. */

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { usePlayground } from '../app/playground-context.tsx';
+import { usePlayground } from '../context/playground-context.tsx';
 import { MARK_RADIUS, placeLessonMarks } from '../layout/mark-places.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 

@@ -1,5 +1,5 @@
 import { memo, type CSSProperties } from 'react';
-import type { TermId } from '../glossary/terms.ts';
+import type { TermId } from '../i18n/terms.ts';
 import { measure } from '../interactions/measure.ts';
 import { fitText } from '../layout/text-measure.ts';
 import { CutName } from './CutName.tsx';

@@ -1,7 +1,7 @@
 import type { LossView } from '../../projection/view.ts';
 import { Glyph } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
-import type { TermId } from '../glossary/terms.ts';
+import type { TermId } from '../i18n/terms.ts';
 import { measure } from '../interactions/measure.ts';
 import { placeTankTags, type TankWindow } from '../layout/tank-window.ts';
 import { Eased } from './Eased.tsx';

@@ -1,7 +1,7 @@
 import { memo, useMemo } from 'react';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { isCut } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { MATRIX_HEAD } from '../layout/crowd-layout.ts';
 import type { Rect } from '../layout/geometry.ts';

@@ -1,4 +1,4 @@
-import { usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { CROWD } from '../layout/crowd-layout.ts';
 import { TrafficMatrix } from './TrafficMatrix.tsx';
 

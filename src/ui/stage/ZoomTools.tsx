@@ -1,8 +1,8 @@
 import type { PointerEvent } from 'react';
 import { use, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import { useFrame, usePlayground, useWords } from '../app/playground-context.tsx';
-import { usePort, type Switch } from '../app/ports.ts';
+import { useFrame, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePort, type Switch } from '../context/ports.ts';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { pointerWithin } from '../interactions/pointer-within.ts';

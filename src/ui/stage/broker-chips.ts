@@ -1,11 +1,11 @@
 import type { BrokerView, ProcessView } from '../../projection/view.ts';
-import { useCoarseNow, usePlayground, useWords } from '../app/playground-context.tsx';
+import { useCoarseNow, usePlayground, useWords } from '../context/playground-context.tsx';
 import { agoText } from '../i18n/dictionary.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { BrokerLook } from './appearance.ts';
 import type { Chip } from './Chips.tsx';
 import { troubleColor } from './DiskBar.tsx';
-import { diskTrouble } from './disk-trouble.ts';
+import { diskTrouble } from '../../app/store/disk-trouble.ts';
 
 const HALF_SECOND_US = 500_000;
 

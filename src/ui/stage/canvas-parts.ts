@@ -1,5 +1,5 @@
 import { bottomOf, rightOf, type Rect } from '../layout/geometry.ts';
-import type { Pen } from './packet-painter.ts';
+import type { Pen } from '../layout/pen.ts';
 
 /** The pen of a canvas, which unlike that of SVG can wipe a part of what it drew. */
 export type CanvasPen = Pen & Pick<CanvasRenderingContext2D, 'clearRect' | 'clip' | 'rect' | 'restore' | 'save'>;

@@ -6,7 +6,7 @@ import { projectView } from '../../projection/project.ts';
 import type { BrokerView, DiskView } from '../../projection/view.ts';
 import { en } from '../i18n/en.ts';
 import { ko } from '../i18n/ko.ts';
-import { diskTrouble } from './disk-trouble.ts';
+import { diskTrouble } from '../../app/store/disk-trouble.ts';
 
 /** What the card of a broker says of its disk: the chip, and the line above the bar. */
 function told(broker: BrokerView | undefined, { stage }: typeof en | typeof ko = en): string | null {

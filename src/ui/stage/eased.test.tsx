@@ -3,8 +3,8 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test, vi } from 'vitest';
 import { changeLook, createPlaygroundStore } from '../../app/store/playground-store.ts';
-import { createFrameLoop } from '../app/frame-loop.ts';
-import { PageContext, type PageTools } from '../app/playground-context.tsx';
+import { createFrameLoop } from '../context/frame-loop.ts';
+import { PageContext, type PageTools } from '../context/playground-context.tsx';
 import { Eased } from './Eased.tsx';
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });

@@ -1,7 +1,7 @@
 import type { Point, Rect } from '../layout/geometry.ts';
 import type { ReplicaField } from '../layout/replica-field.ts';
 import type { FieldMark } from './field-marks.ts';
-import type { Pen } from './packet-painter.ts';
+import type { Pen } from '../layout/pen.ts';
 
 /** The tokens that marks are painted in. */
 export const FIELD_TOKENS = [

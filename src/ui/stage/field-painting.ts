@@ -11,7 +11,7 @@ import {
   type CardFrame,
   type FieldColors,
 } from './field-painter.ts';
-import type { Pen } from './packet-painter.ts';
+import type { Pen } from '../layout/pen.ts';
 
 /** What is painted of a card. */
 export interface CardPicture {

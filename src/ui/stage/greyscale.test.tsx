@@ -5,8 +5,8 @@ import type { BrokerLook, ReplicaLook } from './appearance.ts';
 import { CardFrame, STATE_INKS, StateGlyph } from './CardFrame.tsx';
 import type { FieldMark } from './field-marks.ts';
 import { paintField, type FieldColors } from './field-painter.ts';
-import type { Pen } from './packet-painter.ts';
 import { BarCap, ReplicaCap } from './ReplicaCap.tsx';
+import type { Pen } from '../layout/pen.ts';
 
 /** Every meaning has a shape or a pattern besides its colour. */
 

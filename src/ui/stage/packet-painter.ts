@@ -9,6 +9,7 @@ import { pointAlong, progressOf, stretchOf } from '../layout/track.ts';
 import type { Point } from '../layout/geometry.ts';
 import { WHOLE, type Zoom } from '../layout/zoom.ts';
 import { rememberedTagText } from './tag-text.ts';
+import type { Pen } from '../layout/pen.ts';
 
 /** The colours of packets, read from the tokens when the theme changes. */
 export interface PacketColors {
@@ -19,29 +20,6 @@ export interface PacketColors {
   readonly ground: string;
   readonly tag: string;
 }
-
-/** As much of a canvas as packets need. */
-export type Pen = Pick<
-  CanvasRenderingContext2D,
-  | 'arc'
-  | 'beginPath'
-  | 'bezierCurveTo'
-  | 'closePath'
-  | 'fill'
-  | 'fillRect'
-  | 'fillStyle'
-  | 'fillText'
-  | 'font'
-  | 'globalAlpha'
-  | 'lineCap'
-  | 'lineTo'
-  | 'lineWidth'
-  | 'moveTo'
-  | 'roundRect'
-  | 'stroke'
-  | 'strokeStyle'
-  | 'textBaseline'
->;
 
 /** A message as it is drawn in one frame. */
 export interface DrawnPacket {

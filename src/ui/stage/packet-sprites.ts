@@ -11,9 +11,9 @@ import {
   tailAmong,
   type DrawnPacket,
   type PacketColors,
-  type Pen,
 } from './packet-painter.ts';
 import { MOST_SVG_MARKS, SpritePool, type Sprite } from './sprites.ts';
+import type { Pen } from '../layout/pen.ts';
 
 /** The messages of one frame. */
 export interface Frame {

@@ -1,7 +1,7 @@
 import type { Rect } from '../layout/geometry.ts';
 import { pixelRatio } from './layer-canvas.ts';
-import type { Pen } from './packet-painter.ts';
 import { svgMarksOf, type SvgMark } from './svg-marks.ts';
+import type { Pen } from '../layout/pen.ts';
 
 /** So many bars, cells or parts of packets are SVG; more are painted on a canvas. */
 export const MOST_SVG_MARKS = 300;

@@ -1,4 +1,4 @@
-import type { Pen } from './packet-painter.ts';
+import type { Pen } from '../layout/pen.ts';
 
 /** An element of SVG, as data. */
 export interface SvgMark {

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type FocusEvent, type KeyboardEvent, type RefObject } from 'react';
-import { usePage } from '../app/playground-context.tsx';
+import { usePage } from '../context/playground-context.tsx';
 import { pointerWithin } from '../interactions/pointer-within.ts';
 import type { Point } from '../layout/geometry.ts';
 import { useSend } from '../menus/use-send.ts';

@@ -1,5 +1,5 @@
 import { useRef, useState, type RefObject } from 'react';
-import { usePage } from '../app/playground-context.tsx';
+import { usePage } from '../context/playground-context.tsx';
 import { zoomOf } from '../interactions/pointer-within.ts';
 import type { Size } from '../interactions/use-size.ts';
 import { GREATEST_ZOOM, WHOLE, within, type Zoom } from '../layout/zoom.ts';

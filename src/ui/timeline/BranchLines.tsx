@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { branchPaths } from '../layout/branch-lines.ts';
 import { fitText } from '../layout/text-measure.ts';

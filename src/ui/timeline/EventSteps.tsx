@@ -1,5 +1,5 @@
 import type { EventsOf } from '../../engine/world/markers.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { Unbroken } from '../components/Unbroken.tsx';
 

@@ -1,6 +1,6 @@
 import { memo, useMemo } from 'react';
 import { FAULT_WEIGHT, type MarkerTone } from '../../projection/narration/markers.ts';
-import { usePlayground } from '../app/playground-context.tsx';
+import { usePlayground } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { clockText, partingsOf, placeMarkLabels } from '../layout/timeline-layout.ts';

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { nothingPainted, PageContext, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
-import { PortsContext, usePort } from '../app/ports.ts';
+import { nothingPainted, PageContext, usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { PortsContext, usePort } from '../context/ports.ts';
 import { Icon } from '../components/Icon.tsx';
 import { Stage } from '../stage/Stage.tsx';
 import { branchName, differenceText } from './branch-words.ts';

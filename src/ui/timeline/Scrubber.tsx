@@ -1,6 +1,6 @@
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import { ANY_EVENT } from '../../runtime/api/time.ts';
-import { useFrame, usePage, useWords } from '../app/playground-context.tsx';
+import { useFrame, usePage, useWords } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { instantAt, type Span } from './span.ts';
 import { pointerWithin } from '../interactions/pointer-within.ts';

@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'react';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { goesBySeconds, playsOn } from '../../app/store/selectors.ts';
-import { useFrame, usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { useFrame, usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { useSize } from '../interactions/use-size.ts';
 import { clockText, ticksOf, TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';

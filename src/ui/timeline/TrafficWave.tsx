@@ -1,8 +1,8 @@
 import { area, curveBasis } from 'd3-shape';
 import { memo, useMemo } from 'react';
 import { SENT_STRETCH_US } from '../../projection/view.ts';
-import { usePage, usePlayground } from '../app/playground-context.tsx';
-import { useSampled } from '../app/use-sampled.ts';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
+import { useSampled } from '../context/use-sampled.ts';
 import type { TimeWindow } from '../layout/timeline-layout.ts';
 
 interface WaveProps {

@@ -1,7 +1,7 @@
 import { ANY_EVENT } from '../../runtime/api/time.ts';
 import { SPEEDS, type Speed } from '../../runtime/api/session.ts';
 import { playsOn } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { BranchButtons } from './BranchButtons.tsx';

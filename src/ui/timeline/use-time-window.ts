@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { usePlayground } from '../app/playground-context.tsx';
+import { usePlayground } from '../context/playground-context.tsx';
 import { spanOf, timeWindow, type TimeWindow } from '../layout/timeline-layout.ts';
 
 /** The stretch of time that timeline and charts show; the same value until it moves. */

@@ -1,8 +1,8 @@
 import { useRef, type CSSProperties } from 'react';
 import type { AccumulatorView, BatchView, ProducerInsideView } from '../../../projection/producer/producer-view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { useFrame } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { useFrame } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 
 const US_PER_MS = 1000;

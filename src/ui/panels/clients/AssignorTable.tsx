@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
 import { compareAssignors } from '../../../projection/groups/compare-assignors.ts';
-import { usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { useAlterGroup } from './use-alter-group.ts';
 
 /** The four assignors on this very group: how evenly, and what moves when somebody comes or goes. Pressing one gives it to every member. */

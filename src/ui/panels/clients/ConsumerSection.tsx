@@ -1,7 +1,7 @@
 import { leadingReplicaOf, unreadOf } from '../../../projection/leading-replica.ts';
 import { changeLook } from '../../../app/store/playground-store.ts';
-import { usePage, usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePage, usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { LagSection } from './LagSection.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';

@@ -1,8 +1,8 @@
 import { useState, type FormEvent } from 'react';
 import { changeLook } from '../../../app/store/playground-store.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
-import { usePage, usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePage, usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 
 /** Any record of the partition in focus can be followed, too, by its offset. */
 export function FollowOffset() {

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { committedSeries, lagSeries, offsetSeries } from '../../../projection/metrics/jmx.ts';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { measure } from '../../interactions/measure.ts';

@@ -3,7 +3,7 @@ import type { Workload } from '../../../engine/client/producer/producer-state.ts
 import type { GivenFile } from '../../../app/files/dropped-file.ts';
 import { LINE_LIMITS, readLines, readTextFile, type LinesRefusal } from '../../../app/files/read-lines.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { FileButton } from '../../components/FileButton.tsx';
 
 interface LinesControlsProps {

@@ -1,5 +1,5 @@
-import { usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';

@@ -1,7 +1,7 @@
 import type { GroupMemberView, GroupView } from '../../../projection/groups/groups-view.ts';
 import type { ConsumerView } from '../../../projection/clients/machines-view.ts';
-import { usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { WhyButton } from '../why/WhyButton.tsx';

@@ -1,7 +1,7 @@
 import type { Workload } from '../../../engine/client/producer/producer-state.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { usePage, usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePage, usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import type { Sent } from '../../components/sent.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { sendWatched } from '../../menus/use-send.ts';

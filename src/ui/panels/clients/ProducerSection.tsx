@@ -1,8 +1,8 @@
 import { METRICS, seriesOf, type Metric } from '../../../projection/metrics/jmx.ts';
 import type { ProducerInsideView } from '../../../projection/producer/producer-view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { useSeries } from '../../charts/use-series.ts';
 import { MetricChart } from '../metrics/MetricsPanel.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';

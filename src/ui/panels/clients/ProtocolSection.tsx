@@ -1,7 +1,7 @@
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
-import { otherProtocolChoice } from '../../app/other-choices.ts';
-import { usePage, usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { otherProtocolChoice } from '../../context/other-choices.ts';
+import { usePage, usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 
 /** Who assigns: a member, or the coordinator (KIP-848). The other way is played in a run of its own, as it is a rule of the brokers. */

@@ -1,8 +1,8 @@
 import { scaleLinear } from 'd3-scale';
 import { useRef } from 'react';
 import type { RebalanceMember, RebalanceView } from '../../../projection/clients/panel-view.ts';
-import { usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { useSize } from '../../interactions/use-size.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';

@@ -1,5 +1,5 @@
 import type { Arrivals, Workload } from '../../../engine/client/producer/producer-state.ts';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import type { Sent } from '../../components/sent.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';

@@ -1,7 +1,7 @@
 import { useState, type FormEvent } from 'react';
 import { changeLook } from '../../../app/store/playground-store.ts';
-import { usePage, usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePage, usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { showNotice } from '../../components/notices.ts';
 

@@ -1,7 +1,7 @@
 import type { TransactionView } from '../../../projection/producer/producer-view.ts';
 import { TRANSACTION_CHART, TRANSACTION_MANAGER_CHART } from '../../../projection/states/machine-charts.ts';
 import type { EventView } from '../../../projection/view.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { StateCard } from '../states/StateCard.tsx';
 
 /** A transaction is two state machines that keep in step: the producer's own, and that of its coordinator. */

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { Command } from '../../../engine/world/command.ts';
 import type { ConsumerView } from '../../../projection/clients/machines-view.ts';
-import { usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { useSend } from '../../menus/use-send.ts';
 
 type SendOffsets = Extract<Command, { type: 'sendOffsetsToTransaction' }>;

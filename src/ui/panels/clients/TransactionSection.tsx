@@ -1,5 +1,5 @@
 import type { TransactionView } from '../../../projection/producer/producer-view.ts';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Pairs, type Pair } from '../../components/Pairs.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { mayCall, TRANSACTION_CALLS } from './transaction-calls.ts';

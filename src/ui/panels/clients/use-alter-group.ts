@@ -1,5 +1,5 @@
 import type { Command } from '../../../engine/world/command.ts';
-import { usePage } from '../../app/playground-context.tsx';
+import { usePage } from '../../context/playground-context.tsx';
 import type { Sent } from '../../components/sent.ts';
 import { sendWatched } from '../../menus/use-send.ts';
 

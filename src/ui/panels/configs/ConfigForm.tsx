@@ -6,9 +6,9 @@ import {
   type ConfigRow,
   type ConfigSubject,
 } from '../../../projection/configs/config-rows.ts';
-import { usePanelWords } from '../../app/use-panel-words.ts';
-import { Progress } from '../../dialogs/Progress.tsx';
-import { useCommand } from '../../dialogs/use-command.ts';
+import { usePanelWords } from '../../context/use-panel-words.ts';
+import { Progress } from '../../commands/Progress.tsx';
+import { useCommand } from '../../commands/use-command.ts';
 
 interface ConfigFormProps {
   readonly row: ConfigRow;

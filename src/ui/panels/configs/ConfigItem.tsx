@@ -1,8 +1,8 @@
 import { Fragment, useState, type ReactNode } from 'react';
 import type { ConfigRow, ConfigSubject } from '../../../projection/configs/config-rows.ts';
 import { readableAmount } from '../../../projection/configs/readable-amount.ts';
-import { usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Prose } from '../../glossary/Prose.tsx';
 import { ConfigForm } from './ConfigForm.tsx';
 import { meaningOf } from './meaning.ts';

@@ -6,8 +6,8 @@ import {
   type ControllerView,
 } from '../../../projection/controller/controller-view.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
-import { usePage, usePlayground } from '../../app/playground-context.tsx';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePage, usePlayground } from '../../context/playground-context.tsx';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { WhyButton } from '../why/WhyButton.tsx';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { Chart } from '../../../projection/controller/controller-view.ts';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { layoutChart, type PlacedEdge, type PlacedState } from '../../layout/chart-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
 

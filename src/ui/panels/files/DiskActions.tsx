@@ -2,7 +2,7 @@ import type { MachineActionId } from '../../menus/machine-actions.ts';
 import { actionText, keepsFiles, machineActions } from '../../menus/machine-actions.ts';
 import { ACTION_ICONS, hintOf } from '../../menus/MachineActions.tsx';
 import { useSend } from '../../menus/use-send.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useKeptFocus } from '../../interactions/use-kept-focus.ts';
 

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { ToldEvent } from '../../../projection/view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
 import { narrate } from '../../../projection/narration/narrate.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { Told } from '../../narrator/Narrator.tsx';
 import { FileName } from './FileName.tsx';

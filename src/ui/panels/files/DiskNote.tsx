@@ -1,5 +1,5 @@
 import type { DiskView } from '../../../projection/view.ts';
-import { useWords } from '../../app/playground-context.tsx';
+import { useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 
 /** What is wrong with the disk below, and that nothing of it is gone. */

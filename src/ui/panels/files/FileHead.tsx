@@ -1,7 +1,7 @@
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import type { FilesLook } from '../../../app/store/playground-store.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { hintOf } from './FileTree.tsx';

@@ -1,8 +1,8 @@
 import { useState, type KeyboardEvent } from 'react';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import { byteSize } from '../../../projection/narration/words.ts';
-import { useWords } from '../../app/playground-context.tsx';
-import { usePort } from '../../app/ports.ts';
+import { useWords } from '../../context/playground-context.tsx';
+import { usePort } from '../../context/ports.ts';
 import { CacheBar } from '../../components/CacheBar.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 import { FileName } from './FileName.tsx';

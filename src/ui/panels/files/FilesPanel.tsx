@@ -4,7 +4,7 @@ import { dockOf } from '../../../app/store/panels.ts';
 import { changeLook, type FilesLook } from '../../../app/store/playground-store.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
 import { brokerIdOf, byteSize } from '../../../projection/narration/words.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import { firstFile, unwrittenBytes } from './file-tree.ts';

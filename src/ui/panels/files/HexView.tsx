@@ -2,7 +2,7 @@ import { memo, useEffect, useRef, type KeyboardEvent, type PointerEvent } from '
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import type { SpanKind } from '../../../projection/files/fields.ts';
 import type { FileSpan } from '../../../projection/files/span.ts';
-import { useWords } from '../../app/playground-context.tsx';
+import { useWords } from '../../context/playground-context.tsx';
 import { revealRow, useVirtual } from '../../interactions/use-virtual.ts';
 import { PAGE_BYTES, pageState } from './pages.ts';
 import { pathToByte } from './span-rows.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useRef, type KeyboardEvent } from 'react';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { revealRow, useVirtual } from '../../interactions/use-virtual.ts';
 import type { Lit } from './HexView.tsx';
 import type { SpanRow } from './span-rows.ts';

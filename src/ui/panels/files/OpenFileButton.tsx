@@ -1,4 +1,4 @@
-import { usePage, useWords } from '../../app/playground-context.tsx';
+import { usePage, useWords } from '../../context/playground-context.tsx';
 import { FileButton } from '../../components/FileButton.tsx';
 import { openGivenFile } from './open-given-file.ts';
 

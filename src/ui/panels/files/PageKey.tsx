@@ -1,5 +1,5 @@
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import { useWords } from '../../app/playground-context.tsx';
+import { useWords } from '../../context/playground-context.tsx';
 
 /** What the marks of pages and files mean. That of cold pages only where there are any. */
 export function PageKey({ files }: { readonly files: readonly FileStatus[] }) {

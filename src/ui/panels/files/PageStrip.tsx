@@ -1,5 +1,5 @@
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import { useWords } from '../../app/playground-context.tsx';
+import { useWords } from '../../context/playground-context.tsx';
 import { pageTiles } from './pages.ts';
 
 const MOST = 64;

@@ -1,6 +1,6 @@
 import { fileDownload, folderDownload, type Download } from '../../../app/files/download.ts';
 import type { Playground } from '../../../app/playground.ts';
-import { usePage, useWords } from '../../app/playground-context.tsx';
+import { usePage, useWords } from '../../context/playground-context.tsx';
 import { showNotice } from '../../components/notices.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import { saveFile } from '../../interactions/save-file.ts';

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { FileSpan } from '../../../projection/files/span.ts';
-import type { FoldAll } from '../../app/ports.ts';
+import type { FoldAll } from '../../context/ports.ts';
 import { pathToByte, spanRows, type SpanRow } from './span-rows.ts';
 
 /** A file's bytes and their meaning, side by side: what is open, lit and picked on both. */

@@ -1,6 +1,6 @@
 import { dockOf, dockPanel } from '../../../app/store/panels.ts';
 import { DOCKS, type PanelName } from '../../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { MenuButton } from '../../components/MenuButton.tsx';
 import { panelText } from './panel-text.ts';

@@ -1,5 +1,5 @@
 import { closeLower, openPanels } from '../../../app/store/panels.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import { PanelContent } from './PanelContent.tsx';
 import { DockMenu } from './DockMenu.tsx';

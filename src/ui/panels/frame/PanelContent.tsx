@@ -11,8 +11,8 @@ import {
   MetricsPanel,
   StatesPanel,
   ZnodesPanel,
-} from '../../app/parts.ts';
-import { usePlayground } from '../../app/playground-context.tsx';
+} from './parts.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
 import { LensPanel } from '../LensPanel.tsx';
 
 /** What a panel shows, wherever it stands. */

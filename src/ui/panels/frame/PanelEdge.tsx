@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import { changeLook } from '../../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
 import { clamp } from '../../layout/geometry.ts';
 import { zoomOf } from '../../interactions/pointer-within.ts';
 

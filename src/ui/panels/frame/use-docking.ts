@@ -2,7 +2,7 @@ import { useLayoutEffect } from 'react';
 import { becomeLow, openPanels, showFiles, showPanel } from '../../../app/store/panels.ts';
 import { changeLook, type PanelName, type PlaygroundState } from '../../../app/store/playground-store.ts';
 import { focusPartition } from '../../../app/store/selectors.ts';
-import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { useMedia } from '../../interactions/use-media.ts';
 import { keepsFiles } from '../../menus/machine-actions.ts';
 

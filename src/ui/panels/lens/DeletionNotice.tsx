@@ -1,4 +1,4 @@
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { Unbroken } from '../../components/Unbroken.tsx';
 

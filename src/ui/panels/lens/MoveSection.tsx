@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { latestMove, type MoveEpoch } from '../../../projection/topics/reassignment.ts';
 import type { PartitionView } from '../../../projection/view.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { Unbroken } from '../../components/Unbroken.tsx';
 import type { Dictionary } from '../../i18n/en.ts';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { brokerOutlines } from '../../../app/store/selectors.ts';
 import { rackSpread } from '../../../projection/topics/rack-spread.ts';
-import { usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Unbroken } from '../../components/Unbroken.tsx';
 
 /** Most partitions that are shown one by one. */

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { OpenedMessage } from '../../../projection/flow/bytes/open-message.ts';
-import { usePage, usePlayground } from '../../app/playground-context.tsx';
+import { usePage, usePlayground } from '../../context/playground-context.tsx';
 
 const SECOND_US = 1_000_000;
 /** So long an answer is waited for. */

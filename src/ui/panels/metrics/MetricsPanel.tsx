@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react';
 import { METRICS, partitionMetrics, seriesOf, type Metric, type MetricOwner } from '../../../projection/metrics/jmx.ts';
 import { focusKey, hasNoPicture } from '../../../app/store/selectors.ts';
-import { usePlayground } from '../../app/playground-context.tsx';
-import { usePort } from '../../app/ports.ts';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { usePort } from '../../context/ports.ts';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { Icon } from '../../components/Icon.tsx';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { committedSeries, offsetSeries, positionSeries } from '../../../projection/metrics/jmx.ts';
-import { usePlayground } from '../../app/playground-context.tsx';
+import { usePlayground } from '../../context/playground-context.tsx';
 import type { NamedLine } from '../../charts/LineChart.tsx';
 import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { consumerName, lookOf } from './line-looks.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Chart } from '../../../projection/states/machine-charts.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { StateChart } from '../controller/StateChart.tsx';
 

@@ -10,7 +10,7 @@ import {
 } from '../../../projection/states/machine-charts.ts';
 import type { GroupView } from '../../../projection/groups/groups-view.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
 import { StateCard } from './StateCard.tsx';
 
 /** In which state the chosen thing is, on the engine's own charts: a machine that was picked on the stage, else the partition in focus. */

@@ -1,5 +1,5 @@
 import type { PartitionView } from '../../../projection/view.ts';
-import { usePage, useWords } from '../../app/playground-context.tsx';
+import { usePage, useWords } from '../../context/playground-context.tsx';
 
 const PITCH = 24;
 

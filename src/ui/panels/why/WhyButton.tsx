@@ -1,5 +1,5 @@
 import type { WhyQuestion } from '../../../projection/why/why-view.ts';
-import { usePage, useWords } from '../../app/playground-context.tsx';
+import { usePage, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 
 /** Asks Why? about a thing; `about` names it for whoever does not see where the button stands. */

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { tellFact, tellSubject } from '../../../projection/why/tell-why.ts';
 import type { WhyAnswer, WhyStep } from '../../../projection/why/why-view.ts';
-import { usePage, usePlayground, useWords } from '../../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { Unbroken } from '../../components/Unbroken.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';

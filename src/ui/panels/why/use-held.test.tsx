@@ -2,7 +2,7 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test } from 'vitest';
-import type { ReaderClock } from '../../app/use-sampled.ts';
+import type { ReaderClock } from '../../context/use-sampled.ts';
 import { useHeld } from './use-held.ts';
 
 function Shown({ offset, ...clock }: ReaderClock & { readonly offset: number }) {

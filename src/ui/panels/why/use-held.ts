@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ReaderClock } from '../../app/use-sampled.ts';
+import type { ReaderClock } from '../../context/use-sampled.ts';
 
 /** Long enough for a few short sentences; any longer, and they would be far behind the tanks beside them. */
 const HOLD_SECONDS = 4;

@@ -8,9 +8,9 @@ import type {
   ZnodesHead,
 } from '../../../projection/znodes/znodes-view.ts';
 import { playsOn } from '../../../app/store/selectors.ts';
-import { usePlayground } from '../../app/playground-context.tsx';
-import { usePort } from '../../app/ports.ts';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { usePort } from '../../context/ports.ts';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Pairs } from '../../components/Pairs.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { clockText } from '../../layout/timeline-layout.ts';

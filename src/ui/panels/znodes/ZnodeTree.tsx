@@ -8,9 +8,9 @@ import {
   type ZnodesView,
 } from '../../../projection/znodes/znodes-state.ts';
 import type { ZnodeRow } from '../../../projection/znodes/znodes-view.ts';
-import { usePlayground } from '../../app/playground-context.tsx';
-import { usePort } from '../../app/ports.ts';
-import { usePanelWords } from '../../app/use-panel-words.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { usePort } from '../../context/ports.ts';
+import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { measure } from '../../interactions/measure.ts';
 import { useMedia } from '../../interactions/use-media.ts';

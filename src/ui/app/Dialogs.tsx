@@ -1,21 +1,21 @@
 import { lazy, Suspense } from 'react';
-import { usePlayground } from '../app/playground-context.tsx';
+import { usePlayground } from '../context/playground-context.tsx';
 import { fetchWords } from '../i18n/dictionary.ts';
 import { LessonMap, WriteLesson } from '../lessons/parts.ts';
-import { BranchesDialog } from './BranchesDialog.tsx';
-import { AddBrokerDialog, AddConsumerDialog, AddProducerDialog, ProduceDialog } from './ClientDialogs.tsx';
-import { CompareCodecsDialog } from './CompareCodecsDialog.tsx';
-import { CorruptPageDialog } from './CorruptPageDialog.tsx';
-import { CreateTopicDialog } from './CreateTopicDialog.tsx';
-import { ElectLeaderDialog } from './ElectLeaderDialog.tsx';
-import { OpenDialog } from './OpenDialog.tsx';
-import { ReassignDialog } from './ReassignDialog.tsx';
-import { ResetOffsetsDialog } from './ResetOffsetsDialog.tsx';
-import { SaveDialog } from './SaveDialog.tsx';
-import { ScenariosDialog } from './ScenariosDialog.tsx';
-import { ShareDialog } from './ShareDialog.tsx';
-import { AddPartitionsDialog, DeleteTopicDialog } from './TopicDialogs.tsx';
-import { DeleteRecordsDialog, TopicSettingsDialog } from './TopicSettingsDialog.tsx';
+import { BranchesDialog } from '../dialogs/BranchesDialog.tsx';
+import { AddBrokerDialog, AddConsumerDialog, AddProducerDialog, ProduceDialog } from '../dialogs/ClientDialogs.tsx';
+import { CompareCodecsDialog } from '../dialogs/CompareCodecsDialog.tsx';
+import { CorruptPageDialog } from '../dialogs/CorruptPageDialog.tsx';
+import { CreateTopicDialog } from '../dialogs/CreateTopicDialog.tsx';
+import { ElectLeaderDialog } from '../dialogs/ElectLeaderDialog.tsx';
+import { OpenDialog } from '../dialogs/OpenDialog.tsx';
+import { ReassignDialog } from '../dialogs/ReassignDialog.tsx';
+import { ResetOffsetsDialog } from '../dialogs/ResetOffsetsDialog.tsx';
+import { SaveDialog } from '../dialogs/SaveDialog.tsx';
+import { ScenariosDialog } from '../dialogs/ScenariosDialog.tsx';
+import { ShareDialog } from '../dialogs/ShareDialog.tsx';
+import { AddPartitionsDialog, DeleteTopicDialog } from '../dialogs/TopicDialogs.tsx';
+import { DeleteRecordsDialog, TopicSettingsDialog } from '../dialogs/TopicSettingsDialog.tsx';
 
 const GlossaryDialog = lazy(async () => ({ default: (await import('../glossary/GlossaryDialog.tsx')).GlossaryDialog }));
 /** Actions are found by their English names, too. */

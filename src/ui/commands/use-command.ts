@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { answerTo } from '../../app/store/selectors.ts';
-import { usePage, usePlayground } from '../app/playground-context.tsx';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { showNotice } from '../components/notices.ts';
 
 /** How far a command that a dialog gave has come. */

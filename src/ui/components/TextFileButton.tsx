@@ -1,7 +1,7 @@
 import { readGivenText } from '../../app/files/read-given.ts';
-import { useWords } from '../app/playground-context.tsx';
-import { FileButton } from '../components/FileButton.tsx';
-import { showNotice } from '../components/notices.ts';
+import { useWords } from '../context/playground-context.tsx';
+import { FileButton } from './FileButton.tsx';
+import { showNotice } from './notices.ts';
 
 /** Takes the text of a file into a dialog, and says so when it has none. */
 export function TextFileButton({ onText }: { readonly onText: (text: string) => void }) {

@@ -1,11 +1,11 @@
 import { useId } from 'react';
-import { openPanels } from '../../app/store/panels.ts';
-import { usePlayground, useWords } from '../app/playground-context.tsx';
-import { WhyPanel } from '../app/parts.ts';
-import { PanelContent } from './frame/PanelContent.tsx';
-import { PanelEdge } from './frame/PanelEdge.tsx';
-import { PanelStrip } from './frame/PanelStrip.tsx';
-import { useIsPanelOpen } from './frame/use-docking.ts';
+import { openPanels } from '../../../app/store/panels.ts';
+import { usePlayground, useWords } from '../../context/playground-context.tsx';
+import { WhyPanel } from './parts.ts';
+import { PanelContent } from './PanelContent.tsx';
+import { PanelEdge } from './PanelEdge.tsx';
+import { PanelStrip } from './PanelStrip.tsx';
+import { useIsPanelOpen } from './use-docking.ts';
 
 /** The panel beside the stage, and the row of all panels. Only the open one is rendered; the answer to Why? takes its place until it is closed. */
 export function Inspector() {

@@ -6,9 +6,9 @@ import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
 import { fetchWords, wordsOf } from '../i18n/dictionary.ts';
 import type { Dictionary } from '../i18n/en.ts';
-import type { Pen } from '../stage/packet-painter.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { FrameLoop, FrameWork } from './frame-loop.ts';
+import type { Pen } from '../layout/pen.ts';
 
 export interface PageTools {
   readonly playground: Playground;

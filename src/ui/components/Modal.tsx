@@ -1,7 +1,7 @@
 import type { FormEvent, ReactNode } from 'react';
 import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, useWords } from '../app/playground-context.tsx';
-import { Icon } from '../components/Icon.tsx';
+import { usePage, useWords } from '../context/playground-context.tsx';
+import { Icon } from './Icon.tsx';
 import { useOpenDialog, waysOut } from './open-dialog.ts';
 
 interface ModalProps {

@@ -1,5 +1,5 @@
 import { brokerIdOf } from '../../projection/narration/words.ts';
-import { usePage, usePlayground, useWords } from '../app/playground-context.tsx';
+import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { awaitedMessage, type AwaitedMessage } from './awaited-message.ts';
