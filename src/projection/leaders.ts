@@ -1,5 +1,5 @@
-import type { BrokerState } from '../engine/broker/broker-state.ts';
-import type { Partition } from '../engine/broker/replication/partition.ts';
+import type { BrokerState } from '../engine/broker/state/broker-state.ts';
+import type { Partition } from '../engine/broker/partition/partition.ts';
 import { mapGet, mapValues } from '../engine/kernel/persistent-map.ts';
 import type { World } from '../engine/world/world-state.ts';
 import type { PartitionKey } from './view.ts';

@@ -1,5 +1,5 @@
 import type { Codecs } from '../engine/kernel/codecs.ts';
-import { resolveLogDirs } from '../engine/broker/logs/log-dirs.ts';
+import { resolveLogDirs } from '../engine/broker/contract/log-dirs.ts';
 import type { Ghosts } from '../engine/invariants/invariant.ts';
 import { INVARIANT_IDS } from '../engine/invariants/invariant.ts';
 import type { MachineState } from '../engine/machine/contract.ts';
@@ -18,7 +18,6 @@ import { messagesOf } from './messages.ts';
 import { minIsrInForce, minIsrOf } from './min-isr.ts';
 import { remember } from './remember.ts';
 import { diskOf, divergence, replicasOfFiles, replicasOfRunning } from './replica-rows.ts';
-import { committedTree, storedTree, topicsOf, truthOf } from './truth.ts';
 import type {
   AdminView,
   BrokerView,
@@ -32,6 +31,7 @@ import type {
   View,
   ZooKeeperServerView,
 } from './view.ts';
+import { clusterImage, serversOf } from '../engine/world/cluster-image.ts';
 
 export interface ProjectionInput {
   readonly world: World;
@@ -44,20 +44,20 @@ export interface ProjectionInput {
  */
 export function projectView(input: ProjectionInput): View {
   const { world } = input;
-  const tree = committedTree(world);
-  const { topics, partitions } = topicsOf(tree ?? storedTree(world));
+  const image = clusterImage(world);
+  const { known, controller, controllerEpoch, liveBrokers, topics, partitions } = image;
   const brokers = markDivergence(
     world.runners.flatMap((runner) => brokerRows(runner, runner.state, partitions, world.codecs)),
     partitions,
   );
-  const configs = configsOf(world, tree);
+  const configs = configsOf(world, image);
   const killed = killedOf(world.scenario, brokers);
   const lost = [...input.ghosts.losses, ...input.ghosts.forfeits];
   return {
     nowUs: world.nowUs,
     run: runOf(world, { topics, partitions, configs }),
     ensemble: ensembleOf(world),
-    truth: truthOf(tree),
+    truth: { known, controller, controllerEpoch, liveBrokers },
     topics,
     partitions,
     brokers,
@@ -110,6 +110,7 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
     timing: scenario.cluster.timing,
     features: oldBehaviours(resolveFeatures(scenario.cluster.features ?? {})),
     seed: world.seed,
+    servers: serversOf(world),
     text: scenario.text ?? { en: '', ko: '' },
   };
 }

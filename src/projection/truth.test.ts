@@ -4,7 +4,7 @@ import { scenarioAsChosen } from '../scenario/built-in/chosen-scenario.ts';
 import { zookeeperMajority } from '../scenario/built-in/zookeeper-majority.ts';
 import { firstLook } from '../scenario/built-in/first-look.ts';
 import { projectView } from './project.ts';
-import { committedTree, topicsOf } from './truth.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
 
 test('without any ZooKeeper server topics and their tanks stay in view, records are still committed, and the truth is unknown', () => {
   const alone = scenarioAsChosen(firstLook, { zookeeperServers: 1 });
@@ -43,7 +43,7 @@ test('what a znode says is read once, and anew when it changes', () => {
   });
   const partitionsAt = (atMs: number) => {
     playUntil(player, atMs);
-    return topicsOf(committedTree(player.world)).partitions;
+    return clusterImage(player.world).partitions;
   };
   const before = partitionsAt(23_900);
   const after = partitionsAt(60_000);

@@ -1,23 +1,15 @@
 import type { BrokerConfigSources } from '../engine/configs/broker-sources.ts';
 import type { ConfigTexts } from '../engine/configs/config-def.ts';
 import type { InvariantId } from '../engine/invariants/invariant.ts';
-import type {
-  BrokerId,
-  ControllerEpoch,
-  HostName,
-  InstantUs,
-  LeaderEpoch,
-  Offset,
-  PartitionEpoch,
-  PartitionId,
-  Zxid,
-} from '../engine/kernel/units.ts';
+import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset, Zxid } from '../engine/kernel/units.ts';
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import type { DiskCounters, MachineTrace } from '../engine/machine/contract.ts';
 import type { ProcessTrace } from '../engine/machine/process-kinds.ts';
 import type { ConsumerView, ProducerView } from './clients/machines-view.ts';
 import type { GroupView } from './groups/groups-view.ts';
 import type { Patch } from './patch.ts';
+import type { ClusterImage, TopicImage, DeletionImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
+import type { Servers } from '../engine/metadata/hosts.ts';
 
 /**
  * The state of a run as the page sees it, in plain data. It is projected from a complete world, sent as a `ViewDelta`,
@@ -29,7 +21,7 @@ export interface View {
   readonly run: RunView;
   readonly ensemble: EnsembleView;
   /** The committed metadata in ZooKeeper, which is authoritative. Individual brokers may have a stale copy. */
-  readonly truth: TruthView;
+  readonly truth: MetadataView;
   readonly topics: readonly TopicView[];
   /** Each partition's committed metadata. */
   readonly partitions: readonly PartitionView[];
@@ -74,6 +66,8 @@ export interface RunView {
   /** The legacy behaviours that are enabled. Empty if the run behaves like Kafka 3.9. */
   readonly features: FeatureSwitches;
   readonly seed: number;
+  /** The identities of the brokers and control-plane servers. */
+  readonly servers: Servers;
   /** The lesson text by language, or empty strings if there is none. Blank lines separate paragraphs. */
   readonly text: Readonly<Record<'en' | 'ko', string>>;
 }
@@ -108,55 +102,13 @@ export interface ZooKeeperServerView {
   readonly lastZxid: Zxid;
 }
 
-export interface TruthView {
-  /** False if no committed tree is available: before the first election, or while all servers are down. */
-  readonly known: boolean;
-  /** The broker named in `/controller`, or null if that znode does not exist. */
-  readonly controller: BrokerId | null;
-  readonly controllerEpoch: ControllerEpoch;
-  /** Children of `/brokers/ids`, ascending. */
-  readonly liveBrokers: readonly BrokerId[];
-}
-
-export interface TopicView {
-  readonly topic: string;
-  readonly partitionCount: number;
-  readonly internal: boolean;
-  /** The topic's config overrides. */
-  readonly configs: Readonly<Record<string, string>>;
-  /** Null unless the topic is listed in `/admin/delete_topics`. */
-  readonly deletion: DeletionView | null;
-}
-
-/** What is blocking a topic's deletion. If nothing is, its replicas are deleting their logs. */
-export interface DeletionView {
-  /** Offline brokers that host replicas of the topic. */
-  readonly waitsFor: readonly BrokerId[];
-  readonly waitsForReassignment: boolean;
-}
+export type MetadataView = Pick<ClusterImage, 'known' | 'controller' | 'controllerEpoch' | 'liveBrokers'>;
+export type TopicView = TopicImage;
+export type DeletionView = DeletionImage;
+export type PartitionView = PartitionImage;
 
 /** A topic and partition number, such as `orders-0`. */
 export type PartitionKey = string;
-
-export interface PartitionView {
-  readonly key: PartitionKey;
-  readonly topic: string;
-  readonly partition: PartitionId;
-  /** In assignment order. The first is the preferred leader. */
-  readonly replicas: readonly BrokerId[];
-  /** `adding` and `removing` are the members of `replicas` that an ongoing reassignment adds and removes. */
-  readonly adding: readonly BrokerId[];
-  readonly removing: readonly BrokerId[];
-  /**
-   * The leader in `/brokers/topics/<topic>/partitions/<n>/state`. It is -1 if there is no leader, and null if the znode
-   * does not exist yet.
-   */
-  readonly leader: BrokerId | null;
-  readonly leaderEpoch: LeaderEpoch;
-  readonly isr: readonly BrokerId[];
-  /** The version of the state znode. */
-  readonly partitionEpoch: PartitionEpoch;
-}
 
 export interface LossView {
   readonly key: PartitionKey;
@@ -396,7 +348,7 @@ export interface ViewDelta {
   readonly nowUs: InstantUs;
   readonly run?: RunView;
   readonly ensemble?: EnsembleView;
-  readonly truth?: TruthView;
+  readonly truth?: MetadataView;
   readonly topics?: readonly TopicView[];
   readonly partitions?: Rows<PartitionView>;
   readonly brokers?: Rows<BrokerView>;
@@ -437,6 +389,7 @@ export const EMPTY_VIEW: View = {
     timing: 'classroom',
     features: {},
     seed: 0,
+    servers: [],
     text: { en: '', ko: '' },
   },
   ensemble: { servers: [], inQuorumCount: 0 },

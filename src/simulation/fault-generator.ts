@@ -6,6 +6,7 @@ import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { groupOf } from './members.ts';
 import { FLEETING, LASTING, type Dice } from './operator.ts';
 import { PAYER } from './producers.ts';
+import { rolesOf } from '../engine/machine/runner.ts';
 
 /** Trouble by chance: a small cluster, and what happens to it, both functions of the seed. */
 export const TROUBLE_STARTS_MS = 22_000;
@@ -14,12 +15,12 @@ const BROKERS = ['b1', 'b2', 'b3'];
 /** Servers, those that were added too; what happens to clients is in `members.ts` and `producers.ts`. */
 function machinesOf(world: World): readonly string[] {
   return world.runners
-    .filter((_, rank) => world.surroundings.kinds[rank] !== 'client')
+    .filter((_, rank) => !rolesOf(world.surroundings, rank).includes('client'))
     .map((runner) => runner.environment.spec.host);
 }
 
 function brokersOf(world: World): readonly string[] {
-  return machinesOf(world).filter((host) => host.startsWith('b'));
+  return world.surroundings.hosts.filter((_, rank) => rolesOf(world.surroundings, rank).includes('broker'));
 }
 
 export function troubledScenario(seed: number, features: FeatureSwitches = {}): Scenario {

@@ -2,8 +2,9 @@ import { mapValues } from '../engine/kernel/persistent-map.ts';
 import { isCut } from '../engine/world/commands.ts';
 import type { Command, ConsumerSpec } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
-import { committedTree, topicsOf } from '../projection/truth.ts';
 import { LASTING, type Dice } from './operator.ts';
+import { brokerHost } from '../engine/metadata/hosts.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
 
 /** A consumer group in the midst of trouble: who is in it, and what happens to its members. All functions of the seed. */
 export const GROUP = 'billing';
@@ -59,7 +60,7 @@ export function nextMemberTrouble(world: World, dice: Dice): Command | null {
   const members = membersOf(world);
   const machine = members[dice.below(members.length)] as string;
   const status = runnerOf(world, machine)?.state.process.status;
-  const broker = `b${1 + dice.below(3)}`;
+  const broker = brokerHost(1 + dice.below(3));
   switch (dice.below(8)) {
     case 0:
     case 1:
@@ -123,7 +124,7 @@ export function forgetfulLeader(world: World): string | null {
 
 /** The machine of a broker that still leads a partition of `__consumer_offsets` which was moved away from it: nobody tells it (see the README). */
 export function formerCoordinator(world: World): string | null {
-  const { partitions } = topicsOf(committedTree(world));
+  const { partitions } = clusterImage(world);
   for (const { environment, state } of world.runners) {
     const process = state.process.state;
     if (process?.kind !== 'kafka' || process.state.broker === null) continue;

@@ -1,9 +1,9 @@
-import { emptyMap, mapGet, mapKeys } from '../engine/kernel/persistent-map.ts';
 import { drawAt, streamKey } from '../engine/kernel/random.ts';
 import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
-import { committedTree, topicsOf } from '../projection/truth.ts';
 import type { PartitionView } from '../projection/view.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
+import { brokerHost } from '../engine/metadata/hosts.ts';
 
 /** Numbers by chance for one seed. */
 export interface Dice {
@@ -26,7 +26,7 @@ const ADDED_BROKER = 4;
 
 /** What an operator does to topics in the midst of trouble; null when chance chose something that makes no sense now. */
 export function nextOperation(world: World, dice: Dice): Command | null {
-  const { topics, partitions } = topicsOf(committedTree(world));
+  const { topics, partitions } = clusterImage(world);
   const fleeting = topics.find((one) => one.topic === FLEETING);
   const chosen = partitions[dice.below(Math.max(1, partitions.length))];
   switch (dice.below(13)) {
@@ -59,7 +59,7 @@ export function nextOperation(world: World, dice: Dice): Command | null {
     case 11:
       return alteration(dice);
     default:
-      return world.seed % 4 === 1 && runnerOf(world, `b${ADDED_BROKER}`) === undefined
+      return world.seed % 4 === 1 && runnerOf(world, brokerHost(ADDED_BROKER)) === undefined
         ? { type: 'addBroker', brokerId: ADDED_BROKER }
         : null;
   }
@@ -67,7 +67,7 @@ export function nextOperation(world: World, dice: Dice): Command | null {
 
 /** Once all is well: the topic that was deleted, under its old name; null while it is there. */
 export function revival(world: World, dice: Dice): Command | null {
-  return topicsOf(committedTree(world)).topics.some((one) => one.topic === FLEETING) ? null : creation(dice);
+  return clusterImage(world).topics.some((one) => one.topic === FLEETING) ? null : creation(dice);
 }
 
 /**
@@ -75,13 +75,11 @@ export function revival(world: World, dice: Dice): Command | null {
  * the controller has changed since (KafkaController.fetchTopicDeletionsInProgress). It goes on when a broker with one of the replicas starts: this one's machine.
  */
 export function stuckDeletion(world: World): string | null {
-  const tree = committedTree(world);
-  const deletions =
-    tree === null ? [] : mapKeys(mapGet(tree.nodes, '/admin/delete_topics')?.children ?? emptyMap<true>());
-  const moving = topicsOf(tree).partitions.find(
+  const { partitions, pendingDeletions: deletions } = clusterImage(world);
+  const moving = partitions.find(
     (part) => deletions.includes(part.topic) && part.adding.length + part.removing.length > 0,
   );
-  return moving?.replicas[0] === undefined ? null : `b${moving.replicas[0]}`;
+  return moving?.replicas[0] === undefined ? null : brokerHost(moving.replicas[0]);
 }
 
 function creation(dice: Dice): Command {
@@ -95,7 +93,7 @@ function creation(dice: Dice): Command {
 
 /** To other brokers, or the same ones in another order; a topic that lasts keeps its three replicas. */
 function reassignment(world: World, { topic, partition }: PartitionView, dice: Dice): Command {
-  const brokers = [1, 2, 3, ADDED_BROKER].filter((id) => runnerOf(world, `b${id}`) !== undefined);
+  const brokers = [1, 2, 3, ADDED_BROKER].filter((id) => runnerOf(world, brokerHost(id)) !== undefined);
   const replicas: number[] = [];
   for (const count = topic === LASTING ? 3 : 1 + dice.below(3); replicas.length < count;)
     replicas.push(...brokers.splice(dice.below(brokers.length), 1));

@@ -4,7 +4,7 @@ import { isRewritten } from '../engine/invariants/lost-tails.ts';
 import { outcomeOf } from '../engine/invariants/read-committed.ts';
 import { firstWithin, type ShadowBatch } from '../engine/invariants/shadow-logs.ts';
 import { presentKey } from '../engine/invariants/own-topics.ts';
-import { emptyMap, mapGet, mapKeys } from '../engine/kernel/persistent-map.ts';
+import { mapGet } from '../engine/kernel/persistent-map.ts';
 import { uuidToBase64 } from '../engine/log/partition-metadata.ts';
 import { batchesBetween } from '../engine/log/read.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
@@ -14,7 +14,6 @@ import type { Command } from '../engine/world/command.ts';
 import { runnerOf } from '../engine/world/world-state.ts';
 import { give, hashOf, newPlayer, playUntil, type Player, type PlayerOptions } from '../runtime/in-process/player.ts';
 import { recordsOfReplica } from '../projection/facts.ts';
-import { committedTree, topicsOf } from '../projection/truth.ts';
 import type { PartitionView } from '../projection/view.ts';
 import { copyingPlay, noteCopiedOffsets, wronglyCounted, type CopiedOffsets } from './copied-offsets.ts';
 import { healing, isTransactional, nextTrouble, TROUBLE_STARTS_MS, troubledScenario } from './fault-generator.ts';
@@ -22,6 +21,8 @@ import { forgetfulLeader, formerCoordinator, GROUP, healMembers, nextMemberTroub
 import { diceOf, LASTING, nextOperation, revival, stuckDeletion } from './operator.ts';
 import { healProducers, isProducerClosing, nextProducerTrouble, PAYER, transactionStateOf } from './producers.ts';
 import { SPARES_PRODUCERS } from './regression-seeds.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
+import { brokerHost } from '../engine/metadata/hosts.ts';
 
 const ROUNDS = 14;
 const SHUTDOWN_MS = 40_000;
@@ -168,12 +169,9 @@ function noteProgress(last: Progress, { event, id }: TraceRecord): void {
 
 /** After healing everybody leads, is in sync, holds the same records and every promised one; writing, reading and transactions go on. */
 function unhealed(player: Player, last: Progress): string[] {
-  const tree = committedTree(player.world);
-  const { partitions } = topicsOf(tree);
+  const { partitions, pendingDeletions: deletions } = clusterImage(player.world);
   const lasting = partitions.filter((part) => part.topic === LASTING);
-  if (lasting.length < 3) return [`expected 3 partitions of ${LASTING} or more, ZooKeeper has ${lasting.length}`];
-  const deletions =
-    tree === null ? [] : mapKeys(mapGet(tree.nodes, '/admin/delete_topics')?.children ?? emptyMap<true>());
+  if (lasting.length < 3) return [`expected 3 partitions of ${LASTING} or more, the cluster has ${lasting.length}`];
   return [
     ...deletions.map((topic) => `${topic} is still to be deleted after healing`),
     ...partitions.flatMap((part) => unhealedPartition(player, last, part)),
@@ -227,7 +225,7 @@ function unhealedPartition(player: Player, last: Progress, part: PartitionView):
  * the folder (KIP-516). The README says how such a log comes to be left behind.
  */
 function hasLogOfDeletedTopic(player: Player, brokerId: number, { key, topic }: PartitionView): boolean {
-  const process = runnerOf(player.world, `b${brokerId}`)?.state.process.state;
+  const process = runnerOf(player.world, brokerHost(brokerId))?.state.process.state;
   const broker = process?.kind === 'kafka' ? process.state.broker : null;
   const topicId =
     broker === null ? null : ((mapGet(broker.partitions, key)?.log ?? mapGet(broker.idleLogs, key))?.topicId ?? null);
@@ -295,7 +293,7 @@ function differentlyCleaned(player: Player, part: PartitionView): string[] {
 
 /** The committed batches in a broker's own log. */
 function batchesOf(player: Player, brokerId: number, key: string): ShadowBatch[] {
-  const process = runnerOf(player.world, `b${brokerId}`)?.state.process.state;
+  const process = runnerOf(player.world, brokerHost(brokerId))?.state.process.state;
   const partition =
     process?.kind === 'kafka' && process.state.broker !== null
       ? mapGet(process.state.broker.partitions, key)

@@ -2,6 +2,7 @@ import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { isLinkCut } from './members.ts';
 import type { Dice } from './operator.ts';
+import { brokerHost } from '../engine/metadata/hosts.ts';
 
 /** Producers in the midst of trouble: killed, stopped and paused with records under way, and cut off from brokers, also so that only the answers get lost. */
 export const PAYER = 'payer';
@@ -16,7 +17,7 @@ export function nextProducerTrouble(world: World, dice: Dice): Command | null {
   const chosen = producers.includes(PAYER) ? [...producers, PAYER] : producers;
   const machine = chosen[dice.below(chosen.length)] as string;
   const status = runnerOf(world, machine)?.state.process.status;
-  const broker = `b${1 + dice.below(3)}`;
+  const broker = brokerHost(1 + dice.below(3));
   if (status === 'paused') return { type: 'resumeProcess', machine };
   if (status !== 'running') return { type: 'start', machine };
   switch (dice.below(8)) {

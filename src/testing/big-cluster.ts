@@ -1,8 +1,8 @@
 import { breachesOf } from '../engine/invariants/checker.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { newPlayer, playUntil, type Player, type PlayerOptions } from '../runtime/in-process/player.ts';
-import { committedTree, topicsOf, truthOf } from '../projection/truth.ts';
-import type { PartitionView, TruthView } from '../projection/view.ts';
+import type { PartitionView, MetadataView } from '../projection/view.ts';
+import { clusterImage } from '../engine/world/cluster-image.ts';
 
 /** How large a cluster is that is played to see that it runs. */
 export interface ClusterSize {
@@ -86,9 +86,13 @@ export function newBigCluster(size: ClusterSize, options: PlayerOptions = {}): B
 export function playFor(
   cluster: BigCluster,
   ms: number,
-): { readonly truth: TruthView; readonly partitions: readonly PartitionView[]; readonly breaches: number } {
+): { readonly truth: MetadataView; readonly partitions: readonly PartitionView[]; readonly breaches: number } {
   const { player } = cluster;
   playUntil(player, player.world.nowUs / 1000 + ms);
-  const tree = committedTree(player.world);
-  return { truth: truthOf(tree), partitions: topicsOf(tree).partitions, breaches: breachesOf(player.checker).length };
+  const { known, controller, controllerEpoch, liveBrokers, partitions } = clusterImage(player.world);
+  return {
+    truth: { known, controller, controllerEpoch, liveBrokers },
+    partitions,
+    breaches: breachesOf(player.checker).length,
+  };
 }

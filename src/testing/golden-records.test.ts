@@ -15,9 +15,9 @@ import {
   type CommittedOffset,
   type Group,
   type GroupMember,
-} from '../engine/broker/group-coordinator/group.ts';
+} from '../engine/broker/groups/group.ts';
 import { readTransactions, transactionRecord } from '../engine/broker/transaction-coordinator/transaction-records.ts';
-import type { Transit } from '../engine/broker/transaction-coordinator/transaction.ts';
+import type { Transit } from '../engine/broker/transactions/transaction.ts';
 import { mapValues } from '../engine/kernel/persistent-map.ts';
 import { buildBatch, type RecordToWrite } from '../engine/protocol/record-batch.ts';
 import { codecs } from '../runtime/compression/loaded-codecs.ts';

@@ -7,8 +7,8 @@ import type { Command } from '../engine/world/command.ts';
 import { issueCommand, newWorld, runUntil } from '../engine/world/world.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { codecs } from '../runtime/compression/loaded-codecs.ts';
-import { committedTree } from '../projection/truth.ts';
 import { idleScenario } from '../conformance/idle-scenario.ts';
+import { committedTree } from '../engine/world/cluster-image.ts';
 
 /** All znodes of a real cluster after each step, as `testing/kafka/ZnodeTrees.java` wrote them: path, data, version, cversion, kind. */
 const RECORDED = new Map(

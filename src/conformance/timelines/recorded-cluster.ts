@@ -8,7 +8,6 @@ import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { issueCommand, newWorld, runUntil } from '../../engine/world/world.ts';
 import { runnerOf, type World } from '../../engine/world/world-state.ts';
-import { committedTree, topicsOf } from '../../projection/truth.ts';
 import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 import {
   REPLICATION_OFFSET_CHECKPOINT,
@@ -19,6 +18,8 @@ import { firstDifference } from '../checker.ts';
 import type { CheckpointVersion, Files } from './compare-files.ts';
 import type { ZnodeChange, ZnodeData } from './timeline.ts';
 import { idleScenario } from '../idle-scenario.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { clusterImage, committedTree } from '../../engine/world/cluster-image.ts';
 
 /** A cluster as the recordings had it: brokers with racks, an ensemble, Kafka's own times, and someone who looks at its znodes all the time. */
 export interface ClusterShape {
@@ -66,9 +67,9 @@ export class RecordedCluster {
   private startWith(controller: number | null): void {
     const others = this.shape.brokerIds.filter((id) => controller !== null && id !== controller);
     this.run(1);
-    for (const id of others) this.command({ type: 'killProcess', machine: `b${id}` });
+    for (const id of others) this.command({ type: 'killProcess', machine: brokerHost(id) });
     if (others.length > 0) this.runUntil(START_LIMIT_MS, () => this.znode('/controller') !== null);
-    for (const id of others) this.command({ type: 'start', machine: `b${id}` });
+    for (const id of others) this.command({ type: 'start', machine: brokerHost(id) });
     this.runUntil(START_LIMIT_MS, () => this.brokers().length === this.shape.brokerIds.length);
     this.run(SETTLE_MS);
   }
@@ -123,7 +124,7 @@ export class RecordedCluster {
 
   /** Whether all replicas in sync have the same committed records, partition by partition. */
   comparedReplicas(): readonly { readonly partition: string; readonly problem: string | null }[] {
-    return topicsOf(committedTree(this.world)).partitions.flatMap(({ key, topic, isr }) => {
+    return clusterImage(this.world).partitions.flatMap(({ key, topic, isr }) => {
       if (!this.shape.topics.includes(topic)) return [];
       const [first, ...others] = isr.map((broker) => [`broker ${broker}`, this.recordsOf(broker, key)] as const);
       return [
@@ -137,7 +138,7 @@ export class RecordedCluster {
   }
 
   private recordsOf(broker: number, partition: string): readonly string[] {
-    const process = runnerOf(this.world, `b${broker}`)?.state.process.state;
+    const process = runnerOf(this.world, brokerHost(broker))?.state.process.state;
     const log =
       process?.kind === 'kafka' && process.state.broker !== null
         ? mapGet(process.state.broker.partitions, partition)?.log
@@ -163,7 +164,7 @@ export class RecordedCluster {
   }
 
   private diskOf(broker: number): FileTree {
-    return runnerOf(this.world, `b${broker}`)?.state.disk.cache ?? emptyTree();
+    return runnerOf(this.world, brokerHost(broker))?.state.disk.cache ?? emptyTree();
   }
 
   /** Notes what checkpoints say, when one was written anew. */

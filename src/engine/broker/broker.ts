@@ -1,40 +1,28 @@
 import { changed } from '../kernel/mutable.ts';
-import { copyBroker } from './broker-state.ts';
+import { copyBroker } from './state/broker-state.ts';
 import { assert, unreachable } from '../kernel/assert.ts';
 import { emptyMap } from '../kernel/persistent-map.ts';
 import type { SystemInput } from '../kernel/system.ts';
 import type { Features } from '../protocol/features.ts';
-import type { ApiName } from '../protocol/generated/apis.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import { CONFIG_CHANGES_PATH, decodeConfigs, topicConfigPath } from '../protocol/znodes.ts';
-import type { ZkAnswer, ZkOperation } from '../control-plane/zookeeper/client/contract.ts';
-import { NO_TOPIC_CREATION } from './admin/auto-topic-creation.ts';
-import type { BrokerConfig } from './broker-config.ts';
-import type { BrokerState } from './broker-state.ts';
-import type { BrokerIdentity, BrokerInput, BrokerRequest, BrokerScope } from './contract.ts';
-import {
-  CONFIG_TAG,
-  listenForConfigChanges,
-  onAlterConfigs,
-  onConfigAnswer,
-  onDescribeConfigs,
-} from './configs/config-manager.ts';
-import { NEW_CONFIG_MANAGER } from './configs/config-manager-state.ts';
-import { onLoadingTimer, tellCoordinators } from './coordinators/coordinators.ts';
+import { NO_TOPIC_CREATION } from './requests/auto-topic-creation.ts';
+import type { BrokerConfig } from './contract/broker-config.ts';
+import type { BrokerState } from './state/broker-state.ts';
+import type { BrokerIdentity, BrokerInput, BrokerRequest, BrokerScope } from './contract/contract.ts';
+import { onLoadingTimer, tellCoordinators } from './coordinators.ts';
 import { onFindCoordinator } from './coordinators/find-coordinator.ts';
 import { NO_FETCH_SESSIONS } from './fetch-sessions/session-cache.ts';
 import { onFetcherInput } from './fetcher/replica-fetcher.ts';
-import { GROUP_APIS, isGroupRequest, onGroupRequest, onGroupTimer } from './group-coordinator/group-coordinator.ts';
-import { NEW_GROUP_COORDINATOR } from './group-coordinator/group-state.ts';
+import { isGroupRequest, onGroupRequest, onGroupTimer } from './group-coordinator/group-coordinator.ts';
+import { NEW_GROUP_COORDINATOR } from './groups/group-state.ts';
 import { allLogs } from './logs/checkpoints.ts';
-import { newLogCleaner } from './logs/cleaner-state.ts';
+import { newLogCleaner } from './state/cleaner-state.ts';
 import { armFileDeletion } from './logs/file-deletion.ts';
 import { onCleanerFlushed, onCleanerTimer } from './logs/log-cleaner.ts';
 import { addLogsToDelete } from './logs/log-deletion.ts';
 import { onLogFlushed, type LoadedLogs } from './logs/log-manager.ts';
 import { emptyMetadataCache } from './metadata/metadata-cache.ts';
-import { withTopicConfig, type TopicConfigs } from './metadata/topic-configs.ts';
-import { onUpdateMetadata } from './metadata/update-metadata.ts';
+import type { TopicConfigs } from './metadata/topic-configs.ts';
 import {
   ALTER_PARTITION,
   COORDINATOR_LOADING,
@@ -50,16 +38,13 @@ import {
   PURGATORY_FETCH,
   PURGATORY_PRODUCE,
   REPLICA_MANAGER,
-} from './owners.ts';
+} from './contract/owners.ts';
 import { completeFetch, completeProduce } from './purgatory/completion.ts';
 import { completeDeletion } from './purgatory/delayed-deletion.ts';
-import { findOperation, newPurgatory } from './purgatory/purgatory.ts';
+import { findOperation, newPurgatory } from './state/purgatory.ts';
 import { NO_REPLICATION_RATES } from './quotas/throttling.ts';
-import { newAlterPartitionManager } from './replication/alter-partition-manager.ts';
+import { newAlterPartitionManager } from './controller-client/alter-partition-manager.ts';
 import { onAlterPartition, onIsrWritten } from './replication/isr.ts';
-import { ISR_TAG, newIsrWriter } from './replication/isr-writer.ts';
-import { onLeaderAndIsr, topicsToConfigure } from './replication/leader-and-isr.ts';
-import { onStopReplica } from './replication/stop-replica.ts';
 import { onDeleteRecords } from './requests/delete-records.ts';
 import { onFetch } from './requests/fetch.ts';
 import { onListOffsets } from './requests/list-offsets.ts';
@@ -88,36 +73,6 @@ export interface BrokerStart {
   readonly topicConfigs: TopicConfigs;
 }
 
-/** APIs that the process hands to this part. */
-export const BROKER_APIS = [
-  'Produce',
-  'Fetch',
-  'ListOffsets',
-  'Metadata',
-  'OffsetForLeaderEpoch',
-  'LeaderAndIsr',
-  'StopReplica',
-  'UpdateMetadata',
-  'ApiVersions',
-  'FindCoordinator',
-  'InitProducerId',
-  'DescribeCluster',
-  'IncrementalAlterConfigs',
-  'AlterConfigs',
-  'DescribeConfigs',
-  'DeleteRecords',
-  'AddPartitionsToTxn',
-  'AddOffsetsToTxn',
-  'EndTxn',
-  'WriteTxnMarkers',
-  ...GROUP_APIS,
-] as const satisfies readonly ApiName[];
-
-/** With the request's id: a call that was repeated after a session expired must not answer for a later request. */
-function topicConfigsTag(request: BrokerRequest): string {
-  return `broker-topic-configs-${request.requestId}`;
-}
-
 /** The broker part after its logs are loaded; its tasks start running. */
 export function startBroker(start: BrokerStart, scope: BrokerScope): BrokerState {
   const { identity, config, features, loaded, topicConfigs } = start;
@@ -140,8 +95,6 @@ export function startBroker(start: BrokerStart, scope: BrokerScope): BrokerState
     checkpointedHighWatermarks: loaded.checkpointedHighWatermarks,
     highWatermarkCheckpointStarted: false,
     topicConfigs,
-    configs: NEW_CONFIG_MANAGER,
-    waitingControlRequests: [],
     delayedProduce: newPurgatory(PURGATORY_PRODUCE),
     delayedFetch: newPurgatory(PURGATORY_FETCH),
     delayedDelete: newPurgatory(PURGATORY_DELETE),
@@ -150,7 +103,7 @@ export function startBroker(start: BrokerStart, scope: BrokerScope): BrokerState
     failedPartitions: [],
     replicationRates: NO_REPLICATION_RATES,
     alterPartition: newAlterPartitionManager(config, identity.brokerId),
-    isrWriter: newIsrWriter(scope.context.nowMs),
+    isrWritesInFlight: [],
     producerIds: newProducerIdManager(config, identity.brokerId),
     autoTopicCreation: NO_TOPIC_CREATION,
     cleaner: newLogCleaner(loaded.cleanerCheckpoints),
@@ -164,10 +117,14 @@ export function startBroker(start: BrokerStart, scope: BrokerScope): BrokerState
   return addLogsToDelete(state, loaded.deletedDirs, scope);
 }
 
-/** One input, one next state; effects go to the scope in the order they must happen. */
+/** Handles one input and returns the next state. Effects are added to the scope in the order in which they must happen. */
 export function stepBroker(state: BrokerState, input: BrokerInput, scope: BrokerScope): BrokerState {
-  const next = onInput(state, input, scope);
-  return next.coordinatorInbox.length === 0 ? next : tellCoordinators(next, scope);
+  return finishStep(onInput(state, input, scope), scope);
+}
+
+/** Delivers the events that the step has queued for the group and transaction coordinators. */
+export function finishStep(state: BrokerState, scope: BrokerScope): BrokerState {
+  return state.coordinatorInbox.length === 0 ? state : tellCoordinators(state, scope);
 }
 
 function onInput(state: BrokerState, input: BrokerInput, scope: BrokerScope): BrokerState {
@@ -176,20 +133,15 @@ function onInput(state: BrokerState, input: BrokerInput, scope: BrokerScope): Br
     case 'request':
       return onRequest(state, input, scope);
     case 'registered':
-      return listenForConfigChanges(changed(copyBroker(state), { brokerEpoch: input.brokerEpoch }), scope);
+      return changed(copyBroker(state), { brokerEpoch: input.brokerEpoch });
     case 'shutdownStarted':
       return changed(copyBroker(state), { shuttingDown: true });
     case 'shutdown':
       return shutDown(state, scope);
     case 'topicsCreated':
       return onTopicsCreated(state, input, scope);
-    case 'zkAnswer':
-      if (input.tag.startsWith(ISR_TAG)) return onIsrWritten(state, input, scope);
-      return input.tag.startsWith(CONFIG_TAG) ? onConfigAnswer(state, input, scope) : onZkAnswer(state, input, scope);
-    case 'zkSession':
-      return input.state === 'established' ? askTopicConfigs(state, scope) : state;
-    case 'zkWatch':
-      return input.path === CONFIG_CHANGES_PATH ? listenForConfigChanges(state, scope) : state;
+    case 'isrWritten':
+      return onIsrWritten(state, input.answer, scope);
     case 'signal':
     case 'accepted':
       return state;
@@ -269,10 +221,6 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
       return onMetadata(state, requestId, frame, scope);
     case 'OffsetForLeaderEpoch':
       return onOffsetForLeaderEpoch(state, requestId, frame, scope);
-    case 'LeaderAndIsr':
-    case 'StopReplica':
-    case 'UpdateMetadata':
-      return onControlRequest(state, request, scope);
     case 'ApiVersions':
       return onApiVersions(state, requestId, scope);
     case 'FindCoordinator':
@@ -287,11 +235,6 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
       return onEndTxn(state, requestId, frame, scope);
     case 'WriteTxnMarkers':
       return onWriteTxnMarkers(state, requestId, frame, scope);
-    case 'IncrementalAlterConfigs':
-    case 'AlterConfigs':
-      return onAlterConfigs(state, requestId, frame, scope);
-    case 'DescribeConfigs':
-      return onDescribeConfigs(state, requestId, frame, scope);
     case 'DeleteRecords':
       return onDeleteRecords(state, requestId, frame, scope);
     case 'DescribeCluster':
@@ -300,69 +243,5 @@ function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScop
       if (isGroupRequest(frame))
         return onGroupRequest(state, { requestId, frame, clientHost: request.clientHost }, scope);
       assert(false, `a request that the broker part serves, got ${frame.api}`);
-  }
-}
-
-/** Control requests change the broker one after another: one that waits for ZooKeeper holds up those behind it. */
-function onControlRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScope): BrokerState {
-  const waiting = state.waitingControlRequests;
-  if (waiting.length > 0) return changed(copyBroker(state), { waitingControlRequests: [...waiting, request] });
-  if (!mustReadConfigs(state, request)) return handleControlRequest(state, request, scope);
-  return askTopicConfigs(changed(copyBroker(state), { waitingControlRequests: [request] }), scope);
-}
-
-function mustReadConfigs(state: BrokerState, request: BrokerRequest): boolean {
-  return request.frame.api === 'LeaderAndIsr' && topicsToConfigure(state, request.frame.body).length > 0;
-}
-
-/** Reads the configurations that the first waiting request needs, if there is one. */
-function askTopicConfigs(state: BrokerState, scope: BrokerScope): BrokerState {
-  const first = state.waitingControlRequests[0];
-  if (first === undefined || first.frame.api !== 'LeaderAndIsr') return state;
-  const operations: ZkOperation[] = topicsToConfigure(state, first.frame.body).map((topic) => ({
-    op: 'getData',
-    path: topicConfigPath(topic),
-    watch: false,
-  }));
-  // A new registration has made the request stale: nothing is left to wait for.
-  if (operations.length === 0) return handleWaiting(state, scope);
-  scope.effects.push({ type: 'zk', tag: topicConfigsTag(first), operations });
-  return state;
-}
-
-/** A session that expired meanwhile gives no configuration; it is asked for again in the next one. */
-function onZkAnswer(state: BrokerState, answer: ZkAnswer, scope: BrokerScope): BrokerState {
-  const first = state.waitingControlRequests[0];
-  if (first === undefined || first.frame.api !== 'LeaderAndIsr' || answer.tag !== topicConfigsTag(first)) return state;
-  if (answer.results.some((result) => !result.ok && result.error === 'SESSIONEXPIRED')) return state;
-  let { topicConfigs } = state;
-  topicsToConfigure(state, first.frame.body).forEach((topic, i) => {
-    const result = answer.results[i];
-    const data = result !== undefined && result.ok && result.op === 'getData' ? result.data : '';
-    topicConfigs = withTopicConfig(topicConfigs, topic, decodeConfigs(data));
-  });
-  return handleWaiting(changed(copyBroker(state), { topicConfigs }), scope);
-}
-
-/** The first waiting request is served, then those behind it until one has to wait in its turn. */
-function handleWaiting(state: BrokerState, scope: BrokerScope): BrokerState {
-  const [first, ...rest] = state.waitingControlRequests;
-  if (first === undefined) return state;
-  let next = handleControlRequest(changed(copyBroker(state), { waitingControlRequests: [] }), first, scope);
-  for (const request of rest) next = onControlRequest(next, request, scope);
-  return next;
-}
-
-function handleControlRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScope): BrokerState {
-  const { requestId, frame } = request;
-  switch (frame.api) {
-    case 'LeaderAndIsr':
-      return onLeaderAndIsr(state, requestId, frame, scope);
-    case 'StopReplica':
-      return onStopReplica(state, requestId, frame, scope);
-    case 'UpdateMetadata':
-      return onUpdateMetadata(state, requestId, frame, scope);
-    default:
-      assert(false, `a control request, got ${frame.api}`);
   }
 }

@@ -1,4 +1,4 @@
-import { copyPartition } from './replication/partition.ts';
+import { copyPartition } from './partition/partition.ts';
 import { changed } from '../kernel/mutable.ts';
 import { mapSet, mapValues } from '../kernel/persistent-map.ts';
 import type { SystemInput } from '../kernel/system.ts';
@@ -7,13 +7,13 @@ import { CLEAN_SHUTDOWN_FILE, LOCK_FILE } from '../log/file-names.ts';
 import { logName } from '../log/log-state.ts';
 import { writeCleanShutdownFile } from '../log/meta-properties.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import { copyBroker, putPartition, type BrokerState } from './broker-state.ts';
-import type { BrokerScope } from './contract.ts';
+import { copyBroker, putPartition, type BrokerState } from './state/broker-state.ts';
+import type { BrokerScope } from './contract/contract.ts';
 import { allFetchers } from './fetcher/fetcher-state.ts';
 import { stopFetcher } from './fetcher/replica-fetcher.ts';
 import { abortCleaning } from './logs/log-cleaner.ts';
 import { checkpointHighWatermarks, writeLogStartOffsets, writeRecoveryPoints } from './logs/checkpoints.ts';
-import { LOG_MANAGER } from './owners.ts';
+import { LOG_MANAGER } from './contract/owners.ts';
 
 const SHUTDOWN_FLUSH = 1;
 

@@ -1,24 +1,24 @@
-import { copyPartition, type Partition } from './replication/partition.ts';
+import { copyPartition, type Partition } from './partition/partition.ts';
 import { changed } from '../kernel/mutable.ts';
 import { mapKeys } from '../kernel/persistent-map.ts';
 import { MAX_LONG, msToUs } from '../kernel/units.ts';
 import { flushLog } from '../log/flush.ts';
 import { copyLog, type LogState } from '../log/log-state.ts';
 import { forgetSilentProducers } from '../log/producer-store.ts';
-import { copyBroker, getPartition, putPartition, type BrokerState } from './broker-state.ts';
-import type { BrokerScope } from './contract.ts';
+import { copyBroker, getPartition, putPartition, type BrokerState } from './state/broker-state.ts';
+import type { BrokerScope } from './contract/contract.ts';
 import { checkpointHighWatermarks, writeLogStartOffsets, writeRecoveryPoints } from './logs/checkpoints.ts';
 import { keyOfDeletionTimer, onDeletionTimer } from './logs/file-deletion.ts';
 import { startLogCleaner } from './logs/log-cleaner.ts';
 import { DELETE_LOGS, deleteDueLogs } from './logs/log-deletion.ts';
 import { retainLog } from './logs/retain-log.ts';
-import { LOG_MANAGER, REPLICA_MANAGER } from './owners.ts';
+import { LOG_MANAGER, REPLICA_MANAGER } from './contract/owners.ts';
 import { shrinkIsrs } from './replication/isr.ts';
-import { ISR_PROPAGATION_CHECK_MS, propagateIsrChanges } from './replication/isr-writer.ts';
 
 /** KafkaScheduler's tasks, by Kafka's names. */
 const ISR_EXPIRATION = 'isr-expiration';
 const ISR_CHANGE_PROPAGATION = 'isr-change-propagation';
+const ISR_PROPAGATION_CHECK_MS = 2500;
 const HIGH_WATERMARK_CHECKPOINT = 'highwatermark-checkpoint';
 const RECOVERY_POINT_CHECKPOINT = 'kafka-recovery-point-checkpoint';
 const LOG_START_OFFSET_CHECKPOINT = 'kafka-log-start-offset-checkpoint';
@@ -96,7 +96,8 @@ export function onReplicaManagerTimer(state: BrokerState, name: string, scope: B
       return shrinkIsrs(state, scope);
     case ISR_CHANGE_PROPAGATION:
       repeat({ owner: REPLICA_MANAGER, name, waitMs: ISR_PROPAGATION_CHECK_MS }, scope);
-      return changed(copyBroker(state), { isrWriter: propagateIsrChanges(state.isrWriter, scope) });
+      scope.effects.push({ type: 'propagateIsrChanges' });
+      return state;
     case HIGH_WATERMARK_CHECKPOINT:
       return runHighWatermarkCheckpoint(state, scope);
     default:

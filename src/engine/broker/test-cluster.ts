@@ -13,7 +13,6 @@ import { utf8Decode } from '../kernel/bytes.ts';
 import type { LogState } from '../log/log-state.ts';
 import { batchesBetween } from '../log/read.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
-import type { BrokerEffect } from './contract.ts';
 import {
   advance,
   newTestBroker,
@@ -25,6 +24,7 @@ import {
   type TestBroker,
   type ToldState,
 } from './test-support.ts';
+import type { AdapterEffect } from '../control-plane/zookeeper/broker-adapter/contract.ts';
 
 /**
  * A few brokers with instant links, and a controller that is the test itself: it elects by `elect` and grants every ISR change.
@@ -178,7 +178,7 @@ function pump(cluster: TestCluster): void {
   }
 }
 
-function route(cluster: TestCluster, broker: TestBroker, effects: readonly BrokerEffect[]): void {
+function route(cluster: TestCluster, broker: TestBroker, effects: readonly AdapterEffect[]): void {
   for (const effect of effects) {
     if (effect.type === 'connect') cluster.queue.push(() => connect(cluster, broker, effect));
     else if (effect.type === 'send')
@@ -192,7 +192,7 @@ function linkKey(broker: TestBroker, connection: number): string {
   return `${broker.state.identity.brokerId}/${connection}`;
 }
 
-function connect(cluster: TestCluster, from: TestBroker, effect: Extract<BrokerEffect, { type: 'connect' }>): void {
+function connect(cluster: TestCluster, from: TestBroker, effect: Extract<AdapterEffect, { type: 'connect' }>): void {
   const id = Number(effect.host.slice(1));
   if (cluster.down.has(id)) {
     route(

@@ -27,20 +27,29 @@ import { resolveFeatures, type FeatureSwitches } from '../protocol/features.ts';
 import { makeRequest, makeResponse } from '../protocol/frames.ts';
 import { buildBatch } from '../protocol/record-batch.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
-import { startBroker, stepBroker } from './broker.ts';
-import { resolveBrokerConfig } from './broker-config.ts';
-import { requirePartition, type BrokerState } from './broker-state.ts';
-import type { BrokerEffect, BrokerInput, BrokerScope } from './contract.ts';
+import { startBroker } from './broker.ts';
+import { resolveBrokerConfig } from './contract/broker-config.ts';
+import { requirePartition, type BrokerState } from './state/broker-state.ts';
+import type { BrokerScope } from './contract/contract.ts';
 import { loadLogs } from './logs/log-manager.ts';
-import type { LeaderRole, Partition } from './replication/partition.ts';
-import type { BrokerTrace } from './trace.ts';
+import type { LeaderRole, Partition } from './partition/partition.ts';
+import type { BrokerTrace } from './contract/trace.ts';
+import { type AdapterState, newAdapter } from '../control-plane/zookeeper/broker-adapter/adapter-state.ts';
+import {
+  type AdapterEffect,
+  brokerScope,
+  type AdapterScope,
+  type AdapterInput,
+} from '../control-plane/zookeeper/broker-adapter/contract.ts';
+import { stepZkBroker } from '../control-plane/zookeeper/broker-adapter/adapter.ts';
 
 /** One broker driven by hand: inputs in, effects collected, time moved by the test. */
 export interface TestBroker {
   state: BrokerState;
+  adapter: AdapterState;
   nowUs: number;
   /** Effects of the latest step. */
-  effects: BrokerEffect[];
+  effects: AdapterEffect[];
   /** Everything traced since the start. */
   readonly traces: BrokerTrace[];
   nextRequestId: number;
@@ -71,16 +80,17 @@ export function newTestBroker(
   const outcome = loadLogs(
     files,
     { logDirs, cleanDirs: logDirs.online, brokerConfigs: configs, topicConfigs: emptyMap() },
-    scope,
+    brokerScope(scope),
   );
   if (!outcome.ok) throw new Error(outcome.message);
   const identity = { brokerId, rack, host: `b${brokerId}`, port: 9092, clusterId: 'test' };
   const state = startBroker(
     { identity, config, features: resolveFeatures(features), loaded: outcome.loaded, topicConfigs: emptyMap() },
-    scope,
+    brokerScope(scope),
   );
   const broker: TestBroker = {
     state,
+    adapter: newAdapter(EPOCH_MS),
     nowUs: 0,
     effects: [],
     traces: [],
@@ -94,7 +104,7 @@ export function newTestBroker(
   return broker;
 }
 
-function scopeOf(broker: { readonly nowUs: number; nextConnection: number; nextMember: number }): BrokerScope {
+function scopeOf(broker: { readonly nowUs: number; nextConnection: number; nextMember: number }): AdapterScope {
   const context: StepContext = {
     nowUs: broker.nowUs,
     nowMs: EPOCH_MS + Math.floor(broker.nowUs / 1000),
@@ -107,9 +117,13 @@ function scopeOf(broker: { readonly nowUs: number; nextConnection: number; nextM
   return { context, effects: [] };
 }
 
-export function step(broker: TestBroker, input: BrokerInput): readonly BrokerEffect[] {
+export function step(broker: TestBroker, input: AdapterInput): readonly AdapterEffect[] {
   const scope = scopeOf(broker);
-  broker.state = stepBroker(broker.state, input, scope);
+  ({ broker: broker.state, adapter: broker.adapter } = stepZkBroker(
+    { broker: broker.state, adapter: broker.adapter },
+    input,
+    scope,
+  ));
   return collect(broker, scope);
 }
 
@@ -117,13 +131,13 @@ export function step(broker: TestBroker, input: BrokerInput): readonly BrokerEff
 export function runInStep(
   broker: TestBroker,
   change: (state: BrokerState, scope: BrokerScope) => BrokerState,
-): readonly BrokerEffect[] {
+): readonly AdapterEffect[] {
   const scope = scopeOf(broker);
-  broker.state = change(broker.state, scope);
+  broker.state = change(broker.state, brokerScope(scope));
   return collect(broker, scope);
 }
 
-function collect(broker: TestBroker, scope: BrokerScope): readonly BrokerEffect[] {
+function collect(broker: TestBroker, scope: AdapterScope): readonly AdapterEffect[] {
   broker.effects = scope.effects.slice();
   for (const effect of scope.effects) {
     if (effect.type === 'trace') broker.traces.push(effect.event);
@@ -134,18 +148,18 @@ function collect(broker: TestBroker, scope: BrokerScope): readonly BrokerEffect[
 }
 
 /** The files after these effects. */
-export function writtenFiles(files: FileTree, effects: readonly BrokerEffect[]): FileTree {
+export function writtenFiles(files: FileTree, effects: readonly AdapterEffect[]): FileTree {
   return effects.reduce((tree, effect) => (isDiskEffect(effect) ? performEffect(tree, effect) : tree), files);
 }
 
-function isDiskEffect(effect: BrokerEffect): effect is Extract<BrokerEffect, DiskEffect> {
+function isDiskEffect(effect: AdapterEffect): effect is Extract<AdapterEffect, DiskEffect> {
   return ['append', 'write', 'replace', 'resize', 'rename', 'delete'].includes(effect.type);
 }
 
 /** Moves time on, firing every timer on the way in order. Returns the effects of all these steps. */
-export function advance(broker: TestBroker, ms: number): readonly BrokerEffect[] {
+export function advance(broker: TestBroker, ms: number): readonly AdapterEffect[] {
   const untilUs = broker.nowUs + ms * 1000;
-  const effects: BrokerEffect[] = [];
+  const effects: AdapterEffect[] = [];
   for (;;) {
     const due = [...broker.timers]
       .filter(([, atUs]) => atUs <= untilUs)
@@ -177,7 +191,7 @@ export function request<Api extends ApiName>(
 
 /** The answer to a request among these effects, or null while it is parked. */
 export function responseTo<Api extends ApiName>(
-  effects: readonly BrokerEffect[],
+  effects: readonly AdapterEffect[],
   requestId: number,
   api: Api,
 ): ResponseBodies[Api] | null {
@@ -335,7 +349,7 @@ export function produce(
 }
 
 /** The error code of partition 0 in an answer to a produce request, or null while it is parked. */
-export function produceError(effects: readonly BrokerEffect[], requestId: number): number | null {
+export function produceError(effects: readonly AdapterEffect[], requestId: number): number | null {
   return responseTo(effects, requestId, 'Produce')?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
 }
 
@@ -396,7 +410,7 @@ export function consumerFetch(
 
 /** The one partition of an answer to a fetch, or null while it is parked. */
 export function fetched(
-  effects: readonly BrokerEffect[],
+  effects: readonly AdapterEffect[],
   requestId: number,
 ): { error: number; records: number; hw: number; diverging: { epoch: number; endOffset: number } } | null {
   const data = responseTo(effects, requestId, 'Fetch')?.responses[0]?.partitions[0];
@@ -410,7 +424,9 @@ export function fetched(
 }
 
 /** What the broker sent to others in these effects. */
-export function sentRequests(effects: readonly BrokerEffect[]): readonly { connection: number; frame: RequestFrame }[] {
+export function sentRequests(
+  effects: readonly AdapterEffect[],
+): readonly { connection: number; frame: RequestFrame }[] {
   const sent: { connection: number; frame: RequestFrame }[] = [];
   for (const effect of effects)
     if (effect.type === 'send' && effect.message.kind === 'request')
@@ -423,7 +439,7 @@ export interface OpenConnection {
   readonly connection: number;
 }
 
-export function connects(effects: readonly BrokerEffect[]): readonly (OpenConnection & { host: string })[] {
+export function connects(effects: readonly AdapterEffect[]): readonly (OpenConnection & { host: string })[] {
   const opened: (OpenConnection & { host: string })[] = [];
   for (const effect of effects as readonly SystemEffect<WireMessage, BrokerTrace>[])
     if (effect.type === 'connect')
@@ -432,7 +448,7 @@ export function connects(effects: readonly BrokerEffect[]): readonly (OpenConnec
 }
 
 /** Accepts a connection that the broker opens to another, so that its requests go out. */
-export function acceptConnection(broker: TestBroker, { owner, connection }: OpenConnection): readonly BrokerEffect[] {
+export function acceptConnection(broker: TestBroker, { owner, connection }: OpenConnection): readonly AdapterEffect[] {
   return step(broker, { type: 'connected', owner, connection });
 }
 
@@ -443,7 +459,7 @@ export function answer<Api extends ApiName>(
   sent: RequestFrame,
   api: Api,
   body: ResponseBodies[Api],
-): readonly BrokerEffect[] {
+): readonly AdapterEffect[] {
   const message = makeResponse({ api, version: sent.version, correlationId: sent.correlationId }, body) as WireMessage;
   return step(broker, { type: 'received', owner: to.owner, connection: to.connection, message });
 }

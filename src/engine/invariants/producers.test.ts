@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { BatchProducer } from '../broker/trace.ts';
+import type { BatchProducer } from '../broker/contract/trace.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import { breachesOf, newChecker, observe } from './checker.ts';
 

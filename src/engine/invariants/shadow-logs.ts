@@ -1,4 +1,4 @@
-import type { BatchProducer, BrokerTrace } from '../broker/trace.ts';
+import type { BatchProducer, BrokerTrace } from '../broker/contract/trace.ts';
 
 /** One batch of a replica's log as its appends told it. `crc` identifies the records (it covers all but offset and epoch). */
 export interface ShadowBatch {

@@ -61,15 +61,20 @@ export interface MachineSpec {
 
 /** What the world tells a machine about others: host names to ranks, and the link it has towards each. */
 export interface Surroundings {
-  /** The kind of each machine by rank, and the settings of a link between two kinds when nothing else was commanded. */
-  readonly kinds: readonly MachineKind[];
+  /** The roles of each machine, by rank. */
+  readonly roles: readonly MachineRoles[];
+  /** The default settings of a link, by the roles at its ends. */
   readonly links: LinkTable;
   readonly ranks: PersistentMap<MachineRank>;
   /** Host names by rank. */
   readonly hosts: readonly HostName[];
 }
 
-export type MachineKind = 'zookeeper' | 'broker' | 'client';
+export type MachineRole = 'zookeeper' | 'broker' | 'client';
+
+/** What a machine does in the cluster. The first role decides which programs are installed on it. */
+export type MachineRoles = readonly [MachineRole, ...MachineRole[]];
+
 export interface LinkTable {
   readonly zookeeperToZookeeper: LinkSettings;
   readonly brokerToZookeeper: LinkSettings;

@@ -44,7 +44,7 @@ export class TestMachineDisk {
 
   constructor(seed = 1, profile: MachineProfile = TEST_DISK_PROFILE) {
     const links = { zookeeperToZookeeper: LINK, brokerToZookeeper: LINK, brokerToBroker: LINK, clientToBroker: LINK };
-    const surroundings = { ranks: emptyMap<number>(), hosts: ['a'], kinds: ['broker' as const], links };
+    const surroundings = { ranks: emptyMap<number>(), hosts: ['a'], roles: [['broker'] as const], links };
     const process = {
       kind: 'zooKeeper',
       config: {

@@ -185,10 +185,10 @@ export function linkTo(draft: Draft, to: MachineRank): LinkState {
 
 /** Settings of the directed link between two machines when nothing was commanded. */
 export function defaultLink(surroundings: Surroundings, from: MachineRank, to: MachineRank): LinkSettings {
-  const ends = [surroundings.kinds[from], surroundings.kinds[to]];
+  const ends = [surroundings.roles[from], surroundings.roles[to]];
   const { links } = surroundings;
-  if (ends.includes('client')) return links.clientToBroker;
-  const servers = ends.filter((kind) => kind === 'zookeeper').length;
+  if (ends.some((roles) => roles?.includes('client') === true)) return links.clientToBroker;
+  const servers = ends.filter((roles) => roles?.includes('broker') === false).length;
   if (servers === 2) return links.zookeeperToZookeeper;
   return servers === 1 ? links.brokerToZookeeper : links.brokerToBroker;
 }

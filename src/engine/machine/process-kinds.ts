@@ -3,7 +3,7 @@ import type { FileTree } from '../kernel/files.ts';
 import type { Step, StepContext } from '../kernel/machine-contract.ts';
 import type { SystemEffect, SystemInput } from '../kernel/system.ts';
 import type { HostName } from '../kernel/units.ts';
-import type { BrokerTrace } from '../broker/trace.ts';
+import type { BrokerTrace } from '../broker/contract/trace.ts';
 import type { AdminConfig, AdminState } from '../client/admin/admin-client.ts';
 import type { AdminCommand } from '../client/admin/admin-calls.ts';
 import type { ConsumerCommand } from '../client/consumer/commands.ts';

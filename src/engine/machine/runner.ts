@@ -7,12 +7,12 @@ import {
   EVENT_CLASS,
   type MachineEffect,
   type MachineEvent,
-  type MachineKind,
   type MachineSpec,
   type MachineState,
   type Packet,
   type Surroundings,
   type TraceRecord,
+  type MachineRoles,
 } from './contract.ts';
 import { newContext, type MachineEnvironment } from './draft.ts';
 import { newEventHeap, peekEvent, popEvent, pushEvent, type EventHeap } from './event-heap.ts';
@@ -156,7 +156,7 @@ export function programOf({ environment, state }: Runner): ProcessSpec {
   return state.program ?? environment.spec.process;
 }
 
-/** What a machine was bought as; it stays that, whatever is installed on it. */
-export function kindOf({ kinds }: Surroundings, rank: MachineRank): MachineKind {
-  return required(kinds[rank], 'a machine of that rank');
+/** Returns a machine's roles. They never change, whichever program it runs. */
+export function rolesOf({ roles }: Surroundings, rank: MachineRank): MachineRoles {
+  return required(roles[rank], 'a machine of that rank');
 }

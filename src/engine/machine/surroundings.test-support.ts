@@ -1,6 +1,6 @@
 import { emptyMap, mapSet } from '../kernel/persistent-map.ts';
 import type { HostName } from '../kernel/units.ts';
-import type { LinkSettings, MachineKind, MachineProfile, Surroundings } from './contract.ts';
+import type { LinkSettings, MachineRole, MachineProfile, Surroundings } from './contract.ts';
 
 /** A machine as most tests have it: quick to start, its page cache as Linux keeps it. */
 export const TEST_PROFILE: MachineProfile = {
@@ -26,11 +26,11 @@ export const TEST_PROFILE: MachineProfile = {
 /** Machines that know one another by their places in the list, with the same link between any two. */
 export function surroundingsOf(
   hosts: readonly HostName[],
-  kindOf: (host: HostName, rank: number) => MachineKind,
+  kindOf: (host: HostName, rank: number) => MachineRole,
   link: LinkSettings,
 ): Surroundings {
   let ranks = emptyMap<number>();
   hosts.forEach((host, rank) => (ranks = mapSet(ranks, host, rank)));
   const links = { zookeeperToZookeeper: link, brokerToZookeeper: link, brokerToBroker: link, clientToBroker: link };
-  return { ranks, hosts, kinds: hosts.map(kindOf), links };
+  return { ranks, hosts, roles: hosts.map((host, rank) => [kindOf(host, rank)]), links };
 }

@@ -4,8 +4,8 @@ import { readFile } from '../kernel/files.ts';
 import type { StepContext } from '../kernel/machine-contract.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import type { SystemEffect, SystemInput } from '../kernel/system.ts';
-import type { BrokerState } from '../broker/broker-state.ts';
-import type { LinkSettings, MachineCommand, MachineKind, TraceRecord } from '../machine/contract.ts';
+import type { BrokerState } from '../broker/state/broker-state.ts';
+import type { LinkSettings, MachineCommand, MachineRole, TraceRecord } from '../machine/contract.ts';
 import {
   acceptEvent,
   acceptPacket,
@@ -26,7 +26,11 @@ import {
 import { LATEST_VERSIONS, type ApiName, type RequestBodies, type ResponseBodies } from '../protocol/generated/apis.ts';
 import { resolveFeatures, type Features, type FeatureSwitches } from '../protocol/features.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import { zooKeeperServer, type ZooKeeperServerConfig, type ZooKeeperState } from '../control-plane/zookeeper/ensemble/server.ts';
+import {
+  zooKeeperServer,
+  type ZooKeeperServerConfig,
+  type ZooKeeperState,
+} from '../control-plane/zookeeper/ensemble/server.ts';
 import type { ZkOperation, ZkTold } from '../control-plane/zookeeper/client/contract.ts';
 import {
   callZooKeeper,
@@ -147,7 +151,7 @@ export interface TestKafka {
   tags: number;
 }
 
-function kindOf(host: string): MachineKind {
+function kindOf(host: string): MachineRole {
   return host.startsWith('zk') ? 'zookeeper' : host === 'client' ? 'client' : 'broker';
 }
 

@@ -1,8 +1,8 @@
 import { mapDelete, mapGet, mapSet, mapValues } from '../kernel/persistent-map.ts';
 import type { ConnectionId, HostName } from '../kernel/units.ts';
-import { TOPIC_ADMIN_APIS } from '../broker/admin/contract.ts';
-import { CONTROLLER_APIS } from '../control-plane/zookeeper/controller/contract.ts';
-import { BROKER_APIS } from '../broker/broker.ts';
+import {} from '../control-plane/zookeeper/broker-adapter/topic-admin-contract.ts';
+import {} from '../control-plane/zookeeper/controller/contract.ts';
+import {} from '../broker/broker.ts';
 import { makeResponse } from '../protocol/frames.ts';
 import type { ApiName, ResponseBodies } from '../protocol/generated/apis.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
@@ -14,6 +14,8 @@ import {
   type AcceptedConnection,
   type Work,
 } from './kafka-server-state.ts';
+import { API_HANDLERS } from '../protocol/api-handlers.ts';
+import { unreachable } from '../kernel/assert.ts';
 
 /** SocketServer: a connection has one request under way, whose id is the connection's. Answers so keep the order of requests. */
 export function onAccepted(work: Work, connection: ConnectionId, peer: HostName): void {
@@ -69,15 +71,21 @@ function begin(work: Work, accepted: AcceptedConnection, frame: RequestFrame): v
     waiting: accepted.waiting,
   });
   const requestId = accepted.connection;
-  if (isOneOf(CONTROLLER_APIS, frame.api)) tellController(work, { type: 'request', requestId, frame });
-  else if (isOneOf(TOPIC_ADMIN_APIS, frame.api)) tellTopicAdmin(work, { type: 'request', requestId, frame });
-  else if (isOneOf(BROKER_APIS, frame.api))
-    tellBroker(work, { type: 'request', requestId, frame, clientHost: accepted.peer });
-  else closeAccepted(work, requestId);
-}
-
-function isOneOf(apis: readonly ApiName[], api: ApiName): boolean {
-  return apis.includes(api);
+  const handler = API_HANDLERS[frame.api];
+  switch (handler) {
+    case 'broker':
+    case 'groupCoordinator':
+    case 'brokerAdapter':
+      return tellBroker(work, { type: 'request', requestId, frame, clientHost: accepted.peer });
+    case 'topicAdmin':
+      return tellTopicAdmin(work, { type: 'request', requestId, frame });
+    case 'controller':
+      return tellController(work, { type: 'request', requestId, frame });
+    case 'unserved':
+      return closeAccepted(work, requestId);
+    default:
+      return unreachable(handler);
+  }
 }
 
 /** The answer to the request under way, unless its connection is gone; the next one begins. */

@@ -2,13 +2,25 @@ import { EMPTY_BYTES } from '../kernel/bytes.ts';
 import { mapDelete, mapValues } from '../kernel/persistent-map.ts';
 import type { StepContext } from '../kernel/machine-contract.ts';
 import type { DiskEffect, DiskError, DiskFailure } from '../kernel/system.ts';
-import type { BrokerEffect, BrokerScope } from '../broker/contract.ts';
-import { logsInDir, takeLogDirOffline } from '../broker/logs/log-dir-failure.ts';
-import { logDirOfPath, namesOf, prefixOfLog, withoutDir, type LogDir, type LogDirs } from '../broker/logs/log-dirs.ts';
+import { logsInDir, takeLogDirOffline } from '../broker/replication/log-dir-failure.ts';
+import {
+  logDirOfPath,
+  namesOf,
+  prefixOfLog,
+  withoutDir,
+  type LogDir,
+  type LogDirs,
+} from '../broker/contract/log-dirs.ts';
 import type { LoadedLogs } from '../broker/logs/log-manager.ts';
 import { LOCK_FILE } from '../log/file-names.ts';
 import { logName } from '../log/log-state.ts';
 import { setBroker, traceBroker, updateState, type KafkaServerState, type Work } from './kafka-server-state.ts';
+import {
+  type AdapterEffect,
+  type AdapterScope,
+  brokerScope,
+} from '../control-plane/zookeeper/broker-adapter/contract.ts';
+import { translateEffects } from '../control-plane/zookeeper/broker-adapter/adapter.ts';
 
 /** Which log dirs a start can use: what it does to each first is to lock it (LogManager.createAndValidateLogDirs). */
 export function openLogDirs(
@@ -49,7 +61,7 @@ export function failedDirOf(state: KafkaServerState, failure: DiskFailure): DirF
  * LogManager.handleLogDirFailure. The step whose system call failed has not happened: it is done again without the dir. Without another
  * dir the process halts at once (Exit.halt), without a controlled shutdown, and the answer is false.
  */
-export function survivesWithout(work: Work, failure: DirFailure, perform: (effect: BrokerEffect) => void): boolean {
+export function survivesWithout(work: Work, failure: DirFailure, perform: (effect: AdapterEffect) => void): boolean {
   const dirs = logDirsOf(work.state);
   traceFailure(work, { ...failure, reason: failure.path });
   if (dirs.online.length <= 1) {
@@ -62,8 +74,9 @@ export function survivesWithout(work: Work, failure: DirFailure, perform: (effec
   else if (phase.name === 'recovering')
     updateState(work, { phase: { ...phase, loaded: withoutLoadedDir(phase.loaded, failure.dir) } });
   else if (broker !== null) {
-    const scope: BrokerScope = { context: work.scope.context, effects: [] };
-    setBroker(work, takeLogDirOffline(broker, failure.dir, scope));
+    const scope: AdapterScope = { context: work.scope.context, effects: [] };
+    const next = takeLogDirOffline(broker, failure.dir, brokerScope(scope));
+    setBroker(work, translateEffects({ broker: next, adapter: work.state.brokerAdapter }, scope));
     for (const effect of scope.effects) perform(effect);
   }
   return true;

@@ -4,14 +4,14 @@ import type { PersistentMap } from '../kernel/persistent-map.ts';
 import type { Scope } from '../kernel/scope.ts';
 import type { SystemEffect } from '../kernel/system.ts';
 import type { BrokerId, ConnectionId, HostName } from '../kernel/units.ts';
-import type { TopicAdminState } from '../broker/admin/admin-work.ts';
-import type { BrokerConfig } from '../broker/broker-config.ts';
-import type { BrokerState } from '../broker/broker-state.ts';
-import type { BrokerEffect, BrokerInput } from '../broker/contract.ts';
-import type { LogDir, LogDirs } from '../broker/logs/log-dirs.ts';
+import type { TopicAdminState } from '../control-plane/zookeeper/broker-adapter/admin-work.ts';
+import type { BrokerConfig } from '../broker/contract/broker-config.ts';
+import type { BrokerState } from '../broker/state/broker-state.ts';
+import type { BrokerEffect } from '../broker/contract/contract.ts';
+import type { LogDir, LogDirs } from '../broker/contract/log-dirs.ts';
 import type { LoadedLogs } from '../broker/logs/log-manager.ts';
 import type { TopicConfigs } from '../broker/metadata/topic-configs.ts';
-import type { BrokerTrace } from '../broker/trace.ts';
+import type { BrokerTrace } from '../broker/contract/trace.ts';
 import type { ControllerInput, ControllerTrace } from '../control-plane/zookeeper/controller/contract.ts';
 import type { ControllerState } from '../control-plane/zookeeper/controller/controller.ts';
 import type { ConfigTexts } from '../log/log-config.ts';
@@ -21,6 +21,8 @@ import type { Features } from '../protocol/features.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
 import type { ZkTold } from '../control-plane/zookeeper/client/contract.ts';
 import type { ZooKeeperSession } from '../control-plane/zookeeper/client/session.ts';
+import type { AdapterState, ZkBroker } from '../control-plane/zookeeper/broker-adapter/adapter-state.ts';
+import type { AdapterInput } from '../control-plane/zookeeper/broker-adapter/contract.ts';
 
 /** What a kafka-server is started with. `configs` are Kafka's names and texts; whatever is absent has Kafka's default. */
 export interface KafkaServerConfig {
@@ -46,6 +48,7 @@ export interface KafkaServerState {
   readonly connections: PersistentMap<AcceptedConnection>;
   /** From the moment when the logs are loaded. */
   readonly broker: BrokerState | null;
+  readonly brokerAdapter: AdapterState;
   readonly controller: ControllerState;
   /** CreateTopics and CreatePartitions under way. */
   readonly topicAdmin: TopicAdminState;
@@ -106,7 +109,7 @@ export type KafkaServerEffect = SystemEffect<WireMessage, BrokerTrace | Controll
 
 /** What is left to be handed to a part in this step, in order. */
 export type PartInput =
-  | { readonly part: 'broker'; readonly input: BrokerInput }
+  | { readonly part: 'broker'; readonly input: AdapterInput }
   | { readonly part: 'controller'; readonly input: ControllerInput }
   | { readonly part: 'topicAdmin'; readonly input: TopicAdminInput };
 
@@ -132,9 +135,10 @@ export function updateState(work: Work, fields: Partial<KafkaServerState>): void
 }
 
 /** As `updateState`, for the two that change with nearly every input. */
-export function setBroker(work: Work, broker: BrokerState): void {
+export function setBroker(work: Work, { broker, adapter }: ZkBroker): void {
   const next = copyServer(work.state);
   next.broker = broker;
+  next.brokerAdapter = adapter;
   work.state = next;
 }
 
@@ -153,12 +157,13 @@ function copyServer(state: KafkaServerState): Mutable<KafkaServerState> {
     registeredSessionId: state.registeredSessionId,
     connections: state.connections,
     broker: state.broker,
+    brokerAdapter: state.brokerAdapter,
     controller: state.controller,
     topicAdmin: state.topicAdmin,
   };
 }
 
-export function tellBroker(work: Work, input: BrokerInput): void {
+export function tellBroker(work: Work, input: AdapterInput): void {
   work.inbox.push({ part: 'broker', input });
 }
 

@@ -16,9 +16,9 @@ import {
   znode,
   type TestKafka,
 } from './kafka-cluster.test-support.ts';
-import { TOPIC_ADMIN_APIS } from '../broker/admin/contract.ts';
-import { BROKER_APIS } from '../broker/broker.ts';
-import { CONTROLLER_APIS } from '../control-plane/zookeeper/controller/contract.ts';
+import {} from '../control-plane/zookeeper/broker-adapter/topic-admin-contract.ts';
+import {} from '../broker/broker.ts';
+import {} from '../control-plane/zookeeper/controller/contract.ts';
 import { fileExists } from '../kernel/files.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import { errorCode } from '../protocol/errors.ts';
@@ -340,6 +340,7 @@ test('a broker names the APIs that it serves, all of them and no other', () => {
   const tag = ask(kafka, 1, 'ApiVersions', apiVersionsRequest());
   run(kafka, 1);
   const named = answerTo(kafka, tag, 'ApiVersions')?.apiKeys.map((api) => api.apiKey);
-  const served = [...BROKER_APIS, ...CONTROLLER_APIS, ...TOPIC_ADMIN_APIS].map((api) => API_KEYS[api]);
+  const unserved: number[] = [API_KEYS.DescribeProducers, API_KEYS.DescribeTransactions, API_KEYS.ListTransactions];
+  const served = Object.values(API_KEYS).filter((key) => !unserved.includes(key));
   expect(named).toEqual(served.toSorted((a, b) => a - b));
 });

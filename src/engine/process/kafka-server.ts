@@ -3,14 +3,12 @@ import type { Machine, StepContext } from '../kernel/machine-contract.ts';
 import { emptyMap } from '../kernel/persistent-map.ts';
 import { randomUuid } from '../kernel/random.ts';
 import { ACCEPTED, type DiskFailure, type ProcessStart, type SystemInput } from '../kernel/system.ts';
-import { TOPIC_ADMIN, type TopicAdminEffect } from '../broker/admin/contract.ts';
-import { NEW_TOPIC_ADMIN } from '../broker/admin/topic-admin.ts';
-import { resolveBrokerConfig } from '../broker/broker-config.ts';
-import { stepBroker } from '../broker/broker.ts';
-import type { BrokerEffect, BrokerInput, BrokerScope } from '../broker/contract.ts';
+import { TOPIC_ADMIN, type TopicAdminEffect } from '../control-plane/zookeeper/broker-adapter/topic-admin-contract.ts';
+import { NEW_TOPIC_ADMIN } from '../control-plane/zookeeper/broker-adapter/topic-admin.ts';
+import { resolveBrokerConfig } from '../broker/contract/broker-config.ts';
 import { findPartition } from '../broker/metadata/metadata-cache.ts';
-import { duplicateLogDir } from '../broker/logs/log-dirs.ts';
-import { isBrokerOwner } from '../broker/owners.ts';
+import { duplicateLogDir } from '../broker/contract/log-dirs.ts';
+import { isBrokerOwner } from '../broker/contract/owners.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
 import type { ControllerEffect, ControllerInput } from '../control-plane/zookeeper/controller/contract.ts';
 import { newController, stepController } from '../control-plane/zookeeper/controller/controller.ts';
@@ -73,6 +71,9 @@ import {
   onStartAnswer,
   RECOVERY_TIMER,
 } from './kafka-startup.ts';
+import { newAdapter } from '../control-plane/zookeeper/broker-adapter/adapter-state.ts';
+import type { AdapterInput, AdapterScope, AdapterEffect } from '../control-plane/zookeeper/broker-adapter/contract.ts';
+import { stepZkBroker } from '../control-plane/zookeeper/broker-adapter/adapter.ts';
 
 export type { KafkaServerConfig, KafkaServerState };
 
@@ -165,6 +166,7 @@ function initialState(start: ProcessStart<KafkaServerConfig>, context: StepConte
     registeredSessionId: null,
     connections: emptyMap(),
     broker: null,
+    brokerAdapter: newAdapter(context.nowMs),
     controller: newController({ brokerId: config.brokerId, configs: config.configs, features: config.features }),
     topicAdmin: NEW_TOPIC_ADMIN,
   };
@@ -301,12 +303,13 @@ function runPart(work: Work, next: PartInput): void {
   }
 }
 
-function runBroker(work: Work, input: BrokerInput): void {
-  const { broker } = work.state;
+function runBroker(work: Work, input: AdapterInput): void {
+  const { broker, brokerAdapter: adapter } = work.state;
   if (broker === null) return;
-  const scope: BrokerScope = { context: work.scope.context, effects: [] };
-  const next = stepBroker(broker, input, scope);
-  if (next !== broker) setBroker(work, next);
+  const scope: AdapterScope = { context: work.scope.context, effects: [] };
+  const stepped = stepZkBroker({ broker, adapter }, input, scope);
+  const next = stepped.broker;
+  if (next !== broker || stepped.adapter !== adapter) setBroker(work, stepped);
   performAll(work, scope.effects);
   if (next.metadata === broker.metadata) return;
   checkTopicAdmin(work, (effect) => perform(work, effect));
@@ -325,7 +328,7 @@ function runController(work: Work, input: ControllerInput): void {
   performAll(work, effects);
 }
 
-type PartEffect = BrokerEffect | ControllerEffect | TopicAdminEffect;
+type PartEffect = AdapterEffect | ControllerEffect | TopicAdminEffect;
 
 function performAll(work: Work, effects: readonly PartEffect[]): void {
   for (const effect of effects) perform(work, effect);
@@ -351,6 +354,10 @@ function perform(work: Work, effect: PartEffect): void {
     case 'configured':
     case 'topicConfigured':
       return tellController(work, effect);
+    case 'writeIsr':
+    case 'propagateIsrChanges':
+    case 'logDirFailed':
+      return assert(false, `an effect that the adapter has translated, got ${effect.type}`);
     default:
       work.scope.effects.push(effect);
   }

@@ -2,11 +2,10 @@ import { EMPTY_BYTES } from '../kernel/bytes.ts';
 import { fileExists, type FileTree } from '../kernel/files.ts';
 import type { DiskEffect } from '../kernel/system.ts';
 import { msToUs } from '../kernel/units.ts';
-import { reconfigured } from '../broker/broker-config.ts';
+import { reconfigured } from '../broker/contract/broker-config.ts';
 import { startBroker } from '../broker/broker.ts';
-import { CLUSTER_DEFAULT } from '../broker/configs/obey-configs.ts';
-import type { BrokerScope } from '../broker/contract.ts';
-import { withoutDir } from '../broker/logs/log-dirs.ts';
+import type { BrokerScope } from '../broker/contract/contract.ts';
+import { withoutDir } from '../broker/contract/log-dirs.ts';
 import { loadLogs, type LoadedLogs, type LoadOutcome } from '../broker/logs/log-manager.ts';
 import { noTopicConfigs, withTopicConfig, type TopicConfigs } from '../broker/metadata/topic-configs.ts';
 import type { BrokerConfigSources } from '../configs/broker-sources.ts';
@@ -17,7 +16,7 @@ import {
   verifyMetaProperties,
   writeMetaProperties,
 } from '../log/meta-properties.ts';
-import { brokerConfigPath, decodeConfigs, topicConfigPath, TOPICS_PATH } from '../protocol/znodes.ts';
+import { brokerConfigPath, decodeConfigs, topicConfigPath, TOPICS_PATH, CLUSTER_DEFAULT } from '../protocol/znodes.ts';
 import type { ZkAnswer, ZkResult } from '../control-plane/zookeeper/client/contract.ts';
 import {
   CLEANER_OFFSET_CHECKPOINT,
@@ -47,6 +46,7 @@ import {
   newPathOperations,
   otherPathOperations,
 } from './kafka-znodes.ts';
+import { newAdapter } from '../control-plane/zookeeper/broker-adapter/adapter-state.ts';
 
 export const CONNECTION_TIMER = 'zookeeper-connection';
 export const RECOVERY_TIMER = 'log-recovery';
@@ -251,7 +251,7 @@ export function onLogsRecovered(work: Work): void {
     { identity, config: brokerConfig, features: config.features, loaded, topicConfigs },
     work.scope as BrokerScope,
   );
-  updateState(work, { broker, phase: { name: 'registering' } });
+  updateState(work, { broker, brokerAdapter: newAdapter(work.scope.context.nowMs), phase: { name: 'registering' } });
   work.scope.effects.push({ type: 'listen', port });
   register(work);
 }

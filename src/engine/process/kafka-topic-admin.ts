@@ -1,12 +1,12 @@
-import type { ClusterFacts, TopicAdminEffect } from '../broker/admin/contract.ts';
+import type { ClusterFacts, TopicAdminEffect } from '../control-plane/zookeeper/broker-adapter/topic-admin-contract.ts';
 import {
   beginAdminRequest,
   beginOwnCreation,
   checkAdminWaiting,
   onAdminAnswer,
   onAdminTimer,
-} from '../broker/admin/topic-admin.ts';
-import type { Work as AdminWork } from '../broker/admin/admin-work.ts';
+} from '../control-plane/zookeeper/broker-adapter/topic-admin.ts';
+import type { Work as AdminWork } from '../control-plane/zookeeper/broker-adapter/admin-work.ts';
 import { findTopic, partitionsOf } from '../broker/metadata/metadata-cache.ts';
 import { flagConfig } from '../configs/effective-configs.ts';
 import { isBeingDeleted } from '../control-plane/zookeeper/controller/state.ts';
@@ -14,6 +14,7 @@ import { mapGet } from '../kernel/persistent-map.ts';
 import type { RequestFrame } from '../protocol/wire.ts';
 import { unreachable } from '../kernel/assert.ts';
 import { updateState, type TopicAdminInput, type Work } from './kafka-server-state.ts';
+import { API_HANDLERS } from '../protocol/api-handlers.ts';
 
 /** Runs the topic administration part; `perform` does what it asks of the process. */
 export function runTopicAdmin(work: Work, input: TopicAdminInput, perform: (effect: TopicAdminEffect) => void): void {
@@ -40,7 +41,7 @@ export function runTopicAdmin(work: Work, input: TopicAdminInput, perform: (effe
 type AdminFrame = Parameters<typeof beginAdminRequest>[2];
 
 function isAdminFrame(frame: RequestFrame): frame is AdminFrame {
-  return frame.api === 'CreateTopics' || frame.api === 'CreatePartitions' || frame.api === 'DeleteTopics';
+  return API_HANDLERS[frame.api] === 'topicAdmin';
 }
 
 /** The metadata cache may have changed: answers what waited for it. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getPartition, requirePartition } from '../broker/broker-state.ts';
+import { getPartition, requirePartition } from '../broker/state/broker-state.ts';
 import { valuesOf } from '../broker/test-cluster.ts';
 import { testBatch } from '../broker/test-support.ts';
 import { breachesOf, lossesOf, newChecker, observe } from '../invariants/checker.ts';

@@ -213,3 +213,6 @@ function parse(data: string): unknown {
     return null;
   }
 }
+
+/** The znode of what the whole cluster is given while it runs (ZooKeeperInternals.DEFAULT_STRING). */
+export const CLUSTER_DEFAULT = '<default>';

@@ -1,19 +1,20 @@
 import { assert } from '../kernel/assert.ts';
 import type { InstantUs, MachineRank } from '../kernel/units.ts';
-import type { MachineKind, MachineSpec } from '../machine/contract.ts';
+import type { MachineRole, MachineSpec, MachineRoles } from '../machine/contract.ts';
 import type { ProcessSpec } from '../machine/process-kinds.ts';
 import { resolveFeatures, type Features } from '../protocol/features.ts';
 import type { Command, ConsumerSpec, ProducerSpec } from './command.ts';
 import type { Scenario } from './scenario.ts';
 import { timingProfile, type TimingProfile } from './timing-profile.ts';
 import { runnerOf, type World } from './world-state.ts';
+import { zooKeeperHost, brokerHost } from '../metadata/hosts.ts';
 
 /** The machine from which topics are created and described. */
 export const ADMIN_HOST = 'admin';
 export const BROKER_PORT = 9092;
 
 export interface BuiltMachine {
-  readonly kind: MachineKind;
+  readonly roles: MachineRoles;
   readonly machine: MachineSpec;
   /** When it is switched on. */
   readonly startUs: InstantUs;
@@ -30,15 +31,15 @@ export function buildCluster(scenario: Scenario): BuiltCluster {
   const profile = timingProfile(cluster.timing);
   assert([1, 3, 5].includes(cluster.zookeeperServers), `1, 3 or 5 ZooKeeper servers, got ${cluster.zookeeperServers}`);
   const machines: BuiltMachine[] = [];
-  const add = (kind: MachineKind, host: string, process: ProcessSpec, startMs = 0): void => {
+  const add = (role: MachineRole, host: string, process: ProcessSpec, startMs = 0): void => {
     machines.push({
-      kind,
-      machine: { rank: machines.length, host, process, profile: profileOf(profile, kind) },
+      roles: [role],
+      machine: { rank: machines.length, host, process, profile: profileOf(profile, role) },
       startUs: Math.floor(startMs * 1000),
     });
   };
   for (let myid = 1; myid <= cluster.zookeeperServers; myid++)
-    add('zookeeper', `zk${myid}`, zooKeeperProcess(scenario, profile, myid));
+    add('zookeeper', zooKeeperHost(myid), zooKeeperProcess(scenario, profile, myid));
   for (const broker of cluster.brokers)
     add('broker', brokerHost(broker.brokerId), brokerProcess(scenario, profile, broker), broker.startMs);
   add('client', ADMIN_HOST, adminProcess(scenario, profile));
@@ -47,13 +48,9 @@ export function buildCluster(scenario: Scenario): BuiltCluster {
   return { profile, machines };
 }
 
-export function brokerHost(brokerId: number): string {
-  return `b${brokerId}`;
-}
-
 /** Client programs start at once: there is no JVM to wait for on the learner's side. */
-function profileOf(profile: TimingProfile, kind: MachineKind): TimingProfile['machine'] {
-  return kind === 'broker'
+function profileOf(profile: TimingProfile, role: MachineRole): TimingProfile['machine'] {
+  return role === 'broker'
     ? profile.machine
     : { ...profile.machine, processStartUs: Math.floor(profile.machine.processStartUs / 4) };
 }
@@ -94,8 +91,8 @@ export function machineOfTopologyCommand(world: World, command: Command): BuiltM
   }
 }
 
-function built(world: World, kind: MachineKind, machine: MachineSpec): BuiltMachine {
-  return { kind, machine, startUs: world.nowUs };
+function built(world: World, role: MachineRole, machine: MachineSpec): BuiltMachine {
+  return { roles: [role], machine, startUs: world.nowUs };
 }
 
 function zooKeeperProcess(scenario: Scenario, profile: TimingProfile, myid: number): ProcessSpec {
@@ -104,7 +101,7 @@ function zooKeeperProcess(scenario: Scenario, profile: TimingProfile, myid: numb
 }
 
 function zooKeeperHosts(scenario: Scenario): string[] {
-  return Array.from({ length: scenario.cluster.zookeeperServers }, (_, i) => `zk${i + 1}`);
+  return Array.from({ length: scenario.cluster.zookeeperServers }, (_, i) => zooKeeperHost(i + 1));
 }
 
 function brokerProcess(

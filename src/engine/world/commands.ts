@@ -13,6 +13,7 @@ import { checkAddition, checkRemoval, isGone, moveIn } from './client-machines.t
 import { alterationProblem, consumerAlteration } from './consumer-commands.ts';
 import { checkProducerCommand, producerInputs } from './producer-commands.ts';
 import { commandSequence, runnerOf, type IssuedCommand, type World } from './world-state.ts';
+import { brokerHost } from '../metadata/hosts.ts';
 
 /** Why a command makes no sense at this moment, in a plain sentence; null when it does. */
 export function checkCommand(world: World, command: Command): string | null {
@@ -38,7 +39,7 @@ export function checkCommand(world: World, command: Command): string | null {
     case 'slowLink':
       return checkLinkCommand(world, command);
     case 'addBroker':
-      return runnerOf(world, `b${command.brokerId}`) === undefined
+      return runnerOf(world, brokerHost(command.brokerId)) === undefined
         ? checkBrokerId(command.brokerId)
         : `Broker ${command.brokerId} exists already.`;
     case 'addProducer':

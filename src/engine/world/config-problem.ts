@@ -1,4 +1,4 @@
-import { duplicateLogDir, resolveLogDirs } from '../broker/logs/log-dirs.ts';
+import { duplicateLogDir, resolveLogDirs } from '../broker/contract/log-dirs.ts';
 import { producerConflict } from '../client/producer/producer-settings.ts';
 import { brokerConflict, valueProblem, type ConfigProblem } from '../configs/broker-conflicts.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';

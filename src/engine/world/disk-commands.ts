@@ -1,4 +1,4 @@
-import { namesOf, resolveLogDirs } from '../broker/logs/log-dirs.ts';
+import { namesOf, resolveLogDirs } from '../broker/contract/log-dirs.ts';
 import { unreachable } from '../kernel/assert.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
 import { rottableEnd } from '../machine/bit-rot.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { BrokerState } from '../broker/broker-state.ts';
-import { findPartition, type PartitionMetadata } from '../broker/metadata/metadata-cache.ts';
+import type { BrokerState } from '../broker/state/broker-state.ts';
+import { findPartition } from '../broker/metadata/metadata-cache.ts';
 import { emptyTree, fileExists, listPaths, readFile, type FileTree } from '../kernel/files.ts';
 import { utf8Decode } from '../kernel/bytes.ts';
 import { mapGet, mapKeys } from '../kernel/persistent-map.ts';
@@ -9,6 +9,7 @@ import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
 import { issueCommand, newWorld, runUntil } from './world.ts';
 import { runnerOf, type World } from './world-state.ts';
+import type { PartitionMetadata } from '../metadata/metadata-delta.ts';
 
 /** Two disks a broker: partitions 0 and 2 come to lie on the first, 1 and 3 on the second. Broker 1 leads 0 and 1. */
 const SCENARIO: Scenario = {

@@ -1,4 +1,5 @@
 import type { TraceRecord } from '../machine/contract.ts';
+import { brokerHost } from '../metadata/hosts.ts';
 
 type EventType = TraceRecord['event']['type'];
 
@@ -127,7 +128,7 @@ export function isOf({ host, event }: Told, of: EventsOf): boolean {
       return (
         host === of.host ||
         Object.values(event).includes(of.host) ||
-        ('brokerId' in event && `b${String(event.brokerId)}` === of.host)
+        ('brokerId' in event && brokerHost(Number(event.brokerId)) === of.host)
       );
     case 'partition':
       return 'topic' in event && 'partition' in event && `${String(event.topic)}-${String(event.partition)}` === of.key;

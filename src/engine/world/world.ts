@@ -3,14 +3,21 @@ import { assert } from '../kernel/assert.ts';
 import { emptyMap, mapSet } from '../kernel/persistent-map.ts';
 import { combinedHash } from '../kernel/hash.ts';
 import type { InstantUs, MachineRank } from '../kernel/units.ts';
-import type { MachineEvent, MachineKind, MachineSpec, Packet, Surroundings, TraceRecord } from '../machine/contract.ts';
+import type {
+  MachineEvent,
+  MachineRoles,
+  MachineSpec,
+  Packet,
+  Surroundings,
+  TraceRecord,
+} from '../machine/contract.ts';
 import { peekEvent } from '../machine/event-heap.ts';
 import { PROGRAMS } from '../machine/programs/all.ts';
 import {
   acceptEvent,
   acceptPacket,
   checkpointRunner,
-  kindOf,
+  rolesOf,
   newOutput,
   newRunner,
   nextEventUs,
@@ -64,7 +71,7 @@ export function newWorld(scenario: Scenario, seed: number = scenario.seed, optio
     folds: options.folds ?? true,
     codecs: options.codecs ?? NO_CODECS,
   });
-  for (const spec of cluster.machines) addMachine(world, spec.kind, spec.machine);
+  for (const spec of cluster.machines) addMachine(world, spec.roles, spec.machine);
   cluster.machines.forEach(({ startUs }, rank) =>
     acceptEvent(world.runners[rank] as Runner, { ...startEvent(rank), atUs: startUs }),
   );
@@ -85,7 +92,7 @@ function emptyWorld(
     commands: [],
     stepCount: 0,
     lookaheadUs: leastLatencyUs(cluster.profile),
-    surroundings: { ranks: emptyMap(), hosts: [], kinds: [], links: cluster.profile.links },
+    surroundings: { ranks: emptyMap(), hosts: [], roles: [], links: cluster.profile.links },
   };
 }
 
@@ -102,18 +109,18 @@ function startEvent(rank: MachineRank): MachineEventFor['event'] {
   return { atUs: 0, class: 0, source: -1, sequence: rank, input: { type: 'command', command: { type: 'start' } } };
 }
 
-function addMachine(world: World, kind: MachineKind, spec: MachineSpec): Runner {
+function addMachine(world: World, roles: MachineRoles, spec: MachineSpec): Runner {
   const { surroundings } = world;
   assert(spec.rank === world.runners.length, `rank ${world.runners.length} for the next machine, got ${spec.rank}`);
   world.surroundings = {
     ...surroundings,
     ranks: mapSet(surroundings.ranks, spec.host, spec.rank),
     hosts: [...surroundings.hosts, spec.host],
-    kinds: [...surroundings.kinds, kind],
+    roles: [...surroundings.roles, roles],
   };
   const runner = newRunner({
     spec,
-    programs: PROGRAMS[kind],
+    programs: PROGRAMS[roles[0]],
     seed: world.seed,
     epochMs: world.scenario.cluster.epochMs,
     surroundings: world.surroundings,
@@ -146,7 +153,7 @@ export function applyIssued(world: World, issued: IssuedCommand): void {
   world.commands.push(issued);
   const added = machineOfTopologyCommand(world, issued.command);
   if (added !== null) {
-    const runner = addMachine(world, added.kind, added.machine);
+    const runner = addMachine(world, added.roles, added.machine);
     acceptEvent(runner, {
       ...startEvent(added.machine.rank),
       atUs: added.startUs,
@@ -279,7 +286,7 @@ export function restoreWorld(world: World, checkpoint: WorldCheckpoint): World {
     codecs: world.codecs,
     profile: world.profile,
     runners: checkpoint.runners.map((runner) =>
-      restoreRunner({ ...options, programs: PROGRAMS[kindOf(surroundings, runner.spec.rank)] }, runner),
+      restoreRunner({ ...options, programs: PROGRAMS[rolesOf(surroundings, runner.spec.rank)[0]] }, runner),
     ),
     surroundings,
     nowUs: checkpoint.atUs,

@@ -1,5 +1,6 @@
 import { configsCommand, consumerCommand, producerCommand, topicCommand, type ToolCommand } from './tool-commands.ts';
 import type { RealCluster } from './real-cluster.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 const KAFKA_IMAGE = 'apache/kafka:3.9.1';
 const ZOOKEEPER_IMAGE = 'zookeeper:3.8.4';
@@ -35,7 +36,7 @@ export function composeFile(cluster: RealCluster): string {
     ...cluster.producers.map(({ name, config }) => ({ name, command: producerCommand(config, bootstrap) })),
     ...cluster.consumers.map(({ name, config }) => ({ name, command: consumerCommand(config, bootstrap) })),
   ];
-  const taken = new Set([...servers, ...brokers.map(({ brokerId }) => `b${brokerId}`), 'topics']);
+  const taken = new Set([...servers, ...brokers.map(({ brokerId }) => brokerHost(brokerId)), 'topics']);
   const services = [
     ...servers.map((name, i) => zookeeper(name, i + 1, servers)),
     ...brokers.map((broker) =>
@@ -122,7 +123,7 @@ function withoutDecided(configs: Readonly<Record<string, string>>): Readonly<Rec
 function kafka(broker: BrokerService): string[] {
   const { brokerId, servers } = broker;
   const port = FIRST_HOST_PORT + brokerId;
-  return service(`b${brokerId}`, [
+  return service(brokerHost(brokerId), [
     `image: ${KAFKA_IMAGE}`,
     `hostname: b${brokerId}`,
     `depends_on: [${servers.join(', ')}]`,

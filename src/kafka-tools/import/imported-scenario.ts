@@ -8,6 +8,7 @@ import { consumersOf, producersFor } from './imported-clients.ts';
 import { fewestReplicas, leaderFirst, topicsFor } from './imported-topics.ts';
 import { noteWords, type ImportNote } from './import-notes.ts';
 import { withKnownBrokers } from './renumber.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 /** Scenarios open here, and the topics stand by then, in classroom timing. */
 const OPENING_MS = 22_000;
@@ -133,17 +134,17 @@ function commandsOf(topics: readonly DescribedTopic[], fates: BrokerFates): Time
       })),
     [...dead.filter((id) => !lastOfOffline.has(id)), ...awayMeanwhile].map((id) => ({
       type: 'stopProcess',
-      machine: `b${id}`,
+      machine: brokerHost(id),
     })),
-    dead.filter((id) => lastOfOffline.has(id)).map((id) => ({ type: 'killProcess', machine: `b${id}` })),
-    awayMeanwhile.map((id) => ({ type: 'start', machine: `b${id}` })),
+    dead.filter((id) => lastOfOffline.has(id)).map((id) => ({ type: 'killProcess', machine: brokerHost(id) })),
+    awayMeanwhile.map((id) => ({ type: 'start', machine: brokerHost(id) })),
     rows
       .filter((row) => row.leader !== null && awayMeanwhile.includes(row.leader))
       .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'PREFERRED', topic, partition })),
     rows
       .filter((row) => leaderFirst(row)[0] !== row.replicas[0])
       .map(({ topic, partition, replicas }) => ({ type: 'alterPartitionReassignments', topic, partition, replicas })),
-    cuts.map(({ from, to }) => ({ type: 'cutLink', from: `b${from}`, to: `b${to}` })),
+    cuts.map(({ from, to }) => ({ type: 'cutLink', from: brokerHost(from), to: brokerHost(to) })),
   ];
   return steps
     .filter((step) => step.length > 0)

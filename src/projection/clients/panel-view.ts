@@ -1,4 +1,4 @@
-import type { RebalanceReason } from '../../engine/broker/group-coordinator/trace.ts';
+import type { RebalanceReason } from '../../engine/broker/groups/trace.ts';
 import type { Workload } from '../../engine/client/producer/producer-state.ts';
 import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { ProducerInsideView } from '../producer/producer-view.ts';

@@ -1,5 +1,6 @@
 import type { BrokerId, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { LossView, PartitionKey, PartitionView, ProcessView, View } from '../view.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 /** A difference between the current branch (`here`) and the compared branch (`there`). */
 export type Difference =
@@ -47,10 +48,10 @@ export function hostsThatDiffer(differences: readonly Difference[]): ReadonlySet
   const hosts = new Set<string>();
   for (const one of differences) {
     if (one.type === 'process') hosts.add(one.host);
-    else if (one.type === 'leader') for (const { leader } of [one.here, one.there]) hosts.add(`b${leader}`);
+    else if (one.type === 'leader') for (const { leader } of [one.here, one.there]) hosts.add(brokerHost(leader ?? -1));
     else if (one.type === 'isr')
       for (const id of [...one.here, ...one.there])
-        if (one.here.includes(id) !== one.there.includes(id)) hosts.add(`b${id}`);
+        if (one.here.includes(id) !== one.there.includes(id)) hosts.add(brokerHost(id));
   }
   return hosts;
 }

@@ -11,7 +11,6 @@ import { emptyMap, mapGet, mapValues } from '../../engine/kernel/persistent-map.
 import type { KafkaServerState } from '../../engine/process/kafka-server-state.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { share } from '../share.ts';
-import { committedTree, truthOf } from '../truth.ts';
 import {
   GREATEST_LISTED,
   type AwaitedAnswers,
@@ -21,6 +20,7 @@ import {
   type ControllerView,
 } from './controller-view.ts';
 import { eventRow, stepText } from './event-rows.ts';
+import { clusterImage } from '../../engine/world/cluster-image.ts';
 
 /** The last projected view and the states that its counts were computed from. */
 export interface ControllersImage {
@@ -53,7 +53,7 @@ export function projectControllers(
     const { host } = environment.spec;
     const states = countStates(active, before?.counted.get(host) ?? null);
     counted.set(host, states);
-    elected ??= truthOf(committedTree(world)).controller;
+    elected ??= clusterImage(world).controller;
     views.push({
       host,
       brokerId: server.config.brokerId,

@@ -18,6 +18,7 @@ import { partitionOf } from './marks.ts';
 import type { FlowRecording, SentMessage } from './recording.ts';
 import { sayingOf, type Saying } from './said.ts';
 import { stretchesOf, type Span } from './stretches.ts';
+import { rolesOf } from '../../engine/machine/runner.ts';
 
 /** More messages than a screen can show. Any beyond this limit are only counted. */
 export const MOST_MESSAGES = 260;
@@ -126,7 +127,7 @@ export class FlowProjector {
 
   private columnOf(rank: MachineRank, watch: FlowWatch): string | null {
     const host = this.recording.world.surroundings.hosts[rank] ?? '';
-    return columnOfHost(host, this.recording.world.surroundings.kinds[rank] === 'zookeeper', watch);
+    return columnOfHost(host, rolesOf(this.recording.world.surroundings, rank).includes('zookeeper'), watch);
   }
 
   private message({ sent, saying, from, to }: Shown, nowUs: InstantUs): FlowMessage {
@@ -167,7 +168,7 @@ export class FlowProjector {
     return this.recording.marks.flatMap((record): FlowMark[] => {
       const { id, host, event } = record;
       if (id.atUs < fromUs || id.atUs >= nowUs || !isAboutFocus(record, this.focus)) return [];
-      const column = columnOfHost(host, surroundings.kinds[id.machine] === 'zookeeper', watch);
+      const column = columnOfHost(host, rolesOf(surroundings, id.machine).includes('zookeeper'), watch);
       return column === null
         ? []
         : [{ key: `${id.atUs} ${id.machine} ${id.step} ${event.type}`, column, atUs: id.atUs, event, host }];

@@ -1,14 +1,10 @@
-import type { BrokerState } from '../../engine/broker/broker-state.ts';
-import { GROUP_METADATA_TOPIC } from '../../engine/broker/coordinators/internal-topics.ts';
-import { membersOf, type Group } from '../../engine/broker/group-coordinator/group.ts';
+import type { BrokerState } from '../../engine/broker/state/broker-state.ts';
+import { GROUP_METADATA_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
+import { membersOf, type Group } from '../../engine/broker/groups/group.ts';
 import { readGroups } from '../../engine/broker/group-coordinator/load-groups.ts';
-import {
-  consumerGroupState,
-  namesOf,
-  type ConsumerGroup,
-} from '../../engine/broker/group-coordinator/modern/consumer-group.ts';
-import { readConsumerGroups } from '../../engine/broker/group-coordinator/modern/load-consumer-groups.ts';
-import { preferredAssignor } from '../../engine/broker/group-coordinator/modern/target-assignment.ts';
+import { consumerGroupState, namesOf, type ConsumerGroup } from '../../engine/broker/groups/consumer-group.ts';
+import { readConsumerGroups } from '../../engine/broker/group-coordinator/load-consumer-groups.ts';
+import { preferredAssignor } from '../../engine/broker/group-coordinator/target-assignment.ts';
 import { assignedPartitions } from '../../engine/broker/group-coordinator/subscriptions.ts';
 import { emptyMap, mapGet, mapHas, mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { BrokerId, PartitionId } from '../../engine/kernel/units.ts';

@@ -31,7 +31,7 @@ function countRequest(
   world: World,
   { packet, frame }: { readonly packet: Packet; readonly frame: RequestFrame },
 ): void {
-  const { hosts, kinds } = world.surroundings;
+  const { hosts, roles } = world.surroundings;
   const sender = countsOf(tally, hosts[packet.from] ?? '');
   if (open.size >= GREATEST_OPEN) open.clear();
   open.set(`${packet.from} ${packet.fromSocket} ${frame.correlationId}`, {
@@ -40,9 +40,9 @@ function countRequest(
   });
   count(
     countsOf(tally, hosts[packet.to] ?? ''),
-    ofApi('requests', requestName(frame.api, kinds[packet.from] === 'broker')),
+    ofApi('requests', requestName(frame.api, roles[packet.from]?.includes('broker') === true)),
   );
-  if (kinds[packet.from] !== 'client') return;
+  if (roles[packet.from]?.includes('client') !== true) return;
   count(sender, 'requests');
   count(sender, ofApi('requests', frame.api));
   count(sender, 'bytesSent', frame.sizeBytes);
@@ -66,13 +66,13 @@ function countResponse(
   world: World,
   { packet, frame }: { readonly packet: Packet; readonly frame: ResponseFrame },
 ): void {
-  const { hosts, kinds } = world.surroundings;
+  const { hosts, roles } = world.surroundings;
   const key = `${packet.to} ${packet.toSocket} ${frame.correlationId}`;
   const asked = open.get(key);
   open.delete(key);
   const broker = countsOf(tally, hosts[packet.from] ?? '');
   const client = countsOf(tally, hosts[packet.to] ?? '');
-  const toBroker = kinds[packet.to] === 'broker';
+  const toBroker = roles[packet.to]?.includes('broker') === true;
   const name = requestName(frame.api, toBroker);
   if (asked !== undefined) {
     count(broker, ofApi('answers', name));

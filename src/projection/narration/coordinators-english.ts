@@ -1,4 +1,4 @@
-import type { CoordinatorTrace } from '../../engine/broker/coordinators/trace.ts';
+import type { CoordinatorTrace } from '../../engine/broker/contract/coordinator-trace.ts';
 import { say } from './sentence.ts';
 import { partitionName, type Templates } from './words.ts';
 

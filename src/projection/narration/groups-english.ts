@@ -1,4 +1,4 @@
-import type { AssignedMember, GroupTrace } from '../../engine/broker/group-coordinator/trace.ts';
+import type { AssignedMember, GroupTrace } from '../../engine/broker/groups/trace.ts';
 import { say, span } from './sentence.ts';
 import { GREATEST_NAMED, many, type CommittedOffset, type Templates } from './words.ts';
 

@@ -1,4 +1,4 @@
-import type { AssignedMember, GroupTrace } from '../../engine/broker/group-coordinator/trace.ts';
+import type { AssignedMember, GroupTrace } from '../../engine/broker/groups/trace.ts';
 import { malhae } from './particles.ts';
 import { span } from './sentence.ts';
 import { GREATEST_NAMED, type CommittedOffset, type Templates } from './words.ts';

@@ -3,9 +3,9 @@ import type { BrokerView, ProcessView } from '../view.ts';
 
 /** The engine's statecharts, re-exported for the components that draw them. */
 export { PARTITION_CHART, REPLICA_CHART } from '../../engine/control-plane/zookeeper/controller/charts.ts';
-export { GROUP_CHART } from '../../engine/broker/group-coordinator/charts.ts';
-export { CONSUMER_GROUP_CHART } from '../../engine/broker/group-coordinator/modern/consumer-group.ts';
-export { TRANSACTION_CHART } from '../../engine/broker/transaction-coordinator/charts.ts';
+export { GROUP_CHART } from '../../engine/broker/groups/charts.ts';
+export { CONSUMER_GROUP_CHART } from '../../engine/broker/groups/consumer-group.ts';
+export { TRANSACTION_CHART } from '../../engine/broker/transactions/charts.ts';
 export { MEMBER_CHART } from '../../engine/client/consumer/group/group-member.ts';
 export { TRANSACTION_MANAGER_CHART } from '../../engine/client/producer/transaction-manager.ts';
 export type { Chart } from '../../engine/kernel/chart.ts';

@@ -1,4 +1,4 @@
-import { lastCaughtUpMs } from '../../engine/broker/replication/follower-replica.ts';
+import { lastCaughtUpMs } from '../../engine/broker/partition/follower-replica.ts';
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import type { BrokerId, EpochMs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';

@@ -1,6 +1,6 @@
-import type { BrokerState } from '../../engine/broker/broker-state.ts';
+import type { BrokerState } from '../../engine/broker/state/broker-state.ts';
 import { findTopic } from '../../engine/broker/metadata/metadata-cache.ts';
-import { effectiveMinIsr, isUnderMinIsr, maximalIsr } from '../../engine/broker/replication/partition.ts';
+import { effectiveMinIsr, isUnderMinIsr, maximalIsr } from '../../engine/broker/partition/partition.ts';
 import { mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { producerHeader } from '../../engine/log/batch-header.ts';

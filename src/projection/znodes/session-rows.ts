@@ -5,6 +5,7 @@ import type { TransactionBody } from '../../engine/protocol/zookeeper-types.ts';
 import type { TrackedSession, ZooKeeperState } from '../../engine/control-plane/zookeeper/ensemble/state.ts';
 import type { ZnodeTree } from '../../engine/control-plane/zookeeper/ensemble/znode-tree.ts';
 import type { SessionRow, TransactionRow, TransactionStep } from './znodes-view.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 /** Maps session ids to their clients, including sessions that have ended. */
 export type ClientNames = ReadonlyMap<string, HostName>;
@@ -28,7 +29,7 @@ export function clientNames(
       const transaction = arrayGet(transactions, i)?.transaction;
       if (transaction === undefined || transaction.zxid <= seen.zxid) break;
       const brokerId = registeredId(transaction.body);
-      if (brokerId !== null) names.set(transaction.sessionId, `b${brokerId}`);
+      if (brokerId !== null) names.set(transaction.sessionId, brokerHost(Number(brokerId)));
     }
   }
   return names.size === seen.names.size ? seen.names : names;

@@ -4,6 +4,7 @@ import { buildCluster } from '../../engine/world/cluster.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { leftPosition } from '../storage/device-keeper.ts';
 import { machineDatabaseName, type RunsStore, type StoredBranch, type StoredRun } from '../storage/runs-contract.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 /** How far an earlier page had brought a run, and how far each machine's device. */
 export interface LeftBehind {
@@ -57,7 +58,7 @@ export function edgeOf({ mark, commands, forkUs }: StoredBranch): InstantUs {
 function hostsOf(scenario: Scenario, commands: readonly Command[]): ReadonlySet<string> {
   const hosts = new Set(buildCluster(scenario).machines.map((one) => one.machine.host));
   for (const command of commands) {
-    if (command.type === 'addBroker') hosts.add(`b${command.brokerId}`);
+    if (command.type === 'addBroker') hosts.add(brokerHost(command.brokerId));
     if (command.type === 'addProducer' || command.type === 'addConsumer') hosts.add(command.name);
   }
   return hosts;

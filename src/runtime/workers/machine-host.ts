@@ -1,13 +1,13 @@
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { AssertionError } from '../../engine/kernel/assert.ts';
 import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
-import type { DiskState, MachineKind, Packet } from '../../engine/machine/contract.ts';
+import type { DiskState, MachineRole, Packet } from '../../engine/machine/contract.ts';
 import type { Programs } from '../../engine/machine/process-kinds.ts';
 import {
   acceptEvent,
   acceptPacket,
   checkpointRunner,
-  kindOf,
+  rolesOf,
   newOutput,
   nextEventUs,
   restoreRunner,
@@ -43,7 +43,7 @@ export type OpenDevice = (boot: Extract<ToMachine, { type: 'boot' }>) => Promise
 export interface Equipment {
   readonly openDevice: OpenDevice;
   readonly codecsFor: CodecsFor;
-  readonly programsOf: (kind: MachineKind) => Promise<Programs>;
+  readonly programsOf: (role: MachineRole) => Promise<Programs>;
 }
 
 /**
@@ -71,7 +71,7 @@ export function serveMachine(
         await device?.close();
         const [opened, programs] = await Promise.all([
           openDevice(message),
-          programsOf(kindOf(surroundings, spec.rank)),
+          programsOf(rolesOf(surroundings, spec.rank)[0]),
         ]);
         runner = restoreRunner(
           { programs, seed, epochMs, surroundings, codecs: await codecsFor(message) },

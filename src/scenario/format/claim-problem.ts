@@ -1,5 +1,6 @@
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 type Problem = { readonly path: string; readonly reason: string } | null;
 
@@ -38,7 +39,7 @@ function knownOf(scenario: Scenario): Known {
     topics,
     brokers,
     clients,
-    machines: new Set([...clients, ...servers, ...[...brokers].map((id) => `b${id}`)]),
+    machines: new Set([...clients, ...servers, ...[...brokers].map((id) => brokerHost(id))]),
   };
 }
 

@@ -18,6 +18,7 @@ import {
   replicationFactor,
 } from './parse-command.ts';
 import { demanding, integer, list, object, oneOf, optional, refuse, text, type Parsed, type Parser } from './schema.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 const MOST_MACHINES = 50;
 export const MOST_COMMANDS = 10_000;
@@ -67,9 +68,9 @@ function machineProblem(cluster: ClusterSpec): { path: string; reason: string } 
   const taken = new Set(['admin']);
   for (let myid = 1; myid <= cluster.zookeeperServers; myid++) taken.add(`zk${myid}`);
   for (const [i, broker] of cluster.brokers.entries()) {
-    if (taken.has(`b${broker.brokerId}`))
+    if (taken.has(brokerHost(broker.brokerId)))
       return { path: `brokers[${i}].brokerId`, reason: `there are two brokers ${broker.brokerId}` };
-    taken.add(`b${broker.brokerId}`);
+    taken.add(brokerHost(broker.brokerId));
   }
   for (const kind of ['producers', 'consumers'] as const) {
     for (const [i, client] of cluster[kind].entries()) {

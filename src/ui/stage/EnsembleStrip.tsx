@@ -1,7 +1,7 @@
 import { sum } from 'd3-array';
 import { memo } from 'react';
 import { idRanges } from '../../projection/narration/words.ts';
-import type { TruthView, ZooKeeperServerView } from '../../projection/view.ts';
+import type { MetadataView, ZooKeeperServerView } from '../../projection/view.ts';
 import { showZnode } from '../../app/store/panels.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { focusKey, focusPartition } from '../../app/store/selectors.ts';
@@ -209,7 +209,7 @@ function Truth({ room }: { readonly room: Rect }) {
   );
 }
 
-function factsOf(words: Dictionary, truth: TruthView, partition: ReturnType<typeof focusPartition>): Fact[] {
+function factsOf(words: Dictionary, truth: MetadataView, partition: ReturnType<typeof focusPartition>): Fact[] {
   const { stage } = words;
   if (!truth.known) return [{ znode: '/', path: '/', text: stage.unknown, color: 'var(--out)' }];
   const facts: Fact[] = [

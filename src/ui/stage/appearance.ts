@@ -1,5 +1,5 @@
 import type { ConsumerView } from '../../projection/clients/machines-view.ts';
-import type { BrokerView, PartitionView, ProcessView, ReplicaView, TruthView, View } from '../../projection/view.ts';
+import type { BrokerView, PartitionView, ProcessView, ReplicaView, MetadataView, View } from '../../projection/view.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import { brokerByHost, isCut } from '../../app/store/selectors.ts';
 import type { Dictionary } from '../i18n/en.ts';
@@ -48,7 +48,7 @@ function isCutOff(host: string, { links, brokers, ensemble }: Pick<View, 'links'
   return (others.length > 1 && cutFromAll(others)) || cutFromAll(ensemble.servers.map((server) => server.host));
 }
 
-export function brokerLook(broker: BrokerView, truth: TruthView): BrokerLook {
+export function brokerLook(broker: BrokerView, truth: MetadataView): BrokerLook {
   if (broker.process === 'killed' || broker.process === 'stopped' || broker.process === 'off') return 'dead';
   if (broker.recovering) return 'recovering';
   if (broker.process === 'starting') return 'starting';
@@ -110,7 +110,7 @@ export function beliefOf(
     broker: BrokerView;
     replica: ReplicaView | null;
     partition: PartitionView;
-    truth: TruthView;
+    truth: MetadataView;
     look: BrokerLook;
     isLeaderSilent: boolean;
   },
@@ -193,7 +193,7 @@ function keptDetail(
 function clusterSays(
   words: Dictionary,
   partition: PartitionView,
-  truth: TruthView,
+  truth: MetadataView,
 ): Pick<Belief, 'detail' | 'shortDetail'> {
   const belief = words.stage.belief;
   const { leader, leaderEpoch } = partition;

@@ -18,7 +18,7 @@ import {
   type DescribeConfigsResponseDescribeConfigsResult,
 } from '../../protocol/generated/describe-configs-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { topicNameProblem } from '../admin/topic-name.ts';
+import { topicNameProblem } from '../metadata/topic-name.ts';
 import { BROKER_RESOURCE, TOPIC_RESOURCE, type AlterFacts } from './alter-configs.ts';
 
 type Resource = DescribeConfigsRequestDescribeConfigsResource;

@@ -2,32 +2,27 @@ import type { ConfigTexts } from '../../configs/config-def.ts';
 import { mapEntries, mapSet } from '../../kernel/persistent-map.ts';
 import { resolveLogConfig, type LogConfig } from '../../log/log-config.ts';
 import { withLogConfig } from '../../log/log-state.ts';
-import { reconfigured } from '../broker-config.ts';
-import { copyBroker, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { reconfigured } from '../contract/broker-config.ts';
+import { copyBroker, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { resizeFetchers } from '../fetcher/resize-fetchers.ts';
 import { topicOverrides, withTopicConfig } from '../metadata/topic-configs.ts';
-import { withLog } from '../replication/partition.ts';
+import { withLog } from '../partition/partition.ts';
+import type { ConfigChange } from '../../metadata/metadata-delta.ts';
 
-/** The znode of what the whole cluster is given while it runs (ZooKeeperInternals.DEFAULT_STRING). */
-export const CLUSTER_DEFAULT = '<default>';
-
-/** News of one entity's configs: `kind` and `name` as they stand in its path, and all that is stored there now. */
-export interface ConfigNews {
-  readonly kind: string;
-  readonly name: string;
-  readonly configs: ConfigTexts;
-}
-
-/** What a changed entity means to this broker, from now on and without a restart (ConfigHandler.processConfigChanges). */
-export function obeyConfigs(state: BrokerState, news: ConfigNews, scope: BrokerScope): BrokerState {
-  if (news.kind === 'topics') return obeyTopic(state, news, scope);
-  const isOurs = news.name === CLUSTER_DEFAULT || news.name === String(state.identity.brokerId);
-  return news.kind === 'brokers' && isOurs ? obeyBroker(state, news, scope) : state;
+/** Applies the dynamic configs of a topic or broker without a restart (ConfigHandler.processConfigChanges). */
+export function obeyConfigs(state: BrokerState, change: ConfigChange, scope: BrokerScope): BrokerState {
+  if (change.resource === 'topic') return obeyTopic(state, change, scope);
+  const isOurs = change.brokerId === null || change.brokerId === state.identity.brokerId;
+  return isOurs ? obeyBroker(state, change, scope) : state;
 }
 
 /** TopicConfigHandler: the logs of the topic go by it, and a controller that may elect unclean leaders from now on looks for partitions without one. */
-function obeyTopic(state: BrokerState, { name: topic, configs }: ConfigNews, scope: BrokerScope): BrokerState {
+function obeyTopic(
+  state: BrokerState,
+  { topic, configs }: Extract<ConfigChange, { resource: 'topic' }>,
+  scope: BrokerScope,
+): BrokerState {
   const changes = changesBetween(topicOverrides(state.topicConfigs, topic), configs);
   const next = copyBroker(state);
   next.topicConfigs = withTopicConfig(state.topicConfigs, topic, configs);
@@ -46,8 +41,12 @@ function obeyTopic(state: BrokerState, { name: topic, configs }: ConfigNews, sco
 }
 
 /** BrokerConfigHandler: the broker, its controller, and every log whose topic has no value of its own go by it. */
-function obeyBroker(state: BrokerState, { name, configs }: ConfigNews, scope: BrokerScope): BrokerState {
-  const forAll = name === CLUSTER_DEFAULT;
+function obeyBroker(
+  state: BrokerState,
+  { brokerId, configs }: Extract<ConfigChange, { resource: 'broker' }>,
+  scope: BrokerScope,
+): BrokerState {
+  const forAll = brokerId === null;
   const { sources } = state.config;
   const changes = changesBetween(forAll ? sources.dynamicDefaultConfigs : sources.dynamicBrokerConfigs, configs);
   if (changes.length === 0) return state;

@@ -1,8 +1,8 @@
 import type { PartitionId } from '../../kernel/units.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { appendRecords } from '../requests/produce.ts';
-import type { CoordinatorWrite } from './inbox.ts';
+import type { CoordinatorWrite } from '../state/inbox.ts';
 
 export interface CoordinatorAppend {
   readonly entries: readonly { readonly topic: string; readonly partition: PartitionId; readonly batch: Uint8Array }[];

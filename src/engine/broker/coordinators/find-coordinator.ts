@@ -8,9 +8,9 @@ import {
   type FindCoordinatorResponse,
 } from '../../protocol/generated/find-coordinator-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { createInternalTopic } from '../admin/auto-topic-creation.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { createInternalTopic } from '../requests/auto-topic-creation.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { findPartition, findTopic, nodeOf } from '../metadata/metadata-cache.ts';
 import {
   GROUP_METADATA_TOPIC,
@@ -18,7 +18,7 @@ import {
   partitionFor,
   TRANSACTION_STATE_TOPIC,
   type CoordinatorTopic,
-} from './internal-topics.ts';
+} from '../metadata/internal-topics.ts';
 
 const FIRST_VERSION_WITH_MANY_KEYS = 4;
 const FIRST_VERSION_WITH_SHARE_GROUPS = 6;

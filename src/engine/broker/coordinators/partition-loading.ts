@@ -3,13 +3,11 @@ import { mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import type { LeaderEpoch, PartitionId } from '../../kernel/units.ts';
 import { logSizeBytes, segmentList } from '../../log/log-state.ts';
 import { batchesBetween } from '../../log/read.ts';
-import { copyBroker, getPartition, partitionKey, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { COORDINATOR_LOADING } from '../owners.ts';
-import type { CoordinatorTopic } from './internal-topics.ts';
-
-/** What this broker is to one partition of a coordinator's topic: groups or transactional ids that are kept there are its own only when `Loaded`. */
-export type CoordinatorPartitionState = 'Resigned' | 'Loading' | 'Loaded';
+import { copyBroker, getPartition, partitionKey, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { COORDINATOR_LOADING } from '../contract/owners.ts';
+import type { CoordinatorTopic } from '../metadata/internal-topics.ts';
+import type { CoordinatorPartitionState, CoordinatorPartition } from '../state/inbox.ts';
 
 export const COORDINATOR_PARTITION_CHART: Chart<CoordinatorPartitionState> = {
   initial: 'Resigned',
@@ -19,16 +17,6 @@ export const COORDINATOR_PARTITION_CHART: Chart<CoordinatorPartitionState> = {
     Loaded: { on: { RESIGNED: 'Resigned' } },
   },
 };
-
-/** GroupMetadataManager's ownedPartitions, loadingPartitions and epochForPartitionId in one; TransactionStateManager has its like. */
-export interface CoordinatorPartition {
-  readonly key: string;
-  readonly topic: CoordinatorTopic;
-  readonly partition: PartitionId;
-  /** The leader epoch of the latest election or resignation; older news are out of date. */
-  readonly coordinatorEpoch: LeaderEpoch;
-  readonly state: CoordinatorPartitionState;
-}
 
 /** As a start reads its logs; a short log takes a moment all the same (it is a task of the scheduler). */
 const LOAD_BYTES_PER_SECOND = 150_000_000;

@@ -8,9 +8,9 @@ import {
   updateMetadataRequestUpdateMetadataPartitionState,
 } from '../../protocol/generated/update-metadata-request.ts';
 import { CONTROLLER_EPOCH, request, step, type TestBroker } from '../test-support.ts';
-import { partitionKey } from '../broker-state.ts';
-import { COORDINATOR_LOADING } from '../owners.ts';
-import type { CoordinatorTopic } from './internal-topics.ts';
+import { partitionKey } from '../state/broker-state.ts';
+import { COORDINATOR_LOADING } from '../contract/owners.ts';
+import type { CoordinatorTopic } from '../metadata/internal-topics.ts';
 
 /** A partition of a coordinator's topic, as a test's controller sees it. */
 export interface ToldPartition {

@@ -7,7 +7,7 @@ import {
   type FetchRequestFetchPartition,
 } from '../../protocol/generated/fetch-request.ts';
 import type { FetchResponse } from '../../protocol/generated/fetch-response.ts';
-import { lastCaughtUpMs } from '../replication/follower-replica.ts';
+import { lastCaughtUpMs } from '../partition/follower-replica.ts';
 import {
   advance,
   followerFetch,

@@ -1,7 +1,7 @@
 import { emptyMap, mapDelete, mapGet, mapSet, mapValues, type PersistentMap } from '../../kernel/persistent-map.ts';
 import { MAX_INT, type EpochMs } from '../../kernel/units.ts';
 import { INITIAL_SESSION_EPOCH, nextSessionEpoch, NO_SESSION } from '../../protocol/fetch-metadata.ts';
-import type { BrokerScope } from '../contract.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import type { FetchedPartition, FetchSession } from './fetch-session.ts';
 
 /** FetchSessionCache: the sessions by id, in shards that each have their range of ids and their share of the slots. */

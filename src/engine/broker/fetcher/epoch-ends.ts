@@ -15,9 +15,9 @@ import type {
   OffsetForLeaderEpochResponse,
   OffsetForLeaderEpochResponseEpochEndOffset,
 } from '../../protocol/generated/offset-for-leader-epoch-response.ts';
-import { getPartition, requirePartition, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { networkScope } from '../network.ts';
+import { getPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { networkScope } from '../contract/network.ts';
 import {
   copyFetcher,
   findFetcherPartition,
@@ -25,11 +25,10 @@ import {
   isDelayed,
   putFetcher,
   updateAndMoveToEnd,
-  type FetcherPartition,
-  type ReplicaFetcher,
 } from './fetcher-state.ts';
 import { delayPartitions, onFenced } from './partition-errors.ts';
 import { fetchingFrom, truncateReplica, truncationOf } from './truncation.ts';
+import type { FetcherPartition, ReplicaFetcher } from '../state/replica-fetcher-state.ts';
 
 /**
  * Before 2.7 a follower compared its epochs with the leader's in a phase of its own, ahead of the first fetch: OffsetsForLeaderEpoch for its

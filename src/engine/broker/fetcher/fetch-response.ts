@@ -6,14 +6,14 @@ import { onSessionAnswer, type SessionPartition } from '../../network-client/fet
 import { errorName } from '../../protocol/errors.ts';
 import type { FetchResponse, FetchResponsePartitionData } from '../../protocol/generated/fetch-response.ts';
 import { baseOffset, lastOffset, partitionLeaderEpoch } from '../../protocol/record-batch.ts';
-import { getPartition, putPartition, requirePartition, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { getPartition, putPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { armFileDeletion } from '../logs/file-deletion.ts';
 import { completeFetches } from '../purgatory/completion.ts';
 import { isThrottled, recordTransfer } from '../quotas/throttling.ts';
-import { moveHighWatermark } from '../replication/high-watermark.ts';
-import { onReplica, withLog, type Partition } from '../replication/partition.ts';
-import { traceAppend } from '../replication/trace-append.ts';
+import { moveHighWatermark } from '../partition/high-watermark.ts';
+import { onReplica, withLog, type Partition } from '../partition/partition.ts';
+import { traceAppend } from '../partition/trace-append.ts';
 import {
   copyFetcher,
   findFetcherPartition,
@@ -21,11 +21,11 @@ import {
   isReadyForFetch,
   putFetcher,
   updateAndMoveToEnd,
-  type FetcherPartition,
 } from './fetcher-state.ts';
 import { askLatestOffset } from './out-of-range.ts';
 import { delayPartitions, markPartitionFailed, onFenced } from './partition-errors.ts';
 import { fetchingFrom, truncateReplica, truncationOf } from './truncation.ts';
+import type { FetcherPartition } from '../state/replica-fetcher-state.ts';
 
 /** What the partitions of one answer leave to be done after all of them were looked at. */
 interface Leftovers {

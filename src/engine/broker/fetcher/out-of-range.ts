@@ -13,20 +13,13 @@ import type {
   ListOffsetsResponse,
   ListOffsetsResponseListOffsetsPartitionResponse,
 } from '../../protocol/generated/list-offsets-response.ts';
-import { getPartition, requirePartition, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { networkScope } from '../network.ts';
-import {
-  copyFetcher,
-  findFetcherPartition,
-  getFetcher,
-  putFetcher,
-  updateAndMoveToEnd,
-  type FetcherPartition,
-  type FetcherRequest,
-} from './fetcher-state.ts';
+import { getPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { networkScope } from '../contract/network.ts';
+import { copyFetcher, findFetcherPartition, getFetcher, putFetcher, updateAndMoveToEnd } from './fetcher-state.ts';
 import { delayPartitions, onFenced } from './partition-errors.ts';
 import { fetchingFrom, restartReplica, truncateReplica } from './truncation.ts';
+import type { FetcherPartition, FetcherRequest } from '../state/replica-fetcher-state.ts';
 
 type OffsetQuestion = Extract<FetcherRequest, { kind: 'listOffsets' }>;
 const UNKNOWN_OFFSET = -1;

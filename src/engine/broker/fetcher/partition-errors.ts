@@ -1,18 +1,12 @@
 import { compareTexts } from '../../kernel/order.ts';
 import { changed } from '../../kernel/mutable.ts';
-import { copyBroker } from '../broker-state.ts';
+import { copyBroker } from '../state/broker-state.ts';
 import { msToUs } from '../../kernel/units.ts';
-import type { BrokerState } from '../broker-state.ts';
+import type { BrokerState } from '../state/broker-state.ts';
 import type { SessionPartition } from '../../network-client/fetch-session-handler.ts';
-import type { BrokerScope } from '../contract.ts';
-import {
-  copyFetcher,
-  delayPartition,
-  findFetcherPartition,
-  getFetcher,
-  putFetcher,
-  type ReplicaFetcher,
-} from './fetcher-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { copyFetcher, delayPartition, findFetcherPartition, getFetcher, putFetcher } from './fetcher-state.ts';
+import type { ReplicaFetcher } from '../state/replica-fetcher-state.ts';
 
 /** The leader has a newer epoch. If this replica still has the one it asked with, only LeaderAndIsr can help; else it just tries again. */
 export function onFenced(state: BrokerState, owner: string, asked: SessionPartition, delayed: string[]): BrokerState {

@@ -9,12 +9,12 @@ import { ZERO_UUID } from '../../protocol/codec.ts';
 import { LATEST_VERSIONS } from '../../protocol/generated/apis.ts';
 import { fetchRequest } from '../../protocol/generated/fetch-request.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
-import { copyBroker, getPartition, requirePartition, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { networkScope } from '../network.ts';
-import { fetcherOwner } from '../owners.ts';
+import { copyBroker, getPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { networkScope } from '../contract/network.ts';
+import { fetcherOwner } from '../contract/owners.ts';
 import { measureTransfers, shouldFollowerThrottle } from '../quotas/throttling.ts';
-import type { Partition } from '../replication/partition.ts';
+import type { Partition } from '../partition/partition.ts';
 import { askEpochEnds, asksForEpochEnds, onEpochEnds, truncatingWithEpochs } from './epoch-ends.ts';
 import { onFetchResponse } from './fetch-response.ts';
 import {
@@ -30,12 +30,10 @@ import {
   putFetcher,
   updateAndMoveToEnd,
   WORK,
-  type FetcherPartition,
-  type FetcherRequest,
-  type ReplicaFetcher,
 } from './fetcher-state.ts';
 import { onListOffsetsFailed, onListOffsetsResponse } from './out-of-range.ts';
 import { fetchingFrom, truncateReplica } from './truncation.ts';
+import type { FetcherPartition, FetcherRequest, ReplicaFetcher } from '../state/replica-fetcher-state.ts';
 
 const FETCHING: FetcherRequest = { kind: 'fetch' };
 

@@ -1,5 +1,5 @@
-import { getPartition, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { getPartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { allFetchers } from './fetcher-state.ts';
 import { addToFetcher, removeFromFetchers, settleFetchers } from './replica-fetcher.ts';
 

@@ -3,13 +3,13 @@ import type { Offset } from '../../kernel/units.ts';
 import type { EpochEnd } from '../../log/epoch-cache.ts';
 import { endOffsetForEpoch, latestLeaderEpoch } from '../../log/log-state.ts';
 import { truncateFully, truncateTo } from '../../log/truncate.ts';
-import { putPartition, requirePartition, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { putPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { writeRecoveryPoints } from '../logs/checkpoints.ts';
 import { armFileDeletion } from '../logs/file-deletion.ts';
 import { abortCleaning, truncateCleanerCheckpoint } from '../logs/log-cleaner.ts';
-import { copyPartition, onReplica, type Partition } from '../replication/partition.ts';
-import type { FetcherPartition } from './fetcher-state.ts';
+import { copyPartition, onReplica, type Partition } from '../partition/partition.ts';
+import type { FetcherPartition } from '../state/replica-fetcher-state.ts';
 
 export type TruncationReason = 'divergingEpoch' | 'highWatermark' | 'outOfRange';
 

@@ -11,14 +11,14 @@ import {
   type OffsetDeleteResponseOffsetDeleteResponseTopic,
 } from '../../protocol/generated/offset-delete-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { partitionKey, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { partitionKey, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { findPartition } from '../metadata/metadata-cache.ts';
-import { membersOf, NO_ASSIGNMENT, protocolMetadata, type Group } from './group.ts';
+import { membersOf, NO_ASSIGNMENT, protocolMetadata, type Group } from '../groups/group.ts';
 import { changeGroup, findGroup, groupError, transitionTo } from './group-work.ts';
-import { consumerGroupState } from './modern/consumer-group.ts';
-import { findConsumerGroup } from './modern/consumer-group-work.ts';
-import { deleteConsumerGroup } from './modern/delete-consumer-group.ts';
+import { consumerGroupState } from '../groups/consumer-group.ts';
+import { findConsumerGroup } from './consumer-group-work.ts';
+import { deleteConsumerGroup } from './delete-consumer-group.ts';
 import { forgetPartitions, removeOffsets } from './offset-removal.ts';
 import { isConsumerGroup } from './subscriptions.ts';
 

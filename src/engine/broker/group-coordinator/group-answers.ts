@@ -1,7 +1,7 @@
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import { joinGroupResponse } from '../../protocol/generated/join-group-response.ts';
 import { syncGroupResponse } from '../../protocol/generated/sync-group-response.ts';
-import type { BrokerScope } from '../contract.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import {
   membersOf,
   NO_ASSIGNMENT,
@@ -10,7 +10,7 @@ import {
   type Group,
   type GroupMember,
   type ParkedRequest,
-} from './group.ts';
+} from '../groups/group.ts';
 import type { GroupWork } from './group-work.ts';
 
 const NO_GENERATION = -1;

@@ -1,16 +1,15 @@
 import { unreachable } from '../../kernel/assert.ts';
 import { mapEntries, mapHas, mapValues } from '../../kernel/persistent-map.ts';
 import { msToUs, type PartitionId } from '../../kernel/units.ts';
-import type { ApiName } from '../../protocol/generated/apis.ts';
 import type { RequestFrame } from '../../protocol/wire.ts';
-import { copyBroker, type BrokerState } from '../broker-state.ts';
-import type { BrokerRequest, BrokerScope } from '../contract.ts';
-import type { CoordinatorAppendResult } from '../coordinators/inbox.ts';
-import { storedBatches, type CoordinatorPartition } from '../coordinators/partition-loading.ts';
-import { GROUP_COORDINATOR } from '../owners.ts';
+import { copyBroker, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerRequest, BrokerScope } from '../contract/contract.ts';
+import type { CoordinatorAppendResult, CoordinatorPartition } from '../state/inbox.ts';
+import { storedBatches } from '../coordinators/partition-loading.ts';
+import { GROUP_COORDINATOR } from '../contract/owners.ts';
 import { onDeleteGroups, onDescribeGroups, onListGroups, onOffsetDelete } from './group-admin.ts';
 import { refuseParked } from './group-answers.ts';
-import { membersOf, type Group } from './group.ts';
+import { membersOf, type Group } from '../groups/group.ts';
 import {
   cancelGroupTimer,
   changeGroup,
@@ -21,13 +20,13 @@ import {
   transitionTo,
   type GroupWork,
 } from './group-work.ts';
-import type { GroupWrite } from './group-writes.ts';
+import type { GroupWrite } from '../state/group-writes.ts';
 import { onHeartbeat } from './heartbeat.ts';
-import { onConsumerGroupDescribe } from './modern/consumer-group-admin.ts';
-import { onConsumerGroupHeartbeat } from './modern/consumer-group-heartbeat.ts';
-import { onConsumerGroupWritten } from './modern/consumer-group-work.ts';
-import { onConsumerTimer } from './modern/leave-consumer-group.ts';
-import { loadConsumerGroups, readConsumerGroups, unloadConsumerGroups } from './modern/load-consumer-groups.ts';
+import { onConsumerGroupDescribe } from './consumer-group-admin.ts';
+import { onConsumerGroupHeartbeat } from './consumer-group-heartbeat.ts';
+import { onConsumerGroupWritten } from './consumer-group-work.ts';
+import { onConsumerTimer } from './leave-consumer-group.ts';
+import { loadConsumerGroups, readConsumerGroups, unloadConsumerGroups } from './load-consumer-groups.ts';
 import { onJoinGroup } from './join-group.ts';
 import { onLeaveGroup, onSessionTimer } from './leave-group.ts';
 import { readGroups } from './load-groups.ts';
@@ -39,28 +38,12 @@ import { onStaticMemberStored } from './static-members.ts';
 import { storeGroupError } from './store-group.ts';
 import { onAssignmentStored, onSyncGroup } from './sync-group.ts';
 import { onTxnOffsetCommit } from './txn-offset-commit.ts';
+import { type ApiOf, API_HANDLERS } from '../../protocol/api-handlers.ts';
 
-/** What the group coordinator serves. */
-export const GROUP_APIS = [
-  'JoinGroup',
-  'SyncGroup',
-  'Heartbeat',
-  'LeaveGroup',
-  'OffsetCommit',
-  'OffsetFetch',
-  'OffsetDelete',
-  'TxnOffsetCommit',
-  'ListGroups',
-  'DescribeGroups',
-  'DeleteGroups',
-  'ConsumerGroupHeartbeat',
-  'ConsumerGroupDescribe',
-] as const satisfies readonly ApiName[];
-
-type GroupRequest = Extract<RequestFrame, { readonly api: (typeof GROUP_APIS)[number] }>;
+type GroupRequest = Extract<RequestFrame, { readonly api: ApiOf<'groupCoordinator'> }>;
 
 export function isGroupRequest(frame: RequestFrame): frame is GroupRequest {
-  return (GROUP_APIS as readonly ApiName[]).includes(frame.api);
+  return API_HANDLERS[frame.api] === 'groupCoordinator';
 }
 
 export function onGroupRequest(

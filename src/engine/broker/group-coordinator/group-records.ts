@@ -15,7 +15,7 @@ import {
   putMember,
   type CommittedOffset,
   type Group,
-} from './group.ts';
+} from '../groups/group.ts';
 import { subscribedTopics } from './subscriptions.ts';
 
 /** Versions that Kafka 3.9 writes: the key's tells offsets (0, 1) and groups (2) apart. */

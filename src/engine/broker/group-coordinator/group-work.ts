@@ -3,15 +3,15 @@ import type { Mutable } from '../../kernel/mutable.ts';
 import { mapDelete, mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import { msToUs } from '../../kernel/units.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import { copyBroker, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { GROUP_METADATA_TOPIC, partitionFor } from '../coordinators/internal-topics.ts';
+import { copyBroker, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.ts';
 import { coordinatorError } from '../coordinators/partition-loading.ts';
-import { GROUP_COORDINATOR } from '../owners.ts';
-import { GROUP_CHART } from './charts.ts';
-import { copyGroup, type CommittedOffset, type Group } from './group.ts';
-import type { OffsetWrite } from './group-writes.ts';
-import type { GroupTrace } from './trace.ts';
+import { GROUP_COORDINATOR } from '../contract/owners.ts';
+import { GROUP_CHART } from '../groups/charts.ts';
+import { copyGroup, type CommittedOffset, type Group } from '../groups/group.ts';
+import type { OffsetWrite } from '../state/group-writes.ts';
+import type { GroupTrace } from '../groups/trace.ts';
 
 /** One operation on one group: the group as it becomes, and the broker around it. */
 export interface GroupWork {

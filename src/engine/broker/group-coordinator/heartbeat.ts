@@ -1,9 +1,9 @@
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { HeartbeatRequest } from '../../protocol/generated/heartbeat-request.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { findMember } from './group.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { findMember } from '../groups/group.ts';
 import { findGroup, groupError, setGroupTimer } from './group-work.ts';
 import { generationError } from './member-checks.ts';
 

@@ -2,9 +2,9 @@ import { assert } from '../../kernel/assert.ts';
 import { mapGet, mapHas, mapSet } from '../../kernel/persistent-map.ts';
 import { randomUuid } from '../../kernel/random.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { GROUP_METADATA_TOPIC, partitionFor } from '../coordinators/internal-topics.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.ts';
 import { acceptJoin, refuseJoin } from './group-answers.ts';
 import {
   findMember,
@@ -16,34 +16,19 @@ import {
   type GroupMember,
   type MemberProtocol,
   type ParkedRequest,
-} from './group.ts';
+} from '../groups/group.ts';
 import { changeGroup, findGroup, groupError, setGroupTimer, traceGroup, type GroupWork } from './group-work.ts';
-import { memberError } from './member-checks.ts';
-import { findConsumerGroup } from './modern/consumer-group-work.ts';
+import { memberError, type Join } from './member-checks.ts';
+import { findConsumerGroup } from './consumer-group-work.ts';
 import { maybePrepareRebalance, tryCompleteJoin } from './rebalance.ts';
 import { replaceStaticMember } from './static-members.ts';
-import type { RebalanceReason } from './trace.ts';
+import type { RebalanceReason } from '../groups/trace.ts';
 
 export const UNKNOWN_MEMBER = '';
 /** KIP-394. */
 const FIRST_VERSION_WITH_KNOWN_IDS = 4;
 /** A new member cannot be heard while its JoinGroup waits; after this long it has to ask again (NewMemberJoinTimeoutMs). */
 const NEW_MEMBER_JOIN_TIMEOUT_MS = 5 * 60 * 1000;
-
-/** A JoinGroup as the coordinator looks at it. */
-export interface Join {
-  readonly request: ParkedRequest;
-  readonly memberId: string;
-  readonly groupInstanceId: string | null;
-  readonly clientId: string;
-  readonly clientHost: string;
-  readonly rebalanceTimeoutMs: number;
-  readonly sessionTimeoutMs: number;
-  readonly protocolType: string;
-  readonly protocols: readonly MemberProtocol[];
-  /** Why it joins, in its own words (KIP-800). */
-  readonly reason: string | null;
-}
 
 /** What ConsumerCoordinator says when it joins once more. */
 const HAS_REVOKED = 'need to revoke partitions and re-join';

@@ -18,9 +18,9 @@ import {
   readRecords,
   type BatchRecord,
 } from '../../protocol/record-batch.ts';
-import { partitionKey } from '../broker-state.ts';
+import { partitionKey } from '../state/broker-state.ts';
 import { readGroupRecord, readOffsetRecord, readRecordKey } from './group-records.ts';
-import { copyGroup, newGroup, type Group, type StoredOffset } from './group.ts';
+import { copyGroup, newGroup, type Group, type StoredOffset } from '../groups/group.ts';
 
 /** What the records of a partition come to, as far as they have been read. */
 interface Loaded {

@@ -1,6 +1,6 @@
 import { mapGet, mapHas } from '../../kernel/persistent-map.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import type { Group } from './group.ts';
+import type { Group, ParkedRequest, MemberProtocol } from '../groups/group.ts';
 
 /** Who a request says it comes from. */
 export interface MemberIdentity {
@@ -24,4 +24,19 @@ export function generationError(
   from: MemberIdentity & { readonly generationId: number },
 ): ErrorName | null {
   return memberError(group, from) ?? (from.generationId === group.generationId ? null : 'ILLEGAL_GENERATION');
+}
+
+/** A JoinGroup as the coordinator looks at it. */
+export interface Join {
+  readonly request: ParkedRequest;
+  readonly memberId: string;
+  readonly groupInstanceId: string | null;
+  readonly clientId: string;
+  readonly clientHost: string;
+  readonly rebalanceTimeoutMs: number;
+  readonly sessionTimeoutMs: number;
+  readonly protocolType: string;
+  readonly protocols: readonly MemberProtocol[];
+  /** Why it joins, in its own words (KIP-800). */
+  readonly reason: string | null;
 }

@@ -7,9 +7,9 @@ import {
   type OffsetFetchResponseOffsetFetchResponsePartitions,
 } from '../../protocol/generated/offset-fetch-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { partitionKey, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import type { Group } from './group.ts';
+import { partitionKey, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import type { Group } from '../groups/group.ts';
 import { findGroup, groupError } from './group-work.ts';
 
 const FIRST_VERSION_WITH_MANY_GROUPS = 8;

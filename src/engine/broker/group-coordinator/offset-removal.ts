@@ -1,14 +1,14 @@
 import { mapDelete, mapEntries, mapHas, mapKeys, mapSet, mapValues } from '../../kernel/persistent-map.ts';
 import type { EpochMs, PartitionId } from '../../kernel/units.ts';
-import { partitionKey, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { partitionKey, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { groupRecordKey, offsetRecordKey } from './group-records.ts';
-import { hasOffsets, type Group, type StoredOffset } from './group.ts';
+import { hasOffsets, type Group, type StoredOffset } from '../groups/group.ts';
 import { changeGroup, findGroup, traceGroup, transitionTo, type GroupWork } from './group-work.ts';
-import { findConsumerGroup } from './modern/consumer-group-work.ts';
+import { findConsumerGroup } from './consumer-group-work.ts';
 import { appendTombstones } from './store-group.ts';
 import { isConsumerGroup } from './subscriptions.ts';
-import type { GroupTrace } from './trace.ts';
+import type { GroupTrace } from '../groups/trace.ts';
 
 type RemovalReason = Extract<GroupTrace, { type: 'OffsetsRemoved' }>['reason'];
 

@@ -9,7 +9,7 @@ import {
 } from '../../protocol/generated/update-metadata-request.ts';
 import { recordCount } from '../../protocol/record-batch.ts';
 import { batchesBetween } from '../../log/read.ts';
-import { requirePartition } from '../broker-state.ts';
+import { requirePartition } from '../state/broker-state.ts';
 import { tellCoordinatorPartition } from '../coordinators/test-coordinators.ts';
 import { CONTROLLER_EPOCH, request, runInStep, TOPIC_ID, type TestBroker } from '../test-support.ts';
 import {

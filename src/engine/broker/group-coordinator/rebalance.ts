@@ -1,6 +1,6 @@
 import { canStep } from '../../kernel/chart.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import { GROUP_CHART } from './charts.ts';
+import { GROUP_CHART } from '../groups/charts.ts';
 import { acceptJoin, answerSync, refuseSync } from './group-answers.ts';
 import {
   findMember,
@@ -12,11 +12,11 @@ import {
   removeMembers,
   selectProtocol,
   type GroupMember,
-} from './group.ts';
+} from '../groups/group.ts';
 import { cancelGroupTimer, setGroupTimer, traceGroup, transitionTo, type GroupWork } from './group-work.ts';
 import { storeGroup } from './store-group.ts';
 import { subscribedTopics } from './subscriptions.ts';
-import type { RebalanceReason } from './trace.ts';
+import type { RebalanceReason } from '../groups/trace.ts';
 
 /** Why, and because of whom. */
 export interface RebalanceCause {

@@ -3,12 +3,12 @@ import type { Mutable } from '../../kernel/mutable.ts';
 import { mapDelete } from '../../kernel/persistent-map.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import { acceptJoin, refuseJoin, refuseParked } from './group-answers.ts';
-import { findMember, membersOf, putMember, selectProtocol, type Group, type GroupMember } from './group.ts';
+import { findMember, membersOf, putMember, selectProtocol, type Group, type GroupMember } from '../groups/group.ts';
 import { cancelGroupTimer, setGroupTimer, type GroupWork } from './group-work.ts';
-import type { ReplacedMember } from './group-writes.ts';
-import type { Join } from './join-group.ts';
+import type { ReplacedMember } from '../state/group-writes.ts';
 import { maybePrepareRebalance, prepareRebalance } from './rebalance.ts';
 import { storeGroup } from './store-group.ts';
+import type { Join } from './member-checks.ts';
 
 /** KIP-814: the answer tells a leader that it need not assign. */
 const FIRST_VERSION_WITH_SKIPPING = 9;

@@ -2,10 +2,10 @@ import type { ErrorName } from '../../protocol/errors.ts';
 import { buildBatch, type BatchFields, type RecordToWrite } from '../../protocol/record-batch.ts';
 import { toldOfAppend } from '../coordinators/append-error.ts';
 import { appendAsCoordinator, appendWithoutAcks } from '../coordinators/coordinator-log.ts';
-import { GROUP_METADATA_TOPIC } from '../coordinators/internal-topics.ts';
+import { GROUP_METADATA_TOPIC } from '../metadata/internal-topics.ts';
 import { groupRecord } from './group-records.ts';
 import type { GroupWork } from './group-work.ts';
-import type { Assignment, GroupWrite } from './group-writes.ts';
+import type { Assignment, GroupWrite } from '../state/group-writes.ts';
 
 /** GroupMetadataManager.storeGroup: the group as it stands is written; `write` comes back when that is committed, or is not going to be. */
 export function storeGroup(work: GroupWork, assignment: readonly Assignment[], write: GroupWrite): void {

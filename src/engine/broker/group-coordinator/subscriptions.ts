@@ -1,9 +1,9 @@
 import { DecodeError, type MessageCodec } from '../../protocol/codec.ts';
 import { consumerProtocolAssignmentCodec } from '../../protocol/generated/consumer-protocol-assignment.ts';
 import { consumerProtocolSubscriptionCodec } from '../../protocol/generated/consumer-protocol-subscription.ts';
-import { partitionKey } from '../broker-state.ts';
+import { partitionKey } from '../state/broker-state.ts';
 import { decodeStored } from '../coordinators/stored-record.ts';
-import { membersOf, protocolMetadata, type Group } from './group.ts';
+import { membersOf, protocolMetadata, type Group } from '../groups/group.ts';
 
 /** The protocol type of consumers (ConsumerProtocol.PROTOCOL_TYPE): the coordinator looks into their metadata, of others it knows nothing. */
 const CONSUMER = 'consumer';

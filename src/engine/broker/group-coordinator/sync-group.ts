@@ -2,10 +2,10 @@ import { assert } from '../../kernel/assert.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { SyncGroupRequest } from '../../protocol/generated/sync-group-request.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { answerSync, refuseSync } from './group-answers.ts';
-import { findMember, membersOf, NO_ASSIGNMENT, putMember, type Group, type ParkedRequest } from './group.ts';
+import { findMember, membersOf, NO_ASSIGNMENT, putMember, type Group, type ParkedRequest } from '../groups/group.ts';
 import {
   changeGroup,
   findGroup,
@@ -15,7 +15,7 @@ import {
   transitionTo,
   type GroupWork,
 } from './group-work.ts';
-import type { Assignment, GroupWrite } from './group-writes.ts';
+import type { Assignment, GroupWrite } from '../state/group-writes.ts';
 import { generationError } from './member-checks.ts';
 import { maybePrepareRebalance, notePendingSync, propagateAssignment, propagateError } from './rebalance.ts';
 import { storeGroup, storeGroupError } from './store-group.ts';

@@ -10,12 +10,12 @@ import { joinGroupRequest, type JoinGroupRequest } from '../../protocol/generate
 import { offsetCommitRequest } from '../../protocol/generated/offset-commit-request.ts';
 import { offsetFetchRequest } from '../../protocol/generated/offset-fetch-request.ts';
 import { syncGroupRequest, type SyncGroupRequest } from '../../protocol/generated/sync-group-request.ts';
-import type { BrokerEffect } from '../contract.ts';
 import { encodeStored } from '../coordinators/stored-record.ts';
 import { tellCoordinatorPartition } from '../coordinators/test-coordinators.ts';
 import { advance, newTestBroker, request, responseTo, tellMetadata, type TestBroker } from '../test-support.ts';
-import type { Group } from './group.ts';
+import type { Group } from '../groups/group.ts';
 import { findGroup } from './group-work.ts';
+import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
 
 export const GROUPS = '__consumer_offsets';
 export const BILLING = 'billing';
@@ -76,7 +76,7 @@ export class Calls {
   }
 
   /** Answers among these effects go to their calls; two answers to one request are a bug. */
-  settle(effects: readonly BrokerEffect[]): void {
+  settle(effects: readonly AdapterEffect[]): void {
     for (const call of this.open) {
       const answers = effects.filter((effect) => effect.type === 'respond' && effect.requestId === call.id);
       if (answers.length > 1 || (answers.length === 1 && call.answer !== null))

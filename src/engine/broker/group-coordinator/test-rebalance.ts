@@ -1,7 +1,7 @@
 import { joinGroupRequest } from '../../protocol/generated/join-group-request.ts';
 import { syncGroupRequest } from '../../protocol/generated/sync-group-request.ts';
 import { advance, request, type TestBroker } from '../test-support.ts';
-import { membersOf } from './group.ts';
+import { membersOf } from '../groups/group.ts';
 import { BILLING, newCoordinator, subscription, theGroup } from './test-groups.ts';
 
 /** Before it a member need not ask twice. */

@@ -1,12 +1,12 @@
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { GROUP_METADATA_TOPIC, partitionFor } from '../coordinators/internal-topics.ts';
-import { newGroup, type CommittedOffset, type Group } from './group.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.ts';
+import { newGroup, type CommittedOffset, type Group } from '../groups/group.ts';
 import { changeGroup, findGroup, groupError } from './group-work.ts';
 import { generationError } from './member-checks.ts';
-import { findConsumerGroup } from './modern/consumer-group-work.ts';
+import { findConsumerGroup } from './consumer-group-work.ts';
 import { answerCommit, epochError, judgePartitions, storeOffsets, type Commit } from './offset-commit.ts';
 
 /** TxnOffsetCommit (GroupCoordinator.handleTxnCommitOffsets): offsets that count with the transaction they belong to. */

@@ -1,10 +1,10 @@
 import { mapDelete, mapGet, mapSet, mapValues } from '../../kernel/persistent-map.ts';
 import type { PartitionId } from '../../kernel/units.ts';
 import type { EndTxnResult } from '../../protocol/control-batch.ts';
-import { partitionKey, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { partitionKey, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { changeGroup, traceCommit, type GroupWork } from './group-work.ts';
-import type { OffsetWrite } from './group-writes.ts';
+import type { OffsetWrite } from '../state/group-writes.ts';
 
 /** Offsets of a transaction stand in the log; they count when its marker does (GroupMetadata.onTxnOffsetCommitAppend). */
 export function noteTxnOffsets({ group }: GroupWork, write: OffsetWrite, appendedBatchOffset: number): void {

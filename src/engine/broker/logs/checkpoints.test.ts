@@ -3,7 +3,6 @@ import { emptyMap } from '../../kernel/persistent-map.ts';
 import { describe, expect, test } from 'vitest';
 import { utf8Decode, utf8Encode } from '../../kernel/bytes.ts';
 import { appendToFile, emptyTree, fileExists, readFile, type FileTree } from '../../kernel/files.ts';
-import type { BrokerEffect } from '../contract.ts';
 import {
   advance,
   followerFetch,
@@ -15,8 +14,9 @@ import {
   type TestBroker,
 } from '../test-support.ts';
 import { newTestDisk } from '../../log/test-support.ts';
-import { resolveLogDirs } from './log-dirs.ts';
+import { resolveLogDirs } from '../contract/log-dirs.ts';
 import { loadLogs } from './log-manager.ts';
+import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
 
 function text(files: FileTree, path: string): string | null {
   const bytes = readFile(files, path);
@@ -24,12 +24,12 @@ function text(files: FileTree, path: string): string | null {
 }
 
 /** A leader of orders-0 with follower 2, and the files that its steps have written. */
-function leaderWithFiles(): { broker: TestBroker; files: FileTree; note: (effects: readonly BrokerEffect[]) => void } {
+function leaderWithFiles(): { broker: TestBroker; files: FileTree; note: (effects: readonly AdapterEffect[]) => void } {
   const broker = newTestBroker(1);
   const disk = {
     broker,
     files: emptyTree(),
-    note: (effects: readonly BrokerEffect[]): void => void (disk.files = writtenFiles(disk.files, effects)),
+    note: (effects: readonly AdapterEffect[]): void => void (disk.files = writtenFiles(disk.files, effects)),
   };
   makeLeader(broker, [1, 2]);
   disk.note(broker.effects);

@@ -8,9 +8,9 @@ import {
   REPLICATION_OFFSET_CHECKPOINT,
 } from '../../log/file-names.ts';
 import { logName, type LogState } from '../../log/log-state.ts';
-import { copyBroker, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { prefixOfLog } from './log-dirs.ts';
+import { copyBroker, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { prefixOfLog } from '../contract/log-dirs.ts';
 
 /** Every log of the broker, those of no hosted replica included, by `topic-partition`. */
 export function allLogs(state: BrokerState): readonly LogState[] {

@@ -1,12 +1,12 @@
-import { copyPartition } from '../replication/partition.ts';
+import { copyPartition } from '../partition/partition.ts';
 import { changed } from '../../kernel/mutable.ts';
 import { mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import { US_PER_MS } from '../../kernel/units.ts';
 import { logName, type LogState } from '../../log/log-state.ts';
 import { deleteDueFiles, nextDeletionMs } from '../../log/retire.ts';
-import { copyBroker, getPartition, putPartition, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { LOG_MANAGER } from '../owners.ts';
+import { copyBroker, getPartition, putPartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { LOG_MANAGER } from '../contract/owners.ts';
 
 const TIMER_PREFIX = 'delete-files:';
 

@@ -4,8 +4,7 @@ import { mapFrom, mapGet } from '../../kernel/persistent-map.ts';
 import { bytesAt } from '../../log/batch-list.ts';
 import { logSizeBytes, segmentList } from '../../log/log-state.ts';
 import { buildBatch } from '../../protocol/record-batch.ts';
-import { putPartition } from '../broker-state.ts';
-import type { BrokerEffect } from '../contract.ts';
+import { putPartition } from '../state/broker-state.ts';
 import { truncateReplica } from '../fetcher/truncation.ts';
 import {
   advance,
@@ -18,6 +17,7 @@ import {
   TOPIC,
   type TestBroker,
 } from '../test-support.ts';
+import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
 
 const CONFIGS = { 'cleanup.policy': 'compact', 'segment.bytes': '200', 'min.cleanable.dirty.ratio': '0.01' };
 
@@ -39,7 +39,7 @@ function put(broker: TestBroker, key: string, value: string): void {
 }
 
 /** Answers flushes of the cleaner until it asks for none. */
-function flushed(broker: TestBroker, effects: readonly BrokerEffect[]): readonly BrokerEffect[] {
+function flushed(broker: TestBroker, effects: readonly AdapterEffect[]): readonly AdapterEffect[] {
   const all = [...effects];
   for (let i = 0; i < all.length; i++) {
     const effect = all[i];
@@ -55,7 +55,7 @@ const traced = (broker: TestBroker, type: string): number =>
   broker.traces.filter((event) => event.type === type).length;
 
 /** The last text written as `cleaner-offset-checkpoint`. */
-function checkpoint(effects: readonly BrokerEffect[]): string | null {
+function checkpoint(effects: readonly AdapterEffect[]): string | null {
   let text: string | null = null;
   for (const effect of effects)
     if (effect.type === 'replace' && effect.path === 'cleaner-offset-checkpoint.tmp') text = utf8Decode(effect.bytes);
@@ -121,7 +121,7 @@ describe('the cleaner thread', () => {
     expect(broker.state.cleaner.ongoing).not.toBeNull();
     const scope = {
       context: { nowUs: broker.nowUs, nowMs: 0, draw: () => 0, allocate: (size: number) => new Uint8Array(size) },
-      effects: [] as BrokerEffect[],
+      effects: [] as AdapterEffect[],
     };
     const cut = truncateReplica(
       broker.state,
@@ -186,7 +186,7 @@ describe('DeleteRecords', () => {
       'admin',
     );
   }
-  const answers = (effects: readonly BrokerEffect[]): readonly (readonly number[])[] =>
+  const answers = (effects: readonly AdapterEffect[]): readonly (readonly number[])[] =>
     effects.flatMap((effect) =>
       effect.type === 'respond' && effect.api === 'DeleteRecords'
         ? effect.body.topics.flatMap((topic) => topic.partitions.map((one) => [one.errorCode, one.lowWatermark]))

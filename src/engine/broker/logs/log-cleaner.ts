@@ -14,12 +14,12 @@ import {
 import { NO_TRANSACTIONS_UNDER_WAY } from '../../log/cleaner/cleaned-transactions.ts';
 import { CLEANER_OFFSET_CHECKPOINT } from '../../log/file-names.ts';
 import { logName, type LogState } from '../../log/log-state.ts';
-import { copyBroker, getPartition, putPartition, requirePartition, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { LOG_CLEANER } from '../owners.ts';
-import { onReplica, withLog, type Partition } from '../replication/partition.ts';
+import { copyBroker, getPartition, putPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { LOG_CLEANER } from '../contract/owners.ts';
+import { onReplica, withLog, type Partition } from '../partition/partition.ts';
 import { allLogs, writeCheckpoints } from './checkpoints.ts';
-import type { LogCleanerState, OngoingCleaning } from './cleaner-state.ts';
+import type { LogCleanerState, OngoingCleaning } from '../state/cleaner-state.ts';
 import { armFileDeletion } from './file-deletion.ts';
 import { retainLog } from './retain-log.ts';
 

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { emptyTree, listPaths, type FileTree } from '../../kernel/files.ts';
 import { stopReplicaRequest } from '../../protocol/generated/stop-replica-request.ts';
-import type { BrokerEffect } from '../contract.ts';
 import {
   advance,
   CONTROLLER_EPOCH,
@@ -13,6 +12,7 @@ import {
   writtenFiles,
   type TestBroker,
 } from '../test-support.ts';
+import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
 
 const DELAY_MS = 60_000;
 const FOLDER = /^orders-0\.[0-9a-f]{32}-delete$/;
@@ -27,7 +27,7 @@ class Site {
     this.note(this.broker.effects);
   }
 
-  note(effects: readonly BrokerEffect[]): void {
+  note(effects: readonly AdapterEffect[]): void {
     this.files = writtenFiles(this.files, effects);
   }
 

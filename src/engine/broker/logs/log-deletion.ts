@@ -1,16 +1,10 @@
 import { changed } from '../../kernel/mutable.ts';
-import { msToUs, type EpochMs } from '../../kernel/units.ts';
+import { msToUs } from '../../kernel/units.ts';
 import { retireLog } from '../../log/close.ts';
 import type { LogState } from '../../log/log-state.ts';
-import { copyBroker, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { LOG_MANAGER } from '../owners.ts';
-
-/** A folder that was renamed to `…-delete` and goes for good after `log.segment.delete.delay.ms`. */
-export interface LogToDelete {
-  readonly dir: string;
-  readonly dueMs: EpochMs;
-}
+import { copyBroker, type BrokerState, type LogToDelete } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { LOG_MANAGER } from '../contract/owners.ts';
 
 /** KafkaScheduler's task that deletes them. */
 export const DELETE_LOGS = 'kafka-delete-logs';

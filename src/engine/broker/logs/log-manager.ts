@@ -1,4 +1,4 @@
-import { copyPartition } from '../replication/partition.ts';
+import { copyPartition } from '../partition/partition.ts';
 import { changed } from '../../kernel/mutable.ts';
 import type { DiskError } from '../../kernel/system.ts';
 import { listPaths, type FileTree } from '../../kernel/files.ts';
@@ -23,11 +23,11 @@ import type { LogScope } from '../../log/log-scope.ts';
 import { logName, segmentList, updateHighWatermark, type LogState } from '../../log/log-state.ts';
 import type { Segment } from '../../log/segment.ts';
 import { readWhole } from '../../log/start-reads.ts';
-import { copyBroker, getPartition, putPartition, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { copyBroker, getPartition, putPartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { topicOverrides, type TopicConfigs } from '../metadata/topic-configs.ts';
 import { allLogs } from './checkpoints.ts';
-import { nextLogDir, type LogDir, type LogDirs } from './log-dirs.ts';
+import { nextLogDir, type LogDir, type LogDirs } from '../contract/log-dirs.ts';
 
 export interface LoadedLog {
   readonly log: LogState;

@@ -1,8 +1,8 @@
 import type { BrokerId } from '../../kernel/units.ts';
 import type { LogState } from '../../log/log-state.ts';
 import { deleteOldSegments } from '../../log/retention.ts';
-import type { BrokerScope } from '../contract.ts';
-import { onReplica, type Partition } from '../replication/partition.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { onReplica, type Partition } from '../partition/partition.ts';
 import { armFileDeletion } from './file-deletion.ts';
 
 /** Deletes the segments of a replica's log that are below its start, too many or too old, and tells which. */

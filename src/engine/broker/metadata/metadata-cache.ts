@@ -1,21 +1,9 @@
 import { arrayForEach, arrayGet, arraySet, emptyArray, type PersistentArray } from '../../kernel/persistent-array.ts';
 import { emptyMap, mapDelete, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
-import type {
-  BrokerId,
-  ControllerEpoch,
-  HostName,
-  LeaderEpoch,
-  PartitionEpoch,
-  PartitionId,
-  Uuid,
-} from '../../kernel/units.ts';
+import type { BrokerId, PartitionId, Uuid } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
-import type {
-  UpdateMetadataRequest,
-  UpdateMetadataRequestUpdateMetadataBroker,
-  UpdateMetadataRequestUpdateMetadataPartitionState,
-} from '../../protocol/generated/update-metadata-request.ts';
+import type { LiveBroker, PartitionMetadata, ClusterChange } from '../../metadata/metadata-delta.ts';
 
 /**
  * ZkMetadataCache: what this broker believes about the cluster, as the controller last told it by UpdateMetadata. It can lag the truth.
@@ -38,104 +26,55 @@ export interface TopicMetadata {
   readonly partitionCount: number;
 }
 
-export interface PartitionMetadata {
-  readonly partition: PartitionId;
-  readonly controllerEpoch: ControllerEpoch;
-  /** -1: none. */
-  readonly leader: BrokerId;
-  readonly leaderEpoch: LeaderEpoch;
-  readonly isr: readonly BrokerId[];
-  readonly partitionEpoch: PartitionEpoch;
-  readonly replicas: readonly BrokerId[];
-  readonly offlineReplicas: readonly BrokerId[];
-}
-
-export interface LiveBroker {
-  readonly brokerId: BrokerId;
-  readonly host: HostName;
-  readonly port: number;
-  readonly rack: string | null;
-}
-
-/** LeaderAndIsr.LeaderDuringDelete: the topic of this partition is being deleted. */
-const LEADER_DURING_DELETE = -2;
-
 export function emptyMetadataCache(): MetadataCache {
   return { topics: emptyMap(), topicNames: emptyMap(), brokers: [], controllerId: -1 };
 }
 
-/** Takes an UpdateMetadata in: brokers and controller as a whole, partitions one by one (ZkMetadataCache.updateMetadata). */
-export function updateMetadata(cache: MetadataCache, request: UpdateMetadataRequest): MetadataCache {
+/** Returns the cache after a change. Brokers and controller are replaced, and partitions are updated one by one. */
+export function updateMetadata(cache: MetadataCache, change: ClusterChange): MetadataCache {
   let { topics, topicNames } = cache;
-  for (const state of request.topicStates) {
-    const known = mapGet(topics, state.topicName);
-    let topic: TopicMetadata = { ...(known ?? newTopic(state.topicName)), topicId: state.topicId };
-    for (const partition of state.partitionStates) topic = withPartition(topic, partition);
-    if (known !== undefined && known.topicId !== topic.topicId) topicNames = mapDelete(topicNames, known.topicId);
-    if (topic.partitionCount === 0 && state.partitionStates.length > 0) {
-      topics = mapDelete(topics, state.topicName);
-      topicNames = mapDelete(topicNames, topic.topicId);
+  for (const { topic: name, topicId, partitions } of change.topics) {
+    const known = mapGet(topics, name);
+    let topic: TopicMetadata = { ...(known ?? newTopic(name)), topicId };
+    for (const { partition, metadata } of partitions) topic = withPartition(topic, partition, metadata);
+    if (known !== undefined && known.topicId !== topicId) topicNames = mapDelete(topicNames, known.topicId);
+    if (topic.partitionCount === 0 && partitions.length > 0) {
+      topics = mapDelete(topics, name);
+      topicNames = mapDelete(topicNames, topicId);
       continue;
     }
-    topics = mapSet(topics, state.topicName, topic);
-    if (topic.topicId !== ZERO_UUID) topicNames = mapSet(topicNames, topic.topicId, state.topicName);
+    topics = mapSet(topics, name, topic);
+    if (topicId !== ZERO_UUID) topicNames = mapSet(topicNames, topicId, name);
   }
-  const brokers = request.liveBrokers.map(liveBroker).sort((a, b) => a.brokerId - b.brokerId);
-  return { topics, topicNames, brokers, controllerId: request.controllerId < 0 ? -1 : request.controllerId };
+  const brokers = change.brokers.slice().sort((a, b) => a.brokerId - b.brokerId);
+  return { topics, topicNames, brokers, controllerId: change.controllerId };
 }
 
-/** Known partitions that the controller is deleting from now on (ZkMetadataCache.updateMetadata returns them). */
+/** Returns the cached partitions that the change deletes. */
 export function deletedPartitions(
   cache: MetadataCache,
-  request: UpdateMetadataRequest,
+  change: ClusterChange,
 ): readonly { readonly topic: string; readonly partition: PartitionId }[] {
-  const deleted: { readonly topic: string; readonly partition: PartitionId }[] = [];
-  for (const { topicName: topic, partitionStates } of request.topicStates) {
-    for (const { leader, partitionIndex: partition } of partitionStates)
-      if (leader === LEADER_DURING_DELETE && findPartition(cache, topic, partition) !== null)
-        deleted.push({ topic, partition });
-  }
-  return deleted;
+  return change.topics.flatMap(({ topic, partitions }) =>
+    partitions.flatMap(({ partition, metadata }) =>
+      metadata === null && findPartition(cache, topic, partition) !== null ? [{ topic, partition }] : [],
+    ),
+  );
 }
 
 function newTopic(topic: string): TopicMetadata {
   return { topic, topicId: ZERO_UUID, partitions: emptyArray(), partitionCount: 0 };
 }
 
-function withPartition(topic: TopicMetadata, state: UpdateMetadataRequestUpdateMetadataPartitionState): TopicMetadata {
-  const before = arrayGet(topic.partitions, state.partitionIndex) ?? null;
-  const after = state.leader === LEADER_DURING_DELETE ? null : partitionMetadata(state);
+function withPartition(topic: TopicMetadata, partition: PartitionId, after: PartitionMetadata | null): TopicMetadata {
+  const before = arrayGet(topic.partitions, partition) ?? null;
   let { partitions } = topic;
-  while (partitions.length < state.partitionIndex) partitions = arraySet(partitions, partitions.length, null);
+  while (partitions.length < partition) partitions = arraySet(partitions, partitions.length, null);
   const gained = (after === null ? 0 : 1) - (before === null ? 0 : 1);
   return {
     ...topic,
-    partitions: arraySet(partitions, state.partitionIndex, after),
+    partitions: arraySet(partitions, partition, after),
     partitionCount: topic.partitionCount + gained,
-  };
-}
-
-function partitionMetadata(state: UpdateMetadataRequestUpdateMetadataPartitionState): PartitionMetadata {
-  return {
-    partition: state.partitionIndex,
-    controllerEpoch: state.controllerEpoch,
-    leader: state.leader,
-    leaderEpoch: state.leaderEpoch,
-    isr: state.isr,
-    partitionEpoch: state.zkVersion,
-    replicas: state.replicas,
-    offlineReplicas: state.offlineReplicas,
-  };
-}
-
-/** Each broker has one listener. */
-function liveBroker(broker: UpdateMetadataRequestUpdateMetadataBroker): LiveBroker {
-  const endpoint = broker.endpoints[0];
-  return {
-    brokerId: broker.id,
-    host: endpoint?.host ?? broker.v0Host,
-    port: endpoint?.port ?? broker.v0Port,
-    rack: broker.rack,
   };
 }
 

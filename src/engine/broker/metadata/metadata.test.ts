@@ -17,8 +17,8 @@ import {
   TOPIC_ID,
   type TestBroker,
 } from '../test-support.ts';
-import type { BrokerEffect } from '../contract.ts';
 import { findPartition, topicNameOf } from './metadata-cache.ts';
+import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
 
 const NO_TOPIC_ID = '0'.repeat(32);
 
@@ -131,7 +131,7 @@ describe('a topic that is not there', () => {
     return topics && Object.fromEntries(topics.map((topic) => [topic.name ?? '', errorName(topic.errorCode)]));
   }
 
-  function creationsIn(broker: TestBroker): readonly Extract<BrokerEffect, { type: 'createTopics' }>[] {
+  function creationsIn(broker: TestBroker): readonly Extract<AdapterEffect, { type: 'createTopics' }>[] {
     return broker.effects.flatMap((effect) => (effect.type === 'createTopics' ? [effect] : []));
   }
 

@@ -6,18 +6,23 @@ import {
   withDelayedFetch,
   withDelayedProduce,
   type BrokerState,
-} from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+} from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import type { FetchedPartition } from '../fetch-sessions/fetch-session.ts';
 import { shouldLeaderThrottle } from '../quotas/throttling.ts';
-import { checkAccess, effectiveMinIsr, maximalIsr } from '../replication/partition.ts';
-import { compareEpochs, upperBound } from '../requests/read-partition.ts';
-import { readAll } from '../requests/fetch-answer.ts';
-import { finishProduce } from '../requests/produce-answer.ts';
-import { respondToFetch } from '../requests/respond-to-fetch.ts';
+import { checkAccess, effectiveMinIsr, maximalIsr } from '../partition/partition.ts';
+import { compareEpochs, upperBound } from '../responses/read-partition.ts';
+import { readAll } from '../responses/fetch-answer.ts';
+import { finishProduce } from '../responses/produce-answer.ts';
+import { respondToFetch } from '../responses/respond-to-fetch.ts';
 import { completeDeletions } from './delayed-deletion.ts';
-import { NO_FETCHED_EPOCH, type DelayedFetch, type DelayedProduce, type ProduceStatus } from './delayed-operations.ts';
-import { findOperation, replaceOperation, unpark, watchersOf } from './purgatory.ts';
+import {
+  NO_FETCHED_EPOCH,
+  type DelayedFetch,
+  type DelayedProduce,
+  type ProduceStatus,
+} from '../state/delayed-operations.ts';
+import { findOperation, replaceOperation, unpark, watchersOf } from '../state/purgatory.ts';
 
 /** After the high watermark of a partition moved: whoever waits for it (DelayedOperations.checkAndCompleteAll). */
 export function completeAllOperations(state: BrokerState, key: string, scope: BrokerScope): BrokerState {

@@ -5,12 +5,12 @@ import {
   deleteRecordsResponse,
   deleteRecordsResponseDeleteRecordsPartitionResult,
 } from '../../protocol/generated/delete-records-response.ts';
-import { copyBroker, getPartition, notHostedError, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { copyBroker, getPartition, notHostedError, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { hasAliveBroker } from '../metadata/metadata-cache.ts';
-import type { Partition } from '../replication/partition.ts';
-import type { DelayedDeleteRecords, DeleteRecordsStatus } from './delayed-operations.ts';
-import { findOperation, replaceOperation, unpark, watchersOf } from './purgatory.ts';
+import type { Partition } from '../partition/partition.ts';
+import type { DelayedDeleteRecords, DeleteRecordsStatus } from '../state/delayed-operations.ts';
+import { findOperation, replaceOperation, unpark, watchersOf } from '../state/purgatory.ts';
 
 /** DelayedDeleteRecords.tryComplete for one partition. */
 export function checkLowWatermark(state: BrokerState, status: DeleteRecordsStatus): DeleteRecordsStatus {

@@ -1,9 +1,9 @@
 import { changed } from '../../kernel/mutable.ts';
 import { MAX_LONG, type BrokerId, type EpochMs } from '../../kernel/units.ts';
-import type { BrokerConfig } from '../broker-config.ts';
-import { copyBroker, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import type { Partition } from '../replication/partition.ts';
+import type { BrokerConfig } from '../contract/broker-config.ts';
+import { copyBroker, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import type { Partition } from '../partition/partition.ts';
 import {
   bytesPerSecond,
   NO_RATE,
@@ -12,12 +12,9 @@ import {
   recordBytes,
   type RateWindows,
   type ReplicationRate,
-} from './replication-quota.ts';
-
-/** Throttled replication as leader and as follower: each has its quota, its replicas and its books (QuotaFactory.QuotaManagers, KIP-73). */
-export type ThrottledSide = 'leader' | 'follower';
-
-export type ReplicationRates = { readonly [Side in ThrottledSide]: ReplicationRate };
+  type ReplicationRates,
+  type ThrottledSide,
+} from '../state/replication-quota.ts';
 
 export const NO_REPLICATION_RATES: ReplicationRates = { leader: NO_RATE, follower: NO_RATE };
 

@@ -1,16 +1,14 @@
 import { changed } from '../../kernel/mutable.ts';
 import type { BrokerId } from '../../kernel/units.ts';
-import type { LeaderAndIsrRequestLeaderAndIsrPartitionState } from '../../protocol/generated/leader-and-isr-request.ts';
-import { putPartition, requirePartition, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { putPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { addToFetcher, removeFromFetchers } from '../fetcher/replica-fetcher.ts';
 import { truncateReplica } from '../fetcher/truncation.ts';
 import { nodeOf } from '../metadata/metadata-cache.ts';
 import { completeAfterRoleChange } from '../purgatory/completion.ts';
 import { assignmentOf } from './become-leader.ts';
-import { copyPartition, leaderOf, onReplica, topicIdText, type Partition } from './partition.ts';
-
-type PartitionState = LeaderAndIsrRequestLeaderAndIsrPartitionState;
+import { copyPartition, leaderOf, onReplica, topicIdText, type Partition } from '../partition/partition.ts';
+import type { PartitionStateChange } from '../../metadata/metadata-delta.ts';
 
 /**
  * Partition.makeFollower and the rest of ReplicaManager.makeFollowers: whoever waits here is told, and copying starts from the new
@@ -20,7 +18,7 @@ type PartitionState = LeaderAndIsrRequestLeaderAndIsrPartitionState;
 export function becomeFollower(
   state: BrokerState,
   partition: Partition,
-  told: PartitionState,
+  told: PartitionStateChange,
   scope: BrokerScope,
 ): BrokerState {
   const source = nodeOf(state.metadata, told.leader);

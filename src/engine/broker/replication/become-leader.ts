@@ -1,16 +1,21 @@
 import { changed } from '../../kernel/mutable.ts';
 import type { BrokerId } from '../../kernel/units.ts';
 import { assignEpoch } from '../../log/log-state.ts';
-import type { LeaderAndIsrRequestLeaderAndIsrPartitionState } from '../../protocol/generated/leader-and-isr-request.ts';
-import { putPartition, replicationFacts, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { putPartition, replicationFacts, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { removeFromFetchers } from '../fetcher/replica-fetcher.ts';
 import { completeAllOperations } from '../purgatory/completion.ts';
-import { newFollowerReplica, resetForNewEpoch, type FollowerReplica } from './follower-replica.ts';
-import { maybeIncrementLeaderHighWatermark } from './high-watermark.ts';
-import { copyPartition, findFollower, onReplica, topicIdText, type LeaderRole, type Partition } from './partition.ts';
-
-type PartitionState = LeaderAndIsrRequestLeaderAndIsrPartitionState;
+import { newFollowerReplica, resetForNewEpoch, type FollowerReplica } from '../partition/follower-replica.ts';
+import { maybeIncrementLeaderHighWatermark } from '../partition/high-watermark.ts';
+import {
+  copyPartition,
+  findFollower,
+  onReplica,
+  topicIdText,
+  type LeaderRole,
+  type Partition,
+} from '../partition/partition.ts';
+import type { PartitionStateChange } from '../../metadata/metadata-delta.ts';
 
 /**
  * Partition.makeLeader. A leader never truncates. With a new epoch its log's end is noted as the epoch's start, and what it knew of
@@ -20,7 +25,7 @@ type PartitionState = LeaderAndIsrRequestLeaderAndIsrPartitionState;
 export function becomeLeader(
   state: BrokerState,
   partition: Partition,
-  told: PartitionState,
+  told: PartitionStateChange,
   scope: BrokerScope,
 ): BrokerState {
   const stopped = removeFromFetchers(state, partition.key);
@@ -56,7 +61,7 @@ export function becomeLeader(
 /** A leader that leads on keeps what it knows of the followers' ends; a new one knows nothing of them. */
 function followersOf(
   partition: Partition,
-  told: PartitionState,
+  told: PartitionStateChange,
   at: { readonly brokerId: BrokerId; readonly nowMs: number },
 ): readonly FollowerReplica[] {
   const before = partition.role.kind === 'leader' ? partition.role : null;
@@ -75,7 +80,7 @@ function followersOf(
 
 /** What LeaderAndIsr says of a partition, whoever leads it. */
 export function assignmentOf(
-  told: PartitionState,
+  told: PartitionStateChange,
 ): Pick<
   Partition,
   'replicas' | 'addingReplicas' | 'removingReplicas' | 'leaderEpoch' | 'partitionEpoch' | 'controllerEpoch'

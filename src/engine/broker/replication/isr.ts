@@ -6,24 +6,20 @@ import { ZERO_UUID } from '../../protocol/codec.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { AlterPartitionResponsePartitionData } from '../../protocol/generated/alter-partition-response.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
-import type { ZkAnswer } from '../../control-plane/zookeeper/client/contract.ts';
-import { copyBroker, getPartition, putPartition, replicationFacts, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { copyBroker, getPartition, putPartition, replicationFacts, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope, AlterPartitionAnswer, AlterPartitionItem } from '../contract/contract.ts';
 import { hasAliveBroker, nodeOf } from '../metadata/metadata-cache.ts';
 import { completeAllOperations } from '../purgatory/completion.ts';
 import {
   onAlterPartitionInput,
   settleAlterPartition,
   submitAlterPartition,
-  type AlterPartitionAnswer,
-  type AlterPartitionItem,
   type ControllerFacts,
-} from './alter-partition-manager.ts';
-import { isCaughtUp, type FollowerReplica } from './follower-replica.ts';
-import { maybeIncrementLeaderHighWatermark } from './high-watermark.ts';
-import { onIsrWriterAnswer, writeIsr } from './isr-writer.ts';
-import { inSetOrder } from './isr-order.ts';
-import { copyPartition, onReplica, type LeaderRole, type Partition, type PendingIsr } from './partition.ts';
+} from '../controller-client/alter-partition-manager.ts';
+import { isCaughtUp, type FollowerReplica } from '../partition/follower-replica.ts';
+import { maybeIncrementLeaderHighWatermark } from '../partition/high-watermark.ts';
+import { inSetOrder } from '../partition/isr-order.ts';
+import { copyPartition, onReplica, type LeaderRole, type Partition, type PendingIsr } from '../partition/partition.ts';
 
 /** Asks the controller to let a follower in, if nothing else is on its way and the follower qualifies (Partition.maybeExpandIsr). */
 export function maybeExpandIsr(
@@ -139,26 +135,25 @@ function askController(state: BrokerState, item: AlterPartitionItem, scope: Brok
   return { next: changed(copyBroker(state), { alterPartition: manager }), accepted };
 }
 
+/** Asks the control plane to store the ISR directly. Only one write per partition can be in flight. */
 function write(
   state: BrokerState,
   { controllerEpoch }: Partition,
   item: AlterPartitionItem,
   scope: BrokerScope,
 ): Submitted {
-  const { writer, accepted } = writeIsr(
-    state.isrWriter,
-    item,
-    { leader: state.identity.brokerId, controllerEpoch },
-    scope,
-  );
-  return { next: changed(copyBroker(state), { isrWriter: writer }), accepted };
+  if (state.isrWritesInFlight.includes(item.key)) return { next: state, accepted: false };
+  scope.effects.push({ type: 'writeIsr', item, controllerEpoch });
+  return {
+    next: changed(copyBroker(state), { isrWritesInFlight: [...state.isrWritesInFlight, item.key] }),
+    accepted: true,
+  };
 }
 
-/** ZooKeeper has answered a leader that writes its ISR itself. */
-export function onIsrWritten(state: BrokerState, told: ZkAnswer, scope: BrokerScope): BrokerState {
-  const { writer, answer } = onIsrWriterAnswer(state.isrWriter, told, scope.context.nowMs);
-  const next: BrokerState = changed(copyBroker(state), { isrWriter: writer });
-  return answer === null ? next : onAnswer(next, answer, scope);
+/** Handles the result of a direct ISR write. */
+export function onIsrWritten(state: BrokerState, answer: AlterPartitionAnswer, scope: BrokerScope): BrokerState {
+  const isrWritesInFlight = state.isrWritesInFlight.filter((key) => key !== answer.item.key);
+  return onAnswer(changed(copyBroker(state), { isrWritesInFlight }), answer, scope);
 }
 
 export function controllerFacts(state: BrokerState): ControllerFacts {

@@ -10,13 +10,13 @@ import {
   partitionKey,
   putPartition,
   type BrokerState,
-} from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+} from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { findPartition } from '../metadata/metadata-cache.ts';
-import type { DelayedDeleteRecords, DeleteRecordsStatus } from '../purgatory/delayed-operations.ts';
+import type { DelayedDeleteRecords, DeleteRecordsStatus } from '../state/delayed-operations.ts';
 import { checkLowWatermark, respondToDeletion } from '../purgatory/delayed-deletion.ts';
-import { expiryUs, park } from '../purgatory/purgatory.ts';
-import { onReplica, withLog, type Partition } from '../replication/partition.ts';
+import { expiryUs, park } from '../state/purgatory.ts';
+import { onReplica, withLog, type Partition } from '../partition/partition.ts';
 import { INTERNAL_TOPICS } from './internal-topics.ts';
 
 const INVALID_LOW_WATERMARK = -1;

@@ -2,9 +2,15 @@ import { arrayGet } from '../../kernel/persistent-array.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { FetchRequest } from '../../protocol/generated/fetch-request.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { getPartition, putPartition, replicationFacts, withDelayedFetch, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { leaveSession, openFetch, touchSession } from '../fetch-sessions/fetch-context.ts';
+import {
+  getPartition,
+  putPartition,
+  replicationFacts,
+  withDelayedFetch,
+  type BrokerState,
+} from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { leaveSession, openFetch, touchSession } from '../responses/fetch-context.ts';
 import type { FetchedPartition } from '../fetch-sessions/fetch-session.ts';
 import { findTopic, type TopicMetadata } from '../metadata/metadata-cache.ts';
 import { canComplete, completeAllOperations } from '../purgatory/completion.ts';
@@ -14,16 +20,22 @@ import {
   type FetchIsolation,
   type FetchParams,
   type RefusedPartition,
-} from '../purgatory/delayed-operations.ts';
+} from '../state/delayed-operations.ts';
 import { completeDeletions } from '../purgatory/delayed-deletion.ts';
-import { expiryUs, park } from '../purgatory/purgatory.ts';
-import { settleFetchTimes, updateFetchState } from '../replication/follower-replica.ts';
-import { maybeIncrementLeaderHighWatermark } from '../replication/high-watermark.ts';
+import { expiryUs, park } from '../state/purgatory.ts';
+import { settleFetchTimes, updateFetchState } from '../partition/follower-replica.ts';
+import { maybeIncrementLeaderHighWatermark } from '../partition/high-watermark.ts';
 import { maybeExpandIsr } from '../replication/isr.ts';
-import { findFollower, withFollower, withRole, type Partition } from '../replication/partition.ts';
-import { bytesRead, readNext, sessionErrorResponse, startReading, type FetchReading } from './fetch-answer.ts';
-import { hasNoNews, type PartitionRead } from './read-partition.ts';
-import { respondToFetch } from './respond-to-fetch.ts';
+import { findFollower, withFollower, withRole, type Partition } from '../partition/partition.ts';
+import {
+  bytesRead,
+  readNext,
+  sessionErrorResponse,
+  startReading,
+  type FetchReading,
+} from '../responses/fetch-answer.ts';
+import { hasNoNews, type PartitionRead } from '../responses/read-partition.ts';
+import { respondToFetch } from '../responses/respond-to-fetch.ts';
 
 const FIRST_VERSION_WITH_REPLICA_STATE = 15;
 const FIRST_VERSION_WITH_RACK = 11;

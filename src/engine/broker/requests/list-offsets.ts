@@ -11,9 +11,9 @@ import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { ListOffsetsRequestListOffsetsPartition } from '../../protocol/generated/list-offsets-request.ts';
 import type { ListOffsetsResponseListOffsetsPartitionResponse } from '../../protocol/generated/list-offsets-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { getPartition, notHostedError, partitionKey, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { checkAccess, type Partition } from '../replication/partition.ts';
+import { getPartition, notHostedError, partitionKey, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { checkAccess, type Partition } from '../partition/partition.ts';
 
 const CONSUMER_REPLICA_ID = -1;
 const DEBUGGING_REPLICA_ID = -2;

@@ -14,27 +14,21 @@ import {
   type MetadataResponseMetadataResponseTopic,
 } from '../../protocol/generated/metadata-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import {
-  creatableTopic,
-  createTopics,
-  endCreation,
-  errorAfterCreation,
-  uncreatable,
-  type TopicErrors,
-} from '../admin/auto-topic-creation.ts';
-import { topicNameProblem } from '../admin/topic-name.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope, TopicsCreated } from '../contract.ts';
+import { creatableTopic, createTopics, endCreation, errorAfterCreation, uncreatable } from './auto-topic-creation.ts';
+import { topicNameProblem } from '../metadata/topic-name.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope, TopicsCreated } from '../contract/contract.ts';
 import {
   findTopic,
   hasAliveBroker,
   partitionsOf,
   topicNameOf,
   type MetadataCache,
-  type PartitionMetadata,
   type TopicMetadata,
 } from '../metadata/metadata-cache.ts';
 import { INTERNAL_TOPICS } from './internal-topics.ts';
+import type { TopicErrors } from '../state/topic-creation-state.ts';
+import type { PartitionMetadata } from '../../metadata/metadata-delta.ts';
 
 const NO_LEADER_ID = -1;
 const NO_ERRORS: TopicErrors = {};

@@ -3,9 +3,9 @@ import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { OffsetForLeaderEpochRequestOffsetForLeaderPartition } from '../../protocol/generated/offset-for-leader-epoch-request.ts';
 import type { OffsetForLeaderEpochResponseEpochEndOffset } from '../../protocol/generated/offset-for-leader-epoch-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { getPartition, notHostedError, partitionKey, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { checkAccess } from '../replication/partition.ts';
+import { getPartition, notHostedError, partitionKey, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { checkAccess } from '../partition/partition.ts';
 
 /** OffsetForLeaderEpoch: where an epoch ends in the leader's log (ReplicaManager.lastOffsetForLeaderEpoch). Only the leader answers. */
 export function onOffsetForLeaderEpoch(

@@ -14,17 +14,17 @@ import {
   replicationFacts,
   withDelayedProduce,
   type BrokerState,
-} from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+} from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { findPartition } from '../metadata/metadata-cache.ts';
 import { checkAcks, completeAllOperations, completeFetches } from '../purgatory/completion.ts';
-import type { DelayedProduce, ProduceRequester, ProduceStatus } from '../purgatory/delayed-operations.ts';
-import { expiryUs, park } from '../purgatory/purgatory.ts';
-import { maybeIncrementLeaderHighWatermark } from '../replication/high-watermark.ts';
-import { isUnderMinIsr, withLog, type Partition } from '../replication/partition.ts';
-import { traceAppend } from '../replication/trace-append.ts';
+import type { DelayedProduce, ProduceRequester, ProduceStatus } from '../state/delayed-operations.ts';
+import { expiryUs, park } from '../state/purgatory.ts';
+import { maybeIncrementLeaderHighWatermark } from '../partition/high-watermark.ts';
+import { isUnderMinIsr, withLog, type Partition } from '../partition/partition.ts';
+import { traceAppend } from '../partition/trace-append.ts';
 import { INTERNAL_TOPICS } from './internal-topics.ts';
-import { finishProduce, produceResult } from './produce-answer.ts';
+import { finishProduce, produceResult } from '../responses/produce-answer.ts';
 
 const ADMIN_CLIENT_ID = '__admin_client';
 /** Refusals of whole batches that Kafka answers without looking where the log starts (ReplicaManager.appendToLocalLog). */

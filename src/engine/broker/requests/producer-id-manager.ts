@@ -1,36 +1,16 @@
 import { changed } from '../../kernel/mutable.ts';
-import { copyBroker } from '../broker-state.ts';
+import { copyBroker } from '../state/broker-state.ts';
 import type { SystemInput } from '../../kernel/system.ts';
-import type { BrokerId, EpochMs } from '../../kernel/units.ts';
+import type { BrokerId } from '../../kernel/units.ts';
 import { errorName } from '../../protocol/errors.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
-import type { BrokerConfig } from '../broker-config.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import {
-  newControllerChannel,
-  onChannelInput,
-  sendToController,
-  type ControllerChannel,
-} from '../controller-channel.ts';
+import type { BrokerConfig } from '../contract/broker-config.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { newControllerChannel, onChannelInput, sendToController } from '../controller-client/controller-channel.ts';
 import { nodeOf } from '../metadata/metadata-cache.ts';
-import { PRODUCER_IDS } from '../owners.ts';
-
-/** RPCProducerIdManager: ids from a block that the controller gave to this broker; the next block is asked for at nine tenths. */
-export interface ProducerIdManager {
-  readonly channel: ControllerChannel;
-  readonly current: ProducerIdBlock | null;
-  readonly next: ProducerIdBlock | null;
-  /** After a refusal no new try before this. */
-  readonly retryAtMs: EpochMs;
-}
-
-export interface ProducerIdBlock {
-  readonly firstId: number;
-  readonly size: number;
-  /** Ids handed out so far. */
-  readonly claimed: number;
-}
+import { PRODUCER_IDS } from '../contract/owners.ts';
+import type { ProducerIdManager, ProducerIdBlock } from '../state/producer-id-state.ts';
 
 const RETRY_BACKOFF_MS = 50;
 const PREFETCH_NUMERATOR = 9;

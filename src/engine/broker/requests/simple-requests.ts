@@ -4,43 +4,12 @@ import {
 } from '../../protocol/generated/api-versions-response.ts';
 import { API_KEYS, LATEST_VERSIONS, REQUEST_CODECS, type ApiName } from '../../protocol/generated/apis.ts';
 import { describeClusterResponse } from '../../protocol/generated/describe-cluster-response.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { GROUP_APIS } from '../group-coordinator/group-coordinator.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { API_HANDLERS } from '../../protocol/api-handlers.ts';
 
-/** What a broker of this program serves, by API key: all that some part of its process answers. */
-const SERVED: readonly ApiName[] = [
-  'Produce',
-  'Fetch',
-  'ListOffsets',
-  'Metadata',
-  'LeaderAndIsr',
-  'StopReplica',
-  'UpdateMetadata',
-  'ControlledShutdown',
-  'FindCoordinator',
-  'ApiVersions',
-  'CreateTopics',
-  'DeleteTopics',
-  'DeleteRecords',
-  'InitProducerId',
-  'OffsetForLeaderEpoch',
-  'DescribeConfigs',
-  'AlterConfigs',
-  'CreatePartitions',
-  'ElectLeaders',
-  'IncrementalAlterConfigs',
-  'AlterPartitionReassignments',
-  'ListPartitionReassignments',
-  'AlterPartition',
-  'DescribeCluster',
-  'AllocateProducerIds',
-  'AddPartitionsToTxn',
-  'AddOffsetsToTxn',
-  'EndTxn',
-  'WriteTxnMarkers',
-  ...GROUP_APIS,
-];
+const SERVED = (Object.keys(API_HANDLERS) as ApiName[]).filter((api) => API_HANDLERS[api] !== 'unserved');
+
 const API_VERSIONS: readonly ApiVersionsResponseApiVersion[] = SERVED.slice()
   .sort((a, b) => API_KEYS[a] - API_KEYS[b])
   .map((api) => ({

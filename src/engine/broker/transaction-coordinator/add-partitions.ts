@@ -6,20 +6,20 @@ import {
   type AddPartitionsToTxnResponseAddPartitionsToTxnTopicResult,
 } from '../../protocol/generated/add-partitions-to-txn-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { GROUP_METADATA_TOPIC, partitionFor } from '../coordinators/internal-topics.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.ts';
 import { findPartition } from '../metadata/metadata-cache.ts';
 import { ownedTransaction } from './coordinator-state.ts';
 import { storeTransaction } from './store-transaction.ts';
-import type { AddedPartitions } from './transaction-writes.ts';
+import type { AddedPartitions } from '../transactions/transaction-writes.ts';
 import {
   hasPartition,
   prepareAddPartitions,
   producerProblem,
   type TopicPartition,
   type Transaction,
-} from './transaction.ts';
+} from '../transactions/transaction.ts';
 
 /** Brokers name many transactions at once, and only ask whether partitions belong to them. */
 const FIRST_VERSION_OF_BROKERS = 4;

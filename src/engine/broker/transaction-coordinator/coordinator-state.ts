@@ -1,29 +1,13 @@
 import type { Mutable } from '../../kernel/mutable.ts';
-import { emptyMap, mapDelete, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
+import { emptyMap, mapDelete, mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import type { LeaderEpoch, PartitionId } from '../../kernel/units.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import { copyBroker, partitionKey, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { partitionFor, TRANSACTION_STATE_TOPIC } from '../coordinators/internal-topics.ts';
+import { copyBroker, partitionKey, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { partitionFor, TRANSACTION_STATE_TOPIC } from '../metadata/internal-topics.ts';
 import { coordinatorError, coordinatorPartition } from '../coordinators/partition-loading.ts';
-import type { MarkerSender } from './markers.ts';
-import type { MarkerRequest } from './write-markers.ts';
-import type { Transaction } from './transaction.ts';
-import type { PendingVerification, VerificationNetwork } from './verification.ts';
-
-/** TransactionCoordinator with its state manager and marker channels. */
-export interface TransactionCoordinator {
-  /** By transactional id: those whose partitions of `__transaction_state` this broker leads and has read. */
-  readonly transactions: PersistentMap<Transaction>;
-  /** The checks for transactions that take too long and for ids that nobody uses run from the first partition on. */
-  readonly checksScheduled: boolean;
-  readonly markers: MarkerSender;
-  /** Requests for markers from coordinators that this broker is answering as the leader of partitions, by request id. */
-  readonly markerRequests: PersistentMap<MarkerRequest>;
-  /** Produce requests that wait until the coordinator has said that their partitions belong to the transaction. */
-  readonly verifications: readonly PendingVerification[];
-  readonly verificationNetwork: VerificationNetwork;
-}
+import type { Transaction } from '../transactions/transaction.ts';
+import type { TransactionCoordinator } from '../state/transaction-coordinator-state.ts';
 
 export const NEW_TRANSACTION_COORDINATOR: TransactionCoordinator = {
   transactions: emptyMap(),

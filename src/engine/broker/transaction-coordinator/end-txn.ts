@@ -4,13 +4,13 @@ import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import { endTxnResponse } from '../../protocol/generated/end-txn-response.ts';
 import { initProducerIdResponse } from '../../protocol/generated/init-producer-id-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { ownedTransaction, putTransaction, type Owned } from './coordinator-state.ts';
 import { sendMarkers } from './markers.ts';
 import { storeTransaction } from './store-transaction.ts';
-import type { EndReply, StoredEnd, TransitWrite } from './transaction-writes.ts';
-import { NO_EPOCH, prepareComplete, prepareEnd, type Transaction } from './transaction.ts';
+import type { EndReply, StoredEnd, TransitWrite } from '../transactions/transaction-writes.ts';
+import { NO_EPOCH, prepareComplete, prepareEnd, type Transaction } from '../transactions/transaction.ts';
 
 /** Older clients know only the old name of being fenced. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = { EndTxn: 2, InitProducerId: 4 } as const;

@@ -1,17 +1,17 @@
 import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
 import { msToUs, type PartitionId } from '../../kernel/units.ts';
 import { buildBatch } from '../../protocol/record-batch.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { appendAsCoordinator } from '../coordinators/coordinator-log.ts';
-import type { CoordinatorAppendResult } from '../coordinators/inbox.ts';
-import { TRANSACTION_STATE_TOPIC } from '../coordinators/internal-topics.ts';
-import { TRANSACTION_COORDINATOR } from '../owners.ts';
+import type { CoordinatorAppendResult } from '../state/inbox.ts';
+import { TRANSACTION_STATE_TOPIC } from '../metadata/internal-topics.ts';
+import { TRANSACTION_COORDINATOR } from '../contract/owners.ts';
 import { ownedTransaction, putTransaction, removeTransaction, withTransactions } from './coordinator-state.ts';
 import { endTransaction } from './end-txn.ts';
 import { transactionTombstone } from './transaction-records.ts';
-import type { TransactionWrite } from './transaction-writes.ts';
-import { prepareDead, prepareFence, type Transaction } from './transaction.ts';
+import type { TransactionWrite } from '../transactions/transaction-writes.ts';
+import { prepareDead, prepareFence, type Transaction } from '../transactions/transaction.ts';
 
 const ABORT_TIMED_OUT = 'transaction-abort';
 const REMOVE_EXPIRED = 'transactionalId-expiration';

@@ -4,13 +4,13 @@ import {
   type InitProducerIdResponse,
 } from '../../protocol/generated/init-producer-id-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { generateProducerId } from '../requests/producer-id-manager.ts';
 import { ownedTransaction, putTransaction, type Owned } from './coordinator-state.ts';
 import { endTransaction } from './end-txn.ts';
 import { storeTransaction } from './store-transaction.ts';
-import type { TransitWrite } from './transaction-writes.ts';
+import type { TransitWrite } from '../transactions/transaction-writes.ts';
 import {
   isEpochExhausted,
   NO_EPOCH,
@@ -21,7 +21,7 @@ import {
   prepareNextEpoch,
   type Prepared,
   type Transaction,
-} from './transaction.ts';
+} from '../transactions/transaction.ts';
 
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 4;
 

@@ -1,12 +1,4 @@
-import {
-  emptyMap,
-  mapDelete,
-  mapEntries,
-  mapGet,
-  mapSet,
-  mapValues,
-  type PersistentMap,
-} from '../../kernel/persistent-map.ts';
+import { emptyMap, mapDelete, mapEntries, mapGet, mapSet, mapValues } from '../../kernel/persistent-map.ts';
 import type { SystemInput } from '../../kernel/system.ts';
 import { msToUs, type BrokerId, type LeaderEpoch, type PartitionId } from '../../kernel/units.ts';
 import {
@@ -22,51 +14,18 @@ import { LATEST_VERSIONS } from '../../protocol/frames.ts';
 import type { WriteTxnMarkersRequestWritableTxnMarker } from '../../protocol/generated/write-txn-markers-request.ts';
 import type { WriteTxnMarkersResponse } from '../../protocol/generated/write-txn-markers-response.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
-import { partitionKey, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { TRANSACTION_STATE_TOPIC } from '../coordinators/internal-topics.ts';
+import { partitionKey, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { TRANSACTION_STATE_TOPIC } from '../metadata/internal-topics.ts';
 import { findPartition, nodeOf } from '../metadata/metadata-cache.ts';
-import { networkScope } from '../network.ts';
-import { TRANSACTION_MARKERS } from '../owners.ts';
+import { networkScope } from '../contract/network.ts';
+import { TRANSACTION_MARKERS } from '../contract/owners.ts';
 import { ownedTransaction, putTransaction, withTransactions } from './coordinator-state.ts';
 import { storeTransaction } from './store-transaction.ts';
 import { byTopic } from './transaction-records.ts';
-import type { TransitWrite } from './transaction-writes.ts';
-import { hasPartition, type TopicPartition, type Transaction, type Transit } from './transaction.ts';
-
-/** TransactionMarkerChannelManager: once a transaction is decided, the leader of each of its partitions writes a marker. */
-export interface MarkerSender {
-  /** Decided transactions whose markers are on their way, by transactional id. */
-  readonly pending: PersistentMap<PendingCompletion>;
-  /** By broker id; `-1` for partitions that have no leader at the moment. */
-  readonly queues: PersistentMap<MarkerQueue>;
-  /** Made when the first marker is sent. */
-  readonly network: NetworkClientState | null;
-}
-
-/** PendingCompleteTxn. */
-export interface PendingCompletion {
-  readonly transactionalId: string;
-  readonly coordinatorEpoch: LeaderEpoch;
-  readonly transit: Transit;
-}
-
-export interface Marker {
-  readonly transactionalId: string;
-  /** Of `__transaction_state`. */
-  readonly partition: PartitionId;
-  readonly coordinatorEpoch: LeaderEpoch;
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly result: EndTxnResult;
-  readonly partitions: readonly TopicPartition[];
-}
-
-interface MarkerQueue {
-  readonly waiting: readonly Marker[];
-  /** One request at a time is under way to a broker. */
-  readonly sent: readonly Marker[];
-}
+import type { TransitWrite } from '../transactions/transaction-writes.ts';
+import { hasPartition, type TopicPartition, type Transaction, type Transit } from '../transactions/transaction.ts';
+import type { MarkerQueue, Marker, PendingCompletion } from '../state/transaction-coordinator-state.ts';
 
 const EMPTY_QUEUE: MarkerQueue = { waiting: [], sent: [] };
 const NO_LEADER = -1;

@@ -1,14 +1,14 @@
 import { assert } from '../../kernel/assert.ts';
 import type { LeaderEpoch } from '../../kernel/units.ts';
 import { buildBatch } from '../../protocol/record-batch.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { appendAsCoordinator } from '../coordinators/coordinator-log.ts';
-import { TRANSACTION_STATE_TOPIC } from '../coordinators/internal-topics.ts';
+import { TRANSACTION_STATE_TOPIC } from '../metadata/internal-topics.ts';
 import { ownedTransaction, putTransaction } from './coordinator-state.ts';
 import { transactionRecord } from './transaction-records.ts';
-import type { TransitWrite } from './transaction-writes.ts';
-import type { Prepared } from './transaction.ts';
+import type { TransitWrite } from '../transactions/transaction-writes.ts';
+import type { Prepared } from '../transactions/transaction.ts';
 
 /**
  * TransactionStateManager.appendTransactionToLog: writes what was prepared. Until it is committed the transaction shows its pending state, and refuses everything

@@ -27,8 +27,8 @@ import {
   TOPIC,
   type TestBroker,
 } from '../test-support.ts';
-import type { BrokerEffect } from '../contract.ts';
-import type { Transaction } from './transaction.ts';
+import type { Transaction } from '../transactions/transaction.ts';
+import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
 
 export const TRANSACTIONS = '__transaction_state';
 export const PAY = 'pay';
@@ -149,7 +149,7 @@ export class Transactions {
     });
   }
 
-  route(effects: readonly BrokerEffect[]): void {
+  route(effects: readonly AdapterEffect[]): void {
     for (const effect of effects) {
       if (effect.type === 'respond') this.onRespond(effect.requestId, effect.body);
       else if (effect.type === 'connect') {

@@ -2,12 +2,12 @@ import { unreachable } from '../../kernel/assert.ts';
 import { mapFrom, mapSet, mapValues } from '../../kernel/persistent-map.ts';
 import type { PartitionId } from '../../kernel/units.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import type { BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { toldOfAppend } from '../coordinators/append-error.ts';
-import type { CoordinatorAppendResult } from '../coordinators/inbox.ts';
-import { partitionFor, TRANSACTION_STATE_TOPIC } from '../coordinators/internal-topics.ts';
-import { storedBatches, type CoordinatorPartition } from '../coordinators/partition-loading.ts';
+import type { CoordinatorAppendResult, CoordinatorPartition } from '../state/inbox.ts';
+import { partitionFor, TRANSACTION_STATE_TOPIC } from '../metadata/internal-topics.ts';
+import { storedBatches } from '../coordinators/partition-loading.ts';
 import { onPartitionsAdded } from './add-partitions.ts';
 import { ownedTransaction, putTransaction, traceTransaction, withTransactions } from './coordinator-state.ts';
 import { onEndStored } from './end-txn.ts';
@@ -15,8 +15,8 @@ import { onExpiredWritten, startChecks } from './expiry.ts';
 import { onIdStored } from './init-producer-id.ts';
 import { onCompletionStored, removeMarkers, sendMarkers } from './markers.ts';
 import { readTransactions } from './transaction-records.ts';
-import type { TransactionWrite, TransitWrite } from './transaction-writes.ts';
-import { completeTransit, prepareComplete } from './transaction.ts';
+import type { TransactionWrite, TransitWrite } from '../transactions/transaction-writes.ts';
+import { completeTransit, prepareComplete } from '../transactions/transaction.ts';
 import { onMarkersAppended } from './write-markers.ts';
 
 /** Something that the coordinator wrote is committed, or is not going to be. */

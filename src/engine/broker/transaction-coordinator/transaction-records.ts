@@ -5,8 +5,8 @@ import { transactionLogKeyCodec } from '../../protocol/generated/transaction-log
 import { transactionLogValueCodec } from '../../protocol/generated/transaction-log-value.ts';
 import { isControlBatch, readRecords, type RecordToWrite } from '../../protocol/record-batch.ts';
 import { decodeStored, encodeStored, storedVersion } from '../coordinators/stored-record.ts';
-import { STATE_IDS } from './charts.ts';
-import { NO_EPOCH, NO_ID, type TopicPartition, type Transaction, type Transit } from './transaction.ts';
+import { STATE_IDS } from '../transactions/charts.ts';
+import { NO_EPOCH, NO_ID, type TopicPartition, type Transaction, type Transit } from '../transactions/transaction.ts';
 
 /** Records of `__transaction_state` (TransactionLog), both in version 0 until `transaction.version` 1 is in force. */
 const VERSION = 0;

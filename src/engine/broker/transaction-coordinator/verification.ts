@@ -13,30 +13,18 @@ import { addPartitionsToTxnRequest } from '../../protocol/generated/add-partitio
 import type { AddPartitionsToTxnResponse } from '../../protocol/generated/add-partitions-to-txn-response.ts';
 import { isTransactional, producerEpoch, producerId } from '../../protocol/record-batch.ts';
 import type { RequestFrameOf, WireMessage } from '../../protocol/wire.ts';
-import { getPartition, partitionKey, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
-import { partitionFor, TRANSACTION_STATE_TOPIC } from '../coordinators/internal-topics.ts';
+import { getPartition, partitionKey, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { partitionFor, TRANSACTION_STATE_TOPIC } from '../metadata/internal-topics.ts';
 import { findPartition, nodeOf } from '../metadata/metadata-cache.ts';
-import { networkScope } from '../network.ts';
-import { TRANSACTION_VERIFICATION } from '../owners.ts';
+import { networkScope } from '../contract/network.ts';
+import { TRANSACTION_VERIFICATION } from '../contract/owners.ts';
 import { appendRecords, type RefusedRecords } from '../requests/produce.ts';
 import { verifiedErrors } from './add-partitions.ts';
 import { withTransactions } from './coordinator-state.ts';
 import { byTopic } from './transaction-records.ts';
-import type { TopicPartition } from './transaction.ts';
-
-/**
- * Before the first batch of a transaction is written to a partition its leader asks the coordinator whether the partition belongs to it, as a late batch would
- * otherwise open a transaction that nobody ends (AddPartitionsToTxnManager, KIP-890). Whoever is asked for a second time has it in the log.
- */
-export interface PendingVerification {
-  readonly requestId: number;
-  readonly frame: RequestFrameOf<'Produce'>;
-  readonly producerId: number;
-  readonly partitions: readonly TopicPartition[];
-  /** Partitions that got a marker of this producer meanwhile: what was verified has ended. */
-  readonly ended: readonly string[];
-}
+import type { TopicPartition } from '../transactions/transaction.ts';
+import type { PendingVerification } from '../state/transaction-coordinator-state.ts';
 
 /** Since this version a producer knows that it can abort and go on. */
 const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 11;
@@ -237,5 +225,3 @@ export function endVerifications(state: BrokerState, endedProducerId: number, ke
     );
   });
 }
-
-export type VerificationNetwork = NetworkClientState | null;

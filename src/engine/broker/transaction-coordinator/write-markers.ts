@@ -2,23 +2,17 @@ import { mapDelete, mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import { buildEndTxnMarker } from '../../protocol/control-batch.ts';
 import { errorCode } from '../../protocol/errors.ts';
 import type { WriteTxnMarkersRequestWritableTxnMarker } from '../../protocol/generated/write-txn-markers-request.ts';
-import type { WriteTxnMarkersResponseWritableTxnMarkerResult } from '../../protocol/generated/write-txn-markers-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { getPartition, partitionKey, type BrokerState } from '../broker-state.ts';
-import type { BrokerScope } from '../contract.ts';
+import { getPartition, partitionKey, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
 import { appendAsCoordinator } from '../coordinators/coordinator-log.ts';
-import type { CoordinatorAppendResult } from '../coordinators/inbox.ts';
-import { GROUP_METADATA_TOPIC } from '../coordinators/internal-topics.ts';
+import type { CoordinatorAppendResult } from '../state/inbox.ts';
+import { GROUP_METADATA_TOPIC } from '../metadata/internal-topics.ts';
 import { onTransactionCompleted } from '../group-coordinator/txn-offsets.ts';
 import { withTransactions } from './coordinator-state.ts';
-import type { TransactionWrite } from './transaction-writes.ts';
+import type { TransactionWrite } from '../transactions/transaction-writes.ts';
 import { endVerifications } from './verification.ts';
-
-/** A request for markers: they are written for one producer after the other, and it is answered when the last is committed. */
-export interface MarkerRequest {
-  readonly waitingCount: number;
-  readonly results: readonly WriteTxnMarkersResponseWritableTxnMarkerResult[];
-}
+import type { MarkerRequest } from '../state/transaction-coordinator-state.ts';
 
 /** WriteTxnMarkers (KafkaApis.handleWriteTxnMarkersRequest): this broker leads the partitions, or says that it does not. */
 export function onWriteTxnMarkers(

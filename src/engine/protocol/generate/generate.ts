@@ -5,6 +5,7 @@ import { configsFile } from './configs-file.ts';
 import { formatsFile } from './formats-file.ts';
 import { messageFile } from './message-file.ts';
 import { parseVersions, type MessageSchema } from './schema.ts';
+import { API_HANDLERS } from '../api-handlers.ts';
 
 /**
  * Generates `protocol/generated/` from the message schemas and `configs/generated/` from the config definitions. It
@@ -17,54 +18,8 @@ const table = join(here, '../spec/messages.json');
 const configsTarget = join(here, '../../configs/generated');
 const configsTable = join(here, '../spec/config-definitions.jsonl');
 
-/** The APIs that the engine uses. The other messages stay out of the browser bundle. */
-const ENGINE_APIS = [
-  'Produce',
-  'Fetch',
-  'ListOffsets',
-  'Metadata',
-  'LeaderAndIsr',
-  'StopReplica',
-  'UpdateMetadata',
-  'ControlledShutdown',
-  'OffsetCommit',
-  'OffsetFetch',
-  'FindCoordinator',
-  'JoinGroup',
-  'Heartbeat',
-  'LeaveGroup',
-  'SyncGroup',
-  'DescribeGroups',
-  'ListGroups',
-  'ApiVersions',
-  'CreateTopics',
-  'DeleteTopics',
-  'DeleteRecords',
-  'InitProducerId',
-  'OffsetForLeaderEpoch',
-  'AddPartitionsToTxn',
-  'AddOffsetsToTxn',
-  'EndTxn',
-  'WriteTxnMarkers',
-  'TxnOffsetCommit',
-  'DescribeConfigs',
-  'AlterConfigs',
-  'IncrementalAlterConfigs',
-  'CreatePartitions',
-  'ElectLeaders',
-  'AlterPartitionReassignments',
-  'ListPartitionReassignments',
-  'AlterPartition',
-  'DescribeCluster',
-  'AllocateProducerIds',
-  'OffsetDelete',
-  'DeleteGroups',
-  'ConsumerGroupHeartbeat',
-  'ConsumerGroupDescribe',
-  'DescribeProducers',
-  'DescribeTransactions',
-  'ListTransactions',
-];
+/** Only these APIs are listed in the generated tables, so that the other messages stay out of the browser bundle. */
+const ENGINE_APIS = Object.keys(API_HANDLERS);
 
 function fileName(message: string): string {
   return message.replace(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase();

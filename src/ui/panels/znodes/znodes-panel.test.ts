@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { mapKeys } from '../../../engine/kernel/persistent-map.ts';
 import { newPlayer, playUntil } from '../../../runtime/in-process/player.ts';
 import { firstLook } from '../../../scenario/built-in/first-look.ts';
-import { committedTree } from '../../../projection/truth.ts';
 import { briefsOf, briefText, formattedText } from '../../../projection/znodes/znode-text.ts';
 import { PARTITION_CHART, REPLICA_CHART } from '../../../projection/controller/controller-view.ts';
 import { layoutChart } from '../../layout/chart-layout.ts';
 import { panelWordsEn as en } from '../../i18n/panel-words-en.ts';
 import { panelWordsKo as ko } from '../../i18n/panel-words-ko.ts';
 import { purposeOf } from './znode-purpose.ts';
+import { committedTree } from '../../../engine/world/cluster-image.ts';
 
 describe('a znode', () => {
   test('of Kafka or of ZooKeeper is explained in a sentence, whatever topic, broker or partition it is of', () => {

@@ -45,19 +45,6 @@ export type ControllerEffect =
       };
     }[ApiName];
 
-/**
- * The APIs that the process routes to the controller. CreateTopics, CreatePartitions and DeleteTopics are served by the
- * broker in the active controller's process (ZkAdminManager).
- */
-export const CONTROLLER_APIS = [
-  'AlterPartition',
-  'ControlledShutdown',
-  'ElectLeaders',
-  'AlterPartitionReassignments',
-  'ListPartitionReassignments',
-  'AllocateProducerIds',
-] as const;
-
 export type ElectionStrategy = 'offline' | 'reassign' | 'preferred' | 'controlledShutdown' | 'unclean' | 'newPartition';
 
 /** The controller's trace events. */

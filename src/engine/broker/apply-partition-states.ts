@@ -1,0 +1,124 @@
+import { mapGet, mapHas } from '../kernel/persistent-map.ts';
+import { assignTopicId } from '../log/close.ts';
+import type { LogState } from '../log/log-state.ts';
+import { ZERO_UUID } from '../protocol/codec.ts';
+import type { ErrorName } from '../protocol/errors.ts';
+import {
+  getPartition,
+  isOffline,
+  noteForCoordinators,
+  partitionKey,
+  putPartition,
+  requirePartition,
+  type BrokerState,
+} from './state/broker-state.ts';
+import type { BrokerScope } from './contract/contract.ts';
+import { isCoordinatorTopic } from './metadata/internal-topics.ts';
+import { settleFetchers } from './fetcher/replica-fetcher.ts';
+import { markOffline } from './replication/log-dir-failure.ts';
+import { openLog } from './logs/log-manager.ts';
+import { startHighWatermarkCheckpoint } from './tasks.ts';
+import { becomeFollower } from './replication/become-follower.ts';
+import { becomeLeader } from './replication/become-leader.ts';
+import { newPartition, type Partition } from './partition/partition.ts';
+import type { PartitionStateChange } from '../metadata/metadata-delta.ts';
+
+/** Returns whether applying the change would create a log, for which the broker needs the topic's configs. */
+export function needsNewLog(state: BrokerState, { topic, partition, replicas }: PartitionStateChange): boolean {
+  const key = partitionKey(topic, partition);
+  return (
+    replicas.includes(state.identity.brokerId) &&
+    !mapHas(state.partitions, key) &&
+    !mapHas(state.idleLogs, key) &&
+    !isOffline(state, key)
+  );
+}
+
+/**
+ * Applies new partition states and returns one error for each (ReplicaManager.becomeLeaderOrFollower). A state whose leader
+ * epoch is not new is rejected. All new leaders are set up first, then all new followers, and then idle fetchers stop.
+ */
+export function applyPartitionStates(
+  state: BrokerState,
+  changes: readonly PartitionStateChange[],
+  scope: BrokerScope,
+): { readonly state: BrokerState; readonly errors: readonly ErrorName[] } {
+  const work: Work = { leaders: [], followers: [] };
+  let next = state;
+  const errors = changes.map((told) => {
+    let error = judge(next, told);
+    if (error === null) ({ state: next, error } = host(next, told, work, scope));
+    return error ?? 'NONE';
+  });
+  next = changeRoles(next, work, scope);
+  return { state: settleFetchers(startHighWatermarkCheckpoint(next, scope), scope), errors };
+}
+
+interface Work {
+  readonly leaders: { readonly key: string; readonly told: PartitionStateChange }[];
+  readonly followers: { readonly key: string; readonly told: PartitionStateChange }[];
+}
+
+/** What speaks against one partition's state; null if it is news for a replica of this broker. */
+function judge(state: BrokerState, told: PartitionStateChange): ErrorName | null {
+  const { topic, topicId } = told;
+  const key = partitionKey(topic, told.partition);
+  if (isOffline(state, key)) return 'KAFKA_STORAGE_ERROR';
+  const partition = getPartition(state, key);
+  // A log that lies there since before the topic was deleted and made anew is none of this topic's (Partition.topicId asks LogManager too).
+  const knownId = (partition?.log ?? mapGet(state.idleLogs, key))?.topicId ?? null;
+  if (knownId !== null && topicId !== ZERO_UUID && knownId !== topicId) return 'INCONSISTENT_TOPIC_ID';
+  if (partition !== null && told.leaderEpoch <= partition.leaderEpoch) return 'STALE_CONTROLLER_EPOCH';
+  return told.replicas.includes(state.identity.brokerId) ? null : 'UNKNOWN_TOPIC_OR_PARTITION';
+}
+
+/** Opens the log if the replica is new here, and gives it its topic id. A log that may lie in a log dir that failed cannot be opened. */
+function host(
+  state: BrokerState,
+  told: PartitionStateChange,
+  work: Work,
+  scope: BrokerScope,
+): { readonly state: BrokerState; readonly error: ErrorName | null } {
+  const { topic, topicId } = told;
+  const key = partitionKey(topic, told.partition);
+  const hosted = getPartition(state, key);
+  const opened =
+    hosted === null
+      ? openLog(state, { topic, partition: told.partition, isNew: told.isNew }, scope)
+      : { state, log: hosted.log };
+  if (opened === null) return { state: markOffline(state, key), error: 'KAFKA_STORAGE_ERROR' };
+  const partition: Partition = {
+    ...(hosted ?? newPartition(opened.log)),
+    log: withTopicId(opened.log, topicId, scope),
+  };
+  (told.leader === state.identity.brokerId ? work.leaders : work.followers).push({ key, told });
+  return { state: putPartition(opened.state, partition), error: null };
+}
+
+function withTopicId(log: LogState, topicId: string, scope: BrokerScope): LogState {
+  return topicId === ZERO_UUID ? log : assignTopicId(log, topicId, scope).log;
+}
+
+function changeRoles(state: BrokerState, work: Work, scope: BrokerScope): BrokerState {
+  let next = state;
+  for (const { key, told } of work.leaders) {
+    const partition = getPartition(next, key);
+    if (partition !== null) next = noteRole(becomeLeader(next, partition, told, scope), partition);
+  }
+  for (const { key, told } of work.followers) {
+    const partition = getPartition(next, key);
+    if (partition !== null) next = noteRole(becomeFollower(next, partition, told, scope), partition);
+  }
+  return next;
+}
+
+/** RequestHandlerHelper.onLeadershipChange: whoever leads a partition of a coordinator's topic is the coordinator of what is kept there. */
+function noteRole(state: BrokerState, { key, topic, partition, role: before }: Partition): BrokerState {
+  if (!isCoordinatorTopic(topic)) return state;
+  const { role, leaderEpoch } = requirePartition(state, key);
+  if (role.kind === before.kind) return state;
+  if (role.kind === 'leader') return noteForCoordinators(state, { type: 'elected', topic, partition, leaderEpoch });
+  return before.kind === 'leader'
+    ? noteForCoordinators(state, { type: 'resigned', topic, partition, leaderEpoch })
+    : state;
+}

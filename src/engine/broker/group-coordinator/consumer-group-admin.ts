@@ -1,0 +1,75 @@
+import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
+import { errorCode, type ErrorName } from '../../protocol/errors.ts';
+import {
+  consumerGroupDescribeResponse,
+  consumerGroupDescribeResponseDescribedGroup,
+  type ConsumerGroupDescribeResponseDescribedGroup,
+  type ConsumerGroupDescribeResponseTopicPartitions,
+} from '../../protocol/generated/consumer-group-describe-response.ts';
+import type { RequestFrameOf } from '../../protocol/wire.ts';
+import type { BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { groupError } from './group-work.ts';
+import { byTopicId, consumerGroupState, type AssignedKeys, type ConsumerGroup } from '../groups/consumer-group.ts';
+import { findConsumerGroup } from './consumer-group-work.ts';
+import { preferredAssignor } from './target-assignment.ts';
+
+/** ConsumerGroupDescribe: what each member has, and what it shall have. */
+export function onConsumerGroupDescribe(
+  state: BrokerState,
+  requestId: number,
+  { body }: RequestFrameOf<'ConsumerGroupDescribe'>,
+  scope: BrokerScope,
+): BrokerState {
+  const groups = body.groupIds.map((groupId) => {
+    const group = findConsumerGroup(state, groupId);
+    const error: ErrorName | null = state.features.consumerGroupProtocol
+      ? groupError(state, groupId)
+      : 'UNSUPPORTED_VERSION';
+    if (error !== null || group === null)
+      return consumerGroupDescribeResponseDescribedGroup({
+        groupId,
+        errorCode: errorCode(error ?? 'GROUP_ID_NOT_FOUND'),
+      });
+    return describe(group);
+  });
+  scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'ConsumerGroupDescribe',
+    body: consumerGroupDescribeResponse({ groups }),
+  });
+  return state;
+}
+
+function describe(group: ConsumerGroup): ConsumerGroupDescribeResponseDescribedGroup {
+  const { groupId, groupEpoch, assignmentEpoch, targetAssignment } = group;
+  const members = mapValues(group.members).map((member) => ({
+    memberId: member.memberId,
+    instanceId: member.instanceId,
+    rackId: member.rackId,
+    memberEpoch: member.memberEpoch,
+    clientId: member.clientId,
+    clientHost: member.clientHost,
+    subscribedTopicNames: member.subscribedTopics,
+    subscribedTopicRegex: '',
+    assignment: { topicPartitions: withNames(group, member.assigned) },
+    targetAssignment: { topicPartitions: withNames(group, mapGet(targetAssignment, member.memberId) ?? []) },
+  }));
+  const assignorName = preferredAssignor({ group });
+  return consumerGroupDescribeResponseDescribedGroup({
+    groupId,
+    groupState: consumerGroupState(group),
+    groupEpoch,
+    assignmentEpoch,
+    assignorName,
+    members,
+  });
+}
+
+function withNames(group: ConsumerGroup, keys: AssignedKeys): ConsumerGroupDescribeResponseTopicPartitions[] {
+  return byTopicId(keys).flatMap(({ topicId, partitions }) => {
+    const known = group.topics.find((topic) => topic.topicId === topicId);
+    return known === undefined ? [] : [{ topicId, topicName: known.topic, partitions }];
+  });
+}

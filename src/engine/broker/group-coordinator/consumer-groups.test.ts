@@ -1,0 +1,280 @@
+import { describe, expect, it } from 'vitest';
+import { errorName } from '../../protocol/errors.ts';
+import { consumerGroupDescribeRequest } from '../../protocol/generated/consumer-group-describe-request.ts';
+import {
+  consumerGroupHeartbeatRequest,
+  type ConsumerGroupHeartbeatRequest,
+} from '../../protocol/generated/consumer-group-heartbeat-request.ts';
+import type { ConsumerGroupHeartbeatResponse } from '../../protocol/generated/consumer-group-heartbeat-response.ts';
+import {
+  updateMetadataRequest,
+  updateMetadataRequestUpdateMetadataBroker,
+  updateMetadataRequestUpdateMetadataPartitionState,
+} from '../../protocol/generated/update-metadata-request.ts';
+import { tellCoordinatorPartition } from '../coordinators/test-coordinators.ts';
+import { CONTROLLER_EPOCH, request, TOPIC, TOPIC_ID } from '../test-support.ts';
+import { BILLING, Calls, commitErrorOf, GROUPS, newCoordinator } from './test-groups.ts';
+import { consumerGroupState } from '../groups/consumer-group.ts';
+import { findConsumerGroup } from './consumer-group-work.ts';
+import { assignOnServer, type MemberToAssign } from './server-assignors.ts';
+
+/** Members of one group over the topic `orders` with this many partitions. */
+class Members {
+  readonly calls: Calls;
+
+  constructor(partitionCount: number, features = { consumerGroupProtocol: true }) {
+    this.calls = new Calls(newCoordinator({}, [1], features));
+    const partitionStates = Array.from({ length: partitionCount }, (_, partitionIndex) =>
+      updateMetadataRequestUpdateMetadataPartitionState({ leader: 1, partitionIndex, isr: [1], replicas: [1] }),
+    );
+    const liveBrokers = [
+      updateMetadataRequestUpdateMetadataBroker({
+        id: 1,
+        endpoints: [{ port: 9092, host: 'b1', listener: 'PLAINTEXT', securityProtocol: 0 }],
+      }),
+    ];
+    const topicStates = [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates }];
+    request(
+      this.calls.broker,
+      'UpdateMetadata',
+      updateMetadataRequest({ controllerId: 1, controllerEpoch: CONTROLLER_EPOCH, topicStates, liveBrokers }),
+    );
+  }
+
+  beat(fields: Partial<ConsumerGroupHeartbeatRequest>): ConsumerGroupHeartbeatResponse {
+    const { answer } = this.calls.send(
+      'ConsumerGroupHeartbeat',
+      consumerGroupHeartbeatRequest({ groupId: BILLING, ...fields }),
+      fields.memberId ?? 'c',
+    );
+    if (answer === null) throw new Error('an answer expected');
+    return answer;
+  }
+
+  join(memberId: string, fields: Partial<ConsumerGroupHeartbeatRequest> = {}): ConsumerGroupHeartbeatResponse {
+    return this.beat({
+      memberId,
+      memberEpoch: 0,
+      rebalanceTimeoutMs: 60_000,
+      subscribedTopicNames: ['orders'],
+      topicPartitions: [],
+      ...fields,
+    });
+  }
+
+  get state(): string {
+    const group = findConsumerGroup(this.calls.broker.state, BILLING);
+    return group === null ? 'none' : consumerGroupState(group);
+  }
+}
+
+function partitionsOf(answer: ConsumerGroupHeartbeatResponse): readonly number[] | null {
+  return answer.assignment === null ? null : answer.assignment.topicPartitions.flatMap(({ partitions }) => partitions);
+}
+
+function owning(answer: ConsumerGroupHeartbeatResponse): Partial<ConsumerGroupHeartbeatRequest> {
+  return { memberEpoch: answer.memberEpoch, topicPartitions: answer.assignment?.topicPartitions ?? null };
+}
+
+function committedOf(members: Members): readonly object[] {
+  return members.calls.broker.traces.filter((event) => event.type === 'OffsetsCommitted');
+}
+
+describe('groups of the next generation protocol', () => {
+  it('are refused unless the run allows them', () => {
+    expect(errorName(new Members(4, { consumerGroupProtocol: false }).join('a').errorCode)).toBe('UNSUPPORTED_VERSION');
+  });
+
+  it('the first member has everything at once', () => {
+    const members = new Members(4);
+    const joined = members.join('a');
+    expect(joined).toMatchObject({ errorCode: 0, memberId: 'a', memberEpoch: 1, heartbeatIntervalMs: 5000 });
+    expect(partitionsOf(joined)).toEqual([0, 1, 2, 3]);
+    expect(partitionsOf(members.beat({ memberId: 'a', memberEpoch: 1 }))).toBeNull();
+    expect(members.state).toBe('Stable');
+  });
+
+  it('what moves is given up first, and nobody stops for it', () => {
+    const members = new Members(4);
+    const a = members.join('a');
+    const b = members.join('b');
+    expect([b.memberEpoch, partitionsOf(b)]).toEqual([2, []]);
+    expect(members.state).toBe('Reconciling');
+    const told = members.beat({ memberId: 'a', ...owning(a) });
+    expect([told.memberEpoch, partitionsOf(told)]).toEqual([1, [0, 1]]);
+    expect(partitionsOf(members.beat({ memberId: 'b', memberEpoch: 2 }))).toBeNull();
+    const acknowledged = members.beat({ memberId: 'a', ...owning(told) });
+    expect(acknowledged.memberEpoch).toBe(2);
+    expect(partitionsOf(members.beat({ memberId: 'b', memberEpoch: 2 }))).toEqual([2, 3]);
+    expect(members.state).toBe('Stable');
+  });
+
+  it('who leaves, is silent, or does not give up what it has to, is out', () => {
+    const members = new Members(4);
+    const a = members.join('a');
+    members.join('b');
+    members.beat({ memberId: 'a', ...owning(a) });
+    for (let i = 0; i < 12; i++) {
+      members.beat({ memberId: 'a', memberEpoch: 1 });
+      members.beat({ memberId: 'b', memberEpoch: 2 });
+      members.calls.advance(5000);
+    }
+    expect(errorName(members.beat({ memberId: 'a', memberEpoch: 1 }).errorCode)).toBe('UNKNOWN_MEMBER_ID');
+    expect(partitionsOf(members.beat({ memberId: 'b', memberEpoch: 2 }))).toEqual([0, 1, 2, 3]);
+    members.calls.advance(45_000);
+    expect(errorName(members.beat({ memberId: 'b', memberEpoch: 3 }).errorCode)).toBe('UNKNOWN_MEMBER_ID');
+    expect(members.state).toBe('Empty');
+    const c = members.join('c');
+    expect(members.beat({ memberId: 'c', memberEpoch: -1 })).toMatchObject({ errorCode: 0, memberEpoch: -1 });
+    expect([c.errorCode, members.state]).toEqual([0, 'Empty']);
+  });
+
+  it('a member of another epoch is fenced, unless only an answer got lost', () => {
+    const members = new Members(4);
+    const a = members.join('a');
+    expect(errorName(members.beat({ memberId: 'a', memberEpoch: 7 }).errorCode)).toBe('FENCED_MEMBER_EPOCH');
+    members.join('b');
+    const told = members.beat({ memberId: 'a', ...owning(a) });
+    members.beat({ memberId: 'a', ...owning(told) });
+    expect(members.beat({ memberId: 'a', ...owning(told) })).toMatchObject({ errorCode: 0, memberEpoch: 2 });
+    expect(errorName(members.beat({ memberId: 'a', ...owning(a) }).errorCode)).toBe('FENCED_MEMBER_EPOCH');
+  });
+
+  it('a static member that is back soon has its old partitions', () => {
+    const members = new Members(4);
+    members.join('a', { instanceId: 'i' });
+    expect(errorName(members.join('a2', { instanceId: 'i' }).errorCode)).toBe('UNRELEASED_INSTANCE_ID');
+    expect(members.beat({ memberId: 'a', memberEpoch: -2, instanceId: 'i' }).errorCode).toBe(0);
+    expect(partitionsOf(members.join('a2', { instanceId: 'i' }))).toEqual([0, 1, 2, 3]);
+    expect(errorName(members.beat({ memberId: 'a', memberEpoch: 1, instanceId: 'i' }).errorCode)).toBe(
+      'FENCED_INSTANCE_ID',
+    );
+  });
+
+  it('also when it is the same process, which has kept its member id', () => {
+    const members = new Members(4);
+    members.join('a', { instanceId: 'i' });
+    expect(errorName(members.join('a', { instanceId: 'i' }).errorCode)).toBe('UNRELEASED_INSTANCE_ID');
+    members.beat({ memberId: 'a', memberEpoch: -2, instanceId: 'i' });
+    const back = members.join('a', { instanceId: 'i' });
+    expect([errorName(back.errorCode), partitionsOf(back)]).toEqual(['NONE', [0, 1, 2, 3]]);
+    expect(members.beat({ memberId: 'a', memberEpoch: back.memberEpoch, instanceId: 'i' }).errorCode).toBe(0);
+  });
+
+  it('members commit in their own epoch', () => {
+    const members = new Members(4);
+    members.join('a');
+    expect(commitErrorOf(members.calls.commit(3, { memberId: 'a', generationId: 0 }))).toBe('STALE_MEMBER_EPOCH');
+    expect(commitErrorOf(members.calls.commit(3, { memberId: 'x', generationId: 1 }))).toBe('UNKNOWN_MEMBER_ID');
+    expect(commitErrorOf(members.calls.commit(3, { memberId: 'a', generationId: 1 }))).toBe('NONE');
+    expect(members.calls.committed()).toBe(3);
+    members.join('b');
+    const asked = members.calls.commit(4, { memberId: 'b', generationId: 2 });
+    expect(commitErrorOf(asked)).toBe('NONE');
+    expect(committedOf(members)).toMatchObject([
+      { memberId: 'a', generationId: 1 },
+      { memberId: 'b', generationId: 2 },
+    ]);
+  });
+
+  it('whose first answer got lost is there twice: the first one keeps its part until its session is over', () => {
+    const members = new Members(4);
+    members.join('');
+    const second = members.join('');
+    expect(partitionsOf(second)).toEqual([]);
+    for (let i = 0; i < 8; i++) {
+      members.calls.advance(5000);
+      expect(
+        partitionsOf(members.beat({ memberId: second.memberId ?? '', memberEpoch: second.memberEpoch })),
+      ).toBeNull();
+    }
+    members.calls.advance(5000);
+    expect(partitionsOf(members.beat({ memberId: second.memberId ?? '', memberEpoch: second.memberEpoch }))).toEqual([
+      0, 1, 2, 3,
+    ]);
+  });
+
+  it('a new coordinator has the same group from its records', () => {
+    const members = new Members(4);
+    const a = members.join('a');
+    members.join('b', { serverAssignor: 'range' });
+    members.beat({ memberId: 'a', ...owning(a) });
+    const before = findConsumerGroup(members.calls.broker.state, BILLING);
+    tellCoordinatorPartition(members.calls.broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
+    expect(members.state).toBe('none');
+    tellCoordinatorPartition(members.calls.broker, { topic: GROUPS, leader: 1, leaderEpoch: 2, replicas: [1] });
+    expect(findConsumerGroup(members.calls.broker.state, BILLING)).toEqual(before);
+    expect(members.beat({ memberId: 'a', memberEpoch: 1 }).errorCode).toBe(0);
+  });
+
+  it('tells what each member has and what it shall have', () => {
+    const members = new Members(2);
+    const a = members.join('a');
+    members.join('b');
+    const described = members.calls.send(
+      'ConsumerGroupDescribe',
+      consumerGroupDescribeRequest({ groupIds: [BILLING, 'nobody'] }),
+    ).answer?.groups;
+    expect(described).toMatchObject([
+      {
+        groupState: 'Reconciling',
+        groupEpoch: 2,
+        assignmentEpoch: 2,
+        assignorName: 'uniform',
+        members: [
+          {
+            memberId: 'a',
+            memberEpoch: a.memberEpoch,
+            assignment: { topicPartitions: [{ topicName: 'orders', partitions: [0, 1] }] },
+          },
+          { memberId: 'b', targetAssignment: { topicPartitions: [{ partitions: [1] }] } },
+        ],
+      },
+      { errorCode: 69 },
+    ]);
+  });
+});
+
+describe('assignors of the coordinator', () => {
+  const orders = { topic: 'orders', topicId: 'o', partitionCount: 5 };
+  const payments = { topic: 'payments', topicId: 'p', partitionCount: 2 };
+  const member = (
+    memberId: string,
+    subscribedTopics: readonly string[],
+    assigned: readonly string[] = [],
+  ): MemberToAssign => ({
+    memberId,
+    instanceId: null,
+    subscribedTopics,
+    assigned,
+  });
+
+  it('range gives each subscriber a range of each topic', () => {
+    const assignment = assignOnServer('range', {
+      members: [member('a', ['orders', 'payments']), member('b', ['orders'])],
+      topics: [orders, payments],
+    });
+    expect([...assignment]).toEqual([
+      ['a', ['o:0', 'o:1', 'o:2', 'p:0', 'p:1']],
+      ['b', ['o:3', 'o:4']],
+    ]);
+  });
+
+  it('uniform keeps what it can and evens out', () => {
+    const all = ['o:0', 'o:1', 'o:2', 'o:3', 'o:4'];
+    const alike = assignOnServer('uniform', {
+      members: [member('a', ['orders'], all), member('b', ['orders'])],
+      topics: [orders],
+    });
+    expect([...alike.values()]).toEqual([
+      ['o:0', 'o:1', 'o:2'],
+      ['o:3', 'o:4'],
+    ]);
+    const unlike = assignOnServer('uniform', {
+      members: [member('a', ['orders', 'payments'], all), member('b', ['orders'])],
+      topics: [orders, payments],
+    });
+    expect([...unlike.values()].map((keys) => keys.length)).toEqual([4, 3]);
+    expect(unlike.get('a')).toEqual(expect.arrayContaining(['p:0', 'p:1']));
+  });
+});

@@ -1,0 +1,67 @@
+import { stepChart } from '../../kernel/chart.ts';
+import { mapGet, type PersistentMap } from '../../kernel/persistent-map.ts';
+import {
+  CONSUMER_MEMBER_CHART,
+  isReconciled,
+  type AssignedKeys,
+  type ConsumerMember,
+  type ConsumerMemberState,
+} from '../groups/consumer-group.ts';
+
+export interface ReconcileTarget {
+  readonly assignmentEpoch: number;
+  readonly target: AssignedKeys;
+  /** ConsumerGroup.owners: whom a partition belongs to at present. */
+  readonly owners: PersistentMap<string>;
+  /** What the member says that it has; null when it does not say. */
+  readonly owned: AssignedKeys | null;
+}
+
+/**
+ * CurrentAssignmentBuilder: the next step of a member on its way to the target assignment. It gives up first; only when it says that it has done so does its epoch
+ * rise, and it gets what is its own by now and nobody else still has.
+ */
+export function reconcileMember(member: ConsumerMember, to: ReconcileTarget): ConsumerMember {
+  if (isReconciled(member, to.assignmentEpoch)) return member;
+  if (member.state !== 'UNREVOKED_PARTITIONS') return nextAssignment(member, member.memberEpoch, to);
+  return stillHas(to.owned, member.revoking) ? member : nextAssignment(member, member.memberEpoch + 1, to);
+}
+
+function stillHas(owned: AssignedKeys | null, revoked: AssignedKeys): boolean {
+  return owned === null || owned.some((key) => revoked.includes(key));
+}
+
+function nextAssignment(
+  member: ConsumerMember,
+  memberEpoch: number,
+  { assignmentEpoch, target, owners, owned }: ReconcileTarget,
+): ConsumerMember {
+  const kept = member.assigned.filter((key) => target.includes(key));
+  const revoking = member.assigned.filter((key) => !target.includes(key));
+  if (revoking.length > 0 && stillHas(owned, revoking))
+    return moved(member, 'UNREVOKED_PARTITIONS', { memberEpoch, assigned: kept, revoking });
+  const assigned = target.filter((key) => kept.includes(key) || mapGet(owners, key) === undefined);
+  const state = assigned.length === target.length ? 'STABLE' : 'UNRELEASED_PARTITIONS';
+  return moved(member, state, { memberEpoch: assignmentEpoch, assigned, revoking: [] });
+}
+
+function moved(
+  member: ConsumerMember,
+  state: ConsumerMemberState,
+  to: Pick<ConsumerMember, 'memberEpoch' | 'assigned' | 'revoking'>,
+): ConsumerMember {
+  const previousMemberEpoch = member.memberEpoch;
+  const isSame =
+    member.state === state &&
+    member.memberEpoch === to.memberEpoch &&
+    member.previousMemberEpoch === previousMemberEpoch &&
+    sameKeys(member.assigned, to.assigned) &&
+    sameKeys(member.revoking, to.revoking);
+  return isSame
+    ? member
+    : { ...member, ...to, previousMemberEpoch, state: stepChart(CONSUMER_MEMBER_CHART, member.state, state) };
+}
+
+export function sameKeys(a: AssignedKeys, b: AssignedKeys): boolean {
+  return a.length === b.length && a.every((key, i) => key === b[i]);
+}

@@ -1,0 +1,75 @@
+import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
+import { findTopic } from '../metadata/metadata-cache.ts';
+import { namesOf, type SubscribedTopic } from '../groups/consumer-group.ts';
+import { change, type ConsumerGroupWork } from './consumer-group-work.ts';
+import { sameKeys } from './reconcile-member.ts';
+import { assignOnServer, isServerAssignor, SERVER_ASSIGNORS, type ServerAssignor } from './server-assignors.ts';
+
+/** ModernGroup.computeSubscriptionMetadata: subscribed topics as this broker's metadata cache has them. True: they are not as they were. */
+export function refreshTopics(work: ConsumerGroupWork): boolean {
+  const { group, state } = work;
+  const names = new Set(mapValues(group.members).flatMap((member) => member.subscribedTopics));
+  const topics = [...names]
+    .sort((a, b) => (a < b ? -1 : 1))
+    .flatMap((topic): SubscribedTopic[] => {
+      const known = findTopic(state.metadata, topic);
+      return known === null ? [] : [{ topic, topicId: known.topicId, partitionCount: known.partitionCount }];
+    });
+  const isSame =
+    topics.length === group.topics.length && topics.every((topic, i) => isSameTopic(topic, group.topics[i]));
+  if (!isSame) change(work, { type: 'topics', topics });
+  return !isSame;
+}
+
+function isSameTopic(a: SubscribedTopic, b: SubscribedTopic | undefined): boolean {
+  return a.topicId === b?.topicId && a.partitionCount === b.partitionCount;
+}
+
+export function bumpGroupEpoch(work: ConsumerGroupWork): void {
+  change(work, { type: 'groupEpoch', epoch: work.group.groupEpoch + 1 });
+}
+
+/** TargetAssignmentBuilder: the assignor says what each member shall have, and what is new of it is written down. */
+export function updateTarget(work: ConsumerGroupWork): void {
+  const { group, scope, state } = work;
+  const members = mapValues(group.members).map(({ memberId, instanceId, subscribedTopics }) => ({
+    memberId,
+    instanceId,
+    subscribedTopics,
+    assigned: mapGet(group.targetAssignment, memberId) ?? [],
+  }));
+  const assignor = preferredAssignor(work);
+  const assignment = assignOnServer(assignor, { members, topics: group.topics });
+  for (const { memberId, assigned } of members) {
+    const target = assignment.get(memberId) ?? [];
+    if (!sameKeys(target, assigned) || mapGet(group.targetAssignment, memberId) === undefined)
+      change(work, { type: 'target', memberId, target });
+  }
+  change(work, { type: 'assignmentEpoch', epoch: group.groupEpoch });
+  scope.effects.push({
+    type: 'trace',
+    event: {
+      type: 'GroupTargetAssigned',
+      brokerId: state.identity.brokerId,
+      groupId: group.groupId,
+      groupEpoch: group.groupEpoch,
+      assignor,
+      assignment: mapValues(group.members).map(({ memberId, clientId }) => ({
+        memberId,
+        clientId,
+        partitions: namesOf(group, assignment.get(memberId) ?? []),
+      })),
+    },
+  });
+}
+
+/** ConsumerGroup.computePreferredServerAssignor: the one that most members ask for, else the first there is. */
+export function preferredAssignor({ group }: Pick<ConsumerGroupWork, 'group'>): ServerAssignor {
+  const votes = new Map<ServerAssignor, number>();
+  for (const { serverAssignor } of mapValues(group.members))
+    if (serverAssignor !== null && isServerAssignor(serverAssignor))
+      votes.set(serverAssignor, (votes.get(serverAssignor) ?? 0) + 1);
+  let chosen: ServerAssignor | null = null;
+  for (const [name, count] of votes) if (chosen === null || count > (votes.get(chosen) ?? 0)) chosen = name;
+  return chosen ?? SERVER_ASSIGNORS[0];
+}

@@ -1,0 +1,229 @@
+import { withFlippedBits } from '../../kernel/bytes.ts';
+import type { ReadEffect } from '../../kernel/system.ts';
+import type { Uuid } from '../../kernel/units.ts';
+import { spoiltHeaderFrom } from '../../log/read.ts';
+import { errorCode, type ErrorName } from '../../protocol/errors.ts';
+import { NO_SESSION } from '../../protocol/fetch-metadata.ts';
+import {
+  fetchResponseEpochEndOffset,
+  fetchResponseLeaderIdAndEpoch,
+  fetchResponseSnapshotId,
+  type FetchResponse,
+  type FetchResponseFetchableTopicResponse,
+  type FetchResponsePartitionData,
+} from '../../protocol/generated/fetch-response.ts';
+import { getPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import type { FetchedPartition } from '../fetch-sessions/fetch-session.ts';
+import type { FetchParams, RefusedPartition } from '../state/delayed-operations.ts';
+import { currentLeader, endpointsOf } from './current-leader.ts';
+import { NO_PREFERRED_REPLICA } from './preferred-read-replica.ts';
+import { hasNoNews, readPartition, refusedRead, type PartitionRead } from './read-partition.ts';
+
+const NO_DIVERGENCE = fetchResponseEpochEndOffset();
+const NO_LEADER = fetchResponseLeaderIdAndEpoch();
+const NO_SNAPSHOT = fetchResponseSnapshotId();
+const NO_RECORDS: readonly Uint8Array[] = [];
+const NO_RESPONSES: readonly FetchResponseFetchableTopicResponse[] = [];
+const FIRST_VERSION_WITH_LEADERS = 16;
+
+/** Gathers what a fetch finds while its partitions are read one after another, each under what the limits leave. */
+export interface FetchReading {
+  readonly params: FetchParams;
+  /** Partitions without news are not in it. */
+  readonly found: FoundPartition[];
+  limitBytes: number;
+  minOneMessage: boolean;
+  mustAnswer: boolean;
+  /** What the answer reads of the disk when it is sent. */
+  readonly fileReads: ReadEffect[];
+}
+
+export interface FoundPartition {
+  readonly asked: FetchedPartition;
+  readonly read: PartitionRead;
+}
+
+export interface AnsweredPartition {
+  readonly asked: FetchedPartition;
+  readonly data: FetchResponsePartitionData;
+}
+
+export function startReading(params: FetchParams): FetchReading {
+  return { params, found: [], limitBytes: params.maxBytes, minOneMessage: true, mustAnswer: false, fileReads: [] };
+}
+
+export function bytesRead({ found }: FetchReading): number {
+  let sizeBytes = 0;
+  for (const { read } of found) sizeBytes += read.sizeBytes;
+  return sizeBytes;
+}
+
+/** Reads one partition and books its bytes. The first one with records may exceed the limits, so that a fetcher gets on. */
+export function readNext(
+  state: BrokerState,
+  asked: FetchedPartition,
+  reading: FetchReading,
+  scope: BrokerScope,
+): PartitionRead {
+  const limits = { maxBytes: reading.limitBytes, minOneMessage: reading.minOneMessage, nowMs: scope.context.nowMs };
+  const read = asOnDisk(state, asked, readPartition(state, asked, reading.params, limits), scope);
+  if (read.fileRead !== null) {
+    reading.minOneMessage = false;
+    reading.fileReads.push(read.fileRead);
+  }
+  reading.limitBytes = Math.max(0, reading.limitBytes - read.sizeBytes);
+  if (read.error !== null || read.divergingEpoch !== null || read.preferredReadReplica !== NO_PREFERRED_REPLICA)
+    reading.mustAnswer = true;
+  reading.found.push({ asked, read });
+  return read;
+}
+
+/**
+ * The records as the disk has them: a leader hands on what it reads and looks at no CRC. It has to find its way by the headers, though:
+ * it answers CORRUPT_MESSAGE behind one that is spoilt, up to the next entry of the index, and reads no further than to the next.
+ */
+function asOnDisk(state: BrokerState, asked: FetchedPartition, read: PartitionRead, scope: BrokerScope): PartitionRead {
+  const { fileRead } = read;
+  const flipped = fileRead === null ? null : scope.context.flippedBits(fileRead.path);
+  if (fileRead === null || flipped === null) return read;
+  const spoiltAt = spoiltHeaderFrom(requirePartition(state, asked.key).log, asked.fetch.fetchOffset, flipped);
+  if (spoiltAt <= fileRead.position) return refusedRead('CORRUPT_MESSAGE');
+  const records: Uint8Array[] = [];
+  let end = fileRead.position;
+  for (const batch of withFlippedBits(read.records, fileRead.position, flipped)) {
+    if (end >= spoiltAt) break;
+    records.push(batch);
+    end += batch.length;
+  }
+  const sizeBytes = end - fileRead.position;
+  return { ...read, records, sizeBytes, fileRead: { ...fileRead, sizeBytes } };
+}
+
+/** Reads everything anew, as a parked fetch does when its time has come: data and offsets of this moment. */
+export function readAll(
+  state: BrokerState,
+  partitions: readonly FetchedPartition[],
+  params: FetchParams,
+  scope: BrokerScope,
+): FetchReading {
+  const reading = startReading(params);
+  for (const asked of partitions) {
+    const partition = getPartition(state, asked.key);
+    if (partition === null || !hasNoNews(partition, asked, params)) readNext(state, asked, reading, scope);
+  }
+  return reading;
+}
+
+/** What the answer says of each partition that was read, and then of those that were refused before. */
+export function answeredPartitions(
+  state: BrokerState,
+  found: readonly FoundPartition[],
+  { refused, params }: { readonly refused: readonly RefusedPartition[]; readonly params: FetchParams },
+): readonly AnsweredPartition[] {
+  const answers: AnsweredPartition[] = [];
+  for (const { asked, read } of found) answers.push({ asked, data: partitionAnswer(state, asked, read, params) });
+  for (const { asked, error } of refused) answers.push({ asked, data: refusedAnswer(asked, error) });
+  return answers;
+}
+
+function partitionAnswer(
+  state: BrokerState,
+  asked: FetchedPartition,
+  read: PartitionRead,
+  params: FetchParams,
+): FetchResponsePartitionData {
+  const { divergingEpoch } = read;
+  return {
+    partitionIndex: asked.fetch.partition,
+    errorCode: read.error === null ? 0 : errorCode(read.error),
+    highWatermark: read.highWatermark,
+    lastStableOffset: read.lastStableOffset,
+    logStartOffset: read.logStartOffset,
+    divergingEpoch:
+      divergingEpoch === null
+        ? NO_DIVERGENCE
+        : { epoch: divergingEpoch.leaderEpoch, endOffset: divergingEpoch.endOffset },
+    currentLeader: read.error === null ? NO_LEADER : leaderAfter(state, asked, read.error, params),
+    snapshotId: NO_SNAPSHOT,
+    abortedTransactions:
+      read.abortedTransactions?.map(({ producerId, firstOffset }) => ({ producerId, firstOffset })) ?? null,
+    preferredReadReplica: read.preferredReadReplica,
+    records: read.records,
+  };
+}
+
+/** A fetcher that asked the wrong broker is told whom to ask (KIP-951). */
+function leaderAfter(
+  state: BrokerState,
+  asked: FetchedPartition,
+  error: ErrorName,
+  params: FetchParams,
+): FetchResponsePartitionData['currentLeader'] {
+  if (
+    params.version < FIRST_VERSION_WITH_LEADERS ||
+    (error !== 'NOT_LEADER_OR_FOLLOWER' && error !== 'FENCED_LEADER_EPOCH')
+  )
+    return NO_LEADER;
+  return currentLeader(state, asked.topic, asked.fetch.partition);
+}
+
+function refusedAnswer(asked: FetchedPartition, error: ErrorName): FetchResponsePartitionData {
+  return {
+    partitionIndex: asked.fetch.partition,
+    errorCode: errorCode(error),
+    highWatermark: -1,
+    lastStableOffset: -1,
+    logStartOffset: -1,
+    divergingEpoch: NO_DIVERGENCE,
+    currentLeader: NO_LEADER,
+    snapshotId: NO_SNAPSHOT,
+    abortedTransactions: null,
+    preferredReadReplica: NO_PREFERRED_REPLICA,
+    records: NO_RECORDS,
+  };
+}
+
+export function fetchResponseOf(
+  state: BrokerState,
+  sessionId: number,
+  answers: readonly AnsweredPartition[],
+): FetchResponse {
+  const leaders: number[] = [];
+  for (const { data } of answers) if (data.currentLeader.leaderId >= 0) leaders.push(data.currentLeader.leaderId);
+  return {
+    throttleTimeMs: 0,
+    errorCode: 0,
+    sessionId,
+    responses: groupByTopic(answers),
+    nodeEndpoints: endpointsOf(state, leaders),
+  };
+}
+
+/** The answer to a request whose session is not as it says: nothing is known of its partitions. */
+export function sessionErrorResponse(error: ErrorName): FetchResponse {
+  return {
+    throttleTimeMs: 0,
+    errorCode: errorCode(error),
+    sessionId: NO_SESSION,
+    responses: NO_RESPONSES,
+    nodeEndpoints: [],
+  };
+}
+
+/** Partitions share a topic's entry only while they follow one another (FetchResponse.toMessage). */
+function groupByTopic(answers: readonly AnsweredPartition[]): readonly FetchResponseFetchableTopicResponse[] {
+  if (answers.length === 0) return NO_RESPONSES;
+  const topics: { topic: string; topicId: Uuid; partitions: FetchResponsePartitionData[] }[] = [];
+  for (const { asked, data } of answers) {
+    const last = topics[topics.length - 1];
+    if (last !== undefined && last.topicId === asked.topicId && last.topic === asked.topic) last.partitions.push(data);
+    else topics.push({ topic: asked.topic, topicId: asked.topicId, partitions: [data] });
+  }
+  return topics;
+}
+
+/** The answer that comes next goes out by sendfile: it waits for what is not in the page cache. */
+export function sendFiles(reading: FetchReading, scope: BrokerScope): void {
+  for (const read of reading.fileReads) scope.effects.push(read);
+}

@@ -1,0 +1,167 @@
+import type { FetchRequest } from '../../protocol/generated/fetch-request.ts';
+import { FINAL_SESSION_EPOCH, isFullFetch, nextSessionEpoch, NO_SESSION } from '../../protocol/fetch-metadata.ts';
+import type { RequestFrameOf } from '../../protocol/wire.ts';
+import { changed } from '../../kernel/mutable.ts';
+import { copyBroker, getPartition, partitionKey, putPartition, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope } from '../contract/contract.ts';
+import { topicNameOf } from '../metadata/metadata-cache.ts';
+import type { FetchContext } from '../state/delayed-operations.ts';
+import { settleFetchTimes } from '../partition/follower-replica.ts';
+import { withFollower, withRole } from '../partition/partition.ts';
+import {
+  copySession,
+  partitionsOfRequest,
+  updatePartitions,
+  type FetchedPartition,
+  type FetchSession,
+  type NamePartition,
+} from '../fetch-sessions/fetch-session.ts';
+import {
+  addSession,
+  countEviction,
+  findSession,
+  inNextShard,
+  makeRoom,
+  putSession,
+  removeSession,
+  type NewSession,
+} from '../fetch-sessions/session-cache.ts';
+
+const FIRST_VERSION_WITH_TOPIC_IDS = 13;
+const SESSIONLESS: FetchContext = { kind: 'sessionless' };
+const FULL: FetchContext = { kind: 'full' };
+
+export type SessionError =
+  'FETCH_SESSION_ID_NOT_FOUND' | 'INVALID_FETCH_SESSION_EPOCH' | 'FETCH_SESSION_TOPIC_ID_ERROR';
+
+export type OpenedFetch =
+  | { readonly error: SessionError }
+  | {
+      readonly error: null;
+      readonly state: BrokerState;
+      readonly context: FetchContext;
+      readonly partitions: readonly FetchedPartition[];
+    };
+
+/** FetchManager.newContext: what this request fetches, all in all, and how it is to be answered. */
+export function openFetch(state: BrokerState, frame: RequestFrameOf<'Fetch'>): OpenedFetch {
+  const { body, version } = frame;
+  const usesTopicIds = version >= FIRST_VERSION_WITH_TOPIC_IDS;
+  const name = usesTopicIds ? nameById(state) : nameByTopic;
+  if (isFullFetch(body.sessionEpoch)) {
+    const context = body.sessionEpoch === FINAL_SESSION_EPOCH ? SESSIONLESS : FULL;
+    return { error: null, state: closeNamedSession(state, body), context, partitions: partitionsOfRequest(body, name) };
+  }
+  const session = findSession(state.fetchSessions, body.sessionId);
+  if (session === null) return { error: 'FETCH_SESSION_ID_NOT_FOUND' };
+  if (session.epoch !== body.sessionEpoch) return { error: 'INVALID_FETCH_SESSION_EPOCH' };
+  if (session.usesTopicIds !== usesTopicIds) return { error: 'FETCH_SESSION_TOPIC_ID_ERROR' };
+  const partitions = resolveNames(updatePartitions(session, body, name), name);
+  const settled = body.forgottenTopicsData.length === 0 ? state : leaveForgotten(state, session, partitions);
+  if (partitions.length === 0)
+    return { error: null, state: closeSession(settled, session), context: SESSIONLESS, partitions };
+  return {
+    error: null,
+    state: settled,
+    context: { kind: 'incremental', session: withPartitions(session, partitions) },
+    partitions,
+  };
+}
+
+/** Any session that a full request names is closed. */
+function closeNamedSession(state: BrokerState, body: FetchRequest): BrokerState {
+  const session = body.sessionId === NO_SESSION ? null : findSession(state.fetchSessions, body.sessionId);
+  return session === null ? state : closeSession(state, session);
+}
+
+function withPartitions(session: FetchSession, partitions: readonly FetchedPartition[]): FetchSession {
+  return partitions === session.partitions ? session : changed(copySession(session), { partitions });
+}
+
+/** The request was read: the session was used now, and expects the next epoch. */
+export function touchSession(
+  state: BrokerState,
+  session: FetchSession,
+  scope: BrokerScope,
+): { readonly state: BrokerState; readonly context: FetchContext } {
+  const used = changed(copySession(session), {
+    lastUsedMs: scope.context.nowMs,
+    epoch: nextSessionEpoch(session.epoch),
+  });
+  const next = copyBroker(state);
+  next.fetchSessions = putSession(state.fetchSessions, used);
+  return { state: next, context: { kind: 'incremental', session: used } };
+}
+
+function nameById(state: BrokerState): NamePartition {
+  return ({ topicId }, partition) => {
+    const topic = topicNameOf(state.metadata, topicId);
+    return topic === null ? UNKNOWN_TOPIC : { topic, key: partitionKey(topic, partition) };
+  };
+}
+
+const UNKNOWN_TOPIC = { topic: '', key: '' };
+
+function nameByTopic(
+  { topic }: { readonly topic: string },
+  partition: number,
+): { readonly topic: string; readonly key: string } {
+  return { topic, key: partitionKey(topic, partition) };
+}
+
+/** CachedPartition.maybeResolveUnknownName: meanwhile the controller may have told this broker of the topic. */
+function resolveNames(partitions: readonly FetchedPartition[], name: NamePartition): readonly FetchedPartition[] {
+  if (!partitions.some((partition) => partition.key === '')) return partitions;
+  return partitions.map((partition) =>
+    partition.key === '' ? { ...partition, ...name(partition, partition.fetch.partition) } : partition,
+  );
+}
+
+function leaveForgotten(state: BrokerState, session: FetchSession, left: readonly FetchedPartition[]): BrokerState {
+  if (!session.privileged) return state;
+  const keys = new Set(left.map((partition) => partition.key));
+  let next = state;
+  for (const partition of session.partitions)
+    if (!keys.has(partition.key)) next = leaveSession(next, session.sessionId, partition.key);
+  return next;
+}
+
+/** What the session says of the follower ceases to be about this partition: the follower's times are written down. */
+export function leaveSession(state: BrokerState, sessionId: number, key: string): BrokerState {
+  const partition = getPartition(state, key);
+  if (partition === null || partition.role.kind !== 'leader') return state;
+  const { role } = partition;
+  const follower = role.followers.find((each) => each.fetchSessionId === sessionId);
+  return follower === undefined
+    ? state
+    : putPartition(state, withRole(partition, withFollower(role, settleFetchTimes(follower, state.fetchSessions))));
+}
+
+export function closeSession(state: BrokerState, session: FetchSession): BrokerState {
+  let next = state;
+  if (session.privileged)
+    for (const partition of session.partitions) next = leaveSession(next, session.sessionId, partition.key);
+  return changed(copyBroker(next), { fetchSessions: removeSession(next.fetchSessions, session.sessionId) });
+}
+
+/** FetchSessionCacheShard.maybeCreateSession: the session's id, or 0 when no other may go for it. */
+export function createSession(
+  state: BrokerState,
+  wanted: NewSession,
+  scope: BrokerScope,
+): { readonly state: BrokerState; readonly sessionId: number } {
+  const facts = { nowMs: scope.context.nowMs, slots: state.config.maxIncrementalFetchSessionCacheSlots };
+  const room = makeRoom(state.fetchSessions, wanted, facts);
+  if (room === 'refused')
+    return {
+      state: changed(copyBroker(state), { fetchSessions: inNextShard(state.fetchSessions) }),
+      sessionId: NO_SESSION,
+    };
+  const cleared = room === 'free' ? state : closeSession(state, room);
+  const { cache, sessionId } = addSession(
+    room === 'free' ? cleared.fetchSessions : countEviction(cleared.fetchSessions),
+    wanted,
+    scope,
+  );
+  return { state: changed(copyBroker(cleared), { fetchSessions: cache }), sessionId };
+}

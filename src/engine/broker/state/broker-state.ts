@@ -1,0 +1,189 @@
+import { required } from '../../kernel/assert.ts';
+import type { Mutable } from '../../kernel/mutable.ts';
+import { mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
+import type { BrokerEpoch, ControllerEpoch, Offset, PartitionId, EpochMs } from '../../kernel/units.ts';
+import { logDirName } from '../../log/file-names.ts';
+import type { LogState } from '../../log/log-state.ts';
+import type { ErrorName } from '../../protocol/errors.ts';
+import type { Features } from '../../protocol/features.ts';
+import type { BrokerConfig } from '../contract/broker-config.ts';
+import type { BrokerIdentity } from '../contract/contract.ts';
+import type { CoordinatorNews, CoordinatorPartition } from './inbox.ts';
+import type { FetchSessionCache } from '../fetch-sessions/session-cache.ts';
+import type { GroupCoordinatorState } from '../groups/group-state.ts';
+import type { LogCleanerState } from './cleaner-state.ts';
+import type { LogDirs } from '../contract/log-dirs.ts';
+import { findPartition, type MetadataCache } from '../metadata/metadata-cache.ts';
+import type { TopicConfigs } from '../metadata/topic-configs.ts';
+import type { DelayedDeleteRecords, DelayedFetch, DelayedProduce } from './delayed-operations.ts';
+import type { Purgatory } from './purgatory.ts';
+import type { AlterPartitionManager } from '../controller-client/alter-partition-manager.ts';
+import type { ReplicationFacts } from '../partition/high-watermark.ts';
+import type { Partition } from '../partition/partition.ts';
+import type { AutoTopicCreation } from './topic-creation-state.ts';
+import type { ReplicaFetcher } from './replica-fetcher-state.ts';
+import type { TransactionCoordinator } from './transaction-coordinator-state.ts';
+import type { ReplicationRates } from './replication-quota.ts';
+import type { ProducerIdManager } from './producer-id-state.ts';
+
+/** ReplicaManager, LogManager, metadata cache and purgatories of one broker. Plain data; a picture reads it as it is. */
+export interface BrokerState {
+  readonly identity: BrokerIdentity;
+  readonly config: BrokerConfig;
+  readonly features: Features;
+  /** czxid of the registration, -1 before the first. */
+  readonly brokerEpoch: BrokerEpoch;
+  /** Of the last control request accepted; older ones are refused. */
+  readonly controllerEpoch: ControllerEpoch;
+  /** Controlled shutdown has begun: no fetcher is started any more. */
+  readonly shuttingDown: boolean;
+  /** The logs are closed: nothing is served or written any more. */
+  readonly stopped: boolean;
+  readonly metadata: MetadataCache;
+  /** Hosted replicas by `topic-partition`. */
+  readonly partitions: PersistentMap<Partition>;
+  /** Replicas whose log lies in a log dir that failed, by `topic-partition`, sorted (HostedPartition.Offline). */
+  readonly offlinePartitions: readonly string[];
+  readonly logDirs: LogDirs;
+  /** Logs found on the disk that no LeaderAndIsr has named yet, by `topic-partition`. */
+  readonly idleLogs: PersistentMap<LogState>;
+  /** Folders of deleted logs whose files are still there, in order of time. */
+  readonly logsToDelete: readonly LogToDelete[];
+  readonly nextLogId: number;
+  /** `topic-partition` by number of log: flush operations carry the number. */
+  readonly logsById: PersistentMap<string>;
+  /** What `replication-offset-checkpoint` says; a replica starts from it. */
+  readonly checkpointedHighWatermarks: PersistentMap<Offset>;
+  readonly highWatermarkCheckpointStarted: boolean;
+  readonly topicConfigs: TopicConfigs;
+  readonly delayedProduce: Purgatory<DelayedProduce>;
+  readonly delayedFetch: Purgatory<DelayedFetch>;
+  readonly delayedDelete: Purgatory<DelayedDeleteRecords>;
+  /** What followers and consumers fetch here, by session (KIP-227). */
+  readonly fetchSessions: FetchSessionCache;
+  /** By id of the source broker. */
+  readonly fetchers: PersistentMap<ReplicaFetcher>;
+  /** Partitions whose fetching stopped until a new LeaderAndIsr (FailedPartitions), sorted. */
+  readonly failedPartitions: readonly string[];
+  /** Bytes of throttled replicas, as leader and as follower. */
+  readonly replicationRates: ReplicationRates;
+  readonly alterPartition: AlterPartitionManager;
+  /** The partitions whose ISR the leader is writing directly. This replaces AlterPartition before KIP-497. */
+  readonly isrWritesInFlight: readonly string[];
+  readonly producerIds: ProducerIdManager;
+  readonly autoTopicCreation: AutoTopicCreation;
+  readonly cleaner: LogCleanerState;
+  /** What coordinators have yet to hear; empty between steps. */
+  readonly coordinatorInbox: readonly CoordinatorNews[];
+  /** Partitions of coordinators' topics that this broker has led, by `topic-partition`. */
+  readonly coordinatorPartitions: PersistentMap<CoordinatorPartition>;
+  readonly groupCoordinator: GroupCoordinatorState;
+  readonly transactionCoordinator: TransactionCoordinator;
+}
+
+export function partitionKey(topic: string, partition: PartitionId): string {
+  return logDirName(topic, partition);
+}
+
+export function getPartition(state: BrokerState, key: string): Partition | null {
+  return mapGet(state.partitions, key) ?? null;
+}
+
+export function requirePartition(state: BrokerState, key: string): Partition {
+  return required(mapGet(state.partitions, key), 'a hosted replica');
+}
+
+export function putPartition(state: BrokerState, partition: Partition): BrokerState {
+  const next = copyBroker(state);
+  next.partitions = mapSet(state.partitions, partition.key, partition);
+  return next;
+}
+
+/** A copy to change before anybody sees it, for what changes with every request. */
+export function copyBroker(state: BrokerState): Mutable<BrokerState> {
+  return {
+    identity: state.identity,
+    config: state.config,
+    features: state.features,
+    brokerEpoch: state.brokerEpoch,
+    controllerEpoch: state.controllerEpoch,
+    shuttingDown: state.shuttingDown,
+    stopped: state.stopped,
+    metadata: state.metadata,
+    partitions: state.partitions,
+    offlinePartitions: state.offlinePartitions,
+    logDirs: state.logDirs,
+    idleLogs: state.idleLogs,
+    logsToDelete: state.logsToDelete,
+    nextLogId: state.nextLogId,
+    logsById: state.logsById,
+    checkpointedHighWatermarks: state.checkpointedHighWatermarks,
+    highWatermarkCheckpointStarted: state.highWatermarkCheckpointStarted,
+    topicConfigs: state.topicConfigs,
+    delayedProduce: state.delayedProduce,
+    delayedFetch: state.delayedFetch,
+    delayedDelete: state.delayedDelete,
+    fetchSessions: state.fetchSessions,
+    fetchers: state.fetchers,
+    failedPartitions: state.failedPartitions,
+    replicationRates: state.replicationRates,
+    alterPartition: state.alterPartition,
+    isrWritesInFlight: state.isrWritesInFlight,
+    producerIds: state.producerIds,
+    autoTopicCreation: state.autoTopicCreation,
+    cleaner: state.cleaner,
+    coordinatorInbox: state.coordinatorInbox,
+    coordinatorPartitions: state.coordinatorPartitions,
+    groupCoordinator: state.groupCoordinator,
+    transactionCoordinator: state.transactionCoordinator,
+  };
+}
+
+export function withDelayedFetch(state: BrokerState, delayedFetch: BrokerState['delayedFetch']): BrokerState {
+  const next = copyBroker(state);
+  next.delayedFetch = delayedFetch;
+  return next;
+}
+
+export function withDelayedProduce(state: BrokerState, delayedProduce: BrokerState['delayedProduce']): BrokerState {
+  const next = copyBroker(state);
+  next.delayedProduce = delayedProduce;
+  return next;
+}
+
+/** Leaves a note for the coordinators, who read it at the end of this step. */
+export function noteForCoordinators(state: BrokerState, news: CoordinatorNews): BrokerState {
+  const next = copyBroker(state);
+  next.coordinatorInbox = [...state.coordinatorInbox, news];
+  return next;
+}
+
+/** Whether the replica's log lies in a log dir that failed. */
+export function isOffline(state: BrokerState, key: string): boolean {
+  return state.offlinePartitions.includes(key);
+}
+
+/** ReplicaManager.getPartitionOrError: the error when this broker does not host the partition. */
+export function notHostedError(state: BrokerState, topic: string, partition: PartitionId): ErrorName {
+  if (isOffline(state, partitionKey(topic, partition))) return 'KAFKA_STORAGE_ERROR';
+  return findPartition(state.metadata, topic, partition) === null
+    ? 'UNKNOWN_TOPIC_OR_PARTITION'
+    : 'NOT_LEADER_OR_FOLLOWER';
+}
+
+export function replicationFacts(state: BrokerState): ReplicationFacts {
+  const { identity, metadata, config, fetchSessions, features } = state;
+  return {
+    brokerId: identity.brokerId,
+    metadata,
+    replicaLagTimeMaxMs: config.replicaLagTimeMaxMs,
+    sessions: fetchSessions,
+    features,
+  };
+}
+
+/** A folder that was renamed to `…-delete` and goes for good after `log.segment.delete.delay.ms`. */
+export interface LogToDelete {
+  readonly dir: string;
+  readonly dueMs: EpochMs;
+}

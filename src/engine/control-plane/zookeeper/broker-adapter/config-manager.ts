@@ -1,0 +1,292 @@
+import { unreachable } from '../../../kernel/assert.ts';
+import { errorCode } from '../../../protocol/errors.ts';
+import {
+  alterConfigsResponse,
+  alterConfigsResponseAlterConfigsResourceResponse,
+} from '../../../protocol/generated/alter-configs-response.ts';
+import {
+  incrementalAlterConfigsResponse,
+  incrementalAlterConfigsResponseAlterConfigsResourceResponse,
+} from '../../../protocol/generated/incremental-alter-configs-response.ts';
+import type { RequestFrameOf } from '../../../protocol/wire.ts';
+import { configZnode } from '../../../protocol/znode-texts.ts';
+import { CONFIG_CHANGES_PATH, decodeConfigs, topicConfigPath, CLUSTER_DEFAULT } from '../../../protocol/znodes.ts';
+import type { ZkAnswer, ZkOperation, ZkResult } from '../client/contract.ts';
+import { findTopic } from '../../../broker/metadata/metadata-cache.ts';
+import {
+  alterationsOf,
+  alterConfigs,
+  TOPIC_RESOURCE,
+  type AlterFacts,
+  type Alteration,
+} from '../../../broker/configs/alter-configs.ts';
+import { answerDescription } from '../../../broker/configs/answer-description.ts';
+import type { AlterRequest, AlterVerdict, ConfigCall, ConfigStep } from './config-manager-state.ts';
+import { type ZkBroker, withAdapter } from './adapter-state.ts';
+import { type AdapterScope, brokerScope } from './contract.ts';
+import { applyDelta } from '../../../broker/apply-delta.ts';
+import type { ConfigTexts } from '../../../configs/config-def.ts';
+import type { ConfigChange } from '../../../metadata/metadata-delta.ts';
+
+/** How the znodes are called that announce changes of configuration to all brokers (ZkNodeChangeNotificationListener). */
+const NOTIFICATION = 'config_change_';
+/** Prefix of this part's calls to ZooKeeper. */
+export const CONFIG_TAG = 'broker-config-';
+/** ZkConfigManager: announcements older than this are deleted by whoever sees them. */
+const CHANGE_EXPIRATION_MS = 900_000;
+
+/** Begins to listen once registered, anew in each session and after each news: reads what was announced and leaves a watch. */
+export function listenForConfigChanges(state: ZkBroker, scope: AdapterScope): ZkBroker {
+  return call(state, { step: 'list' }, [{ op: 'getChildren', path: CONFIG_CHANGES_PATH, watch: true }], scope);
+}
+
+/** KafkaApis.handleIncrementalAlterConfigs and handleAlterConfigs. Any broker serves topics and the whole cluster, and each what is for it alone. */
+export function onAlterConfigs(
+  state: ZkBroker,
+  requestId: number,
+  frame: RequestFrameOf<'IncrementalAlterConfigs'> | RequestFrameOf<'AlterConfigs'>,
+  scope: AdapterScope,
+): ZkBroker {
+  const alterations = alterationsOf(frame);
+  const request: AlterRequest = { requestId, api: frame.api, alterations, validateOnly: frame.body.validateOnly };
+  const operations = alterations.map((alteration): ZkOperation => ({
+    op: 'getData',
+    path: `/config/${entityOf(alteration)}`,
+    watch: false,
+  }));
+  return call(state, { step: 'readToAlter', request }, operations, scope);
+}
+
+/** KafkaApis.handleDescribeConfigs. What a topic has of its own is read from ZooKeeper, all else this broker knows. */
+export function onDescribeConfigs(
+  state: ZkBroker,
+  requestId: number,
+  frame: RequestFrameOf<'DescribeConfigs'>,
+  scope: AdapterScope,
+): ZkBroker {
+  const topics = frame.body.resources.flatMap(({ resourceType, resourceName }) =>
+    resourceType === TOPIC_RESOURCE && findTopic(state.broker.metadata, resourceName) !== null ? [resourceName] : [],
+  );
+  if (topics.length === 0) {
+    scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'DescribeConfigs',
+      body: answerDescription(factsOf(state), frame, () => ({})),
+    });
+    return state;
+  }
+  const operations = topics.map((topic): ZkOperation => ({
+    op: 'getData',
+    path: topicConfigPath(topic),
+    watch: false,
+  }));
+  return call(state, { step: 'readToDescribe', requestId, frame, topics }, operations, scope);
+}
+
+function entityOf({ resourceType, resourceName }: Alteration): string {
+  return resourceType === TOPIC_RESOURCE
+    ? `topics/${resourceName}`
+    : `brokers/${resourceName === '' ? CLUSTER_DEFAULT : resourceName}`;
+}
+
+/** ZooKeeper answered a call of this part. */
+export function onConfigAnswer(state: ZkBroker, answer: ZkAnswer, scope: AdapterScope): ZkBroker {
+  const pending = state.adapter.configs.calls.find((one) => one.tag === answer.tag);
+  if (pending === undefined) return state;
+  const configs = { ...state.adapter.configs, calls: state.adapter.configs.calls.filter((one) => one !== pending) };
+  return onStep(withAdapter(state, { configs }), pending, answer.results, scope);
+}
+
+function onStep(state: ZkBroker, pending: ConfigCall, results: readonly ZkResult[], scope: AdapterScope): ZkBroker {
+  switch (pending.step) {
+    case 'list':
+      return onList(state, results[0], scope);
+    case 'notifications':
+      return onNotifications(state, pending, results, scope);
+    case 'changed':
+      return onChanged(state, pending.entities, results, scope);
+    case 'purge':
+      return state;
+    case 'readToAlter':
+      return alter(state, pending.request, results, scope);
+    case 'write':
+      respond(
+        pending.request,
+        pending.verdicts.map((verdict) => judgeWrite(verdict, results)),
+        scope,
+      );
+      return state;
+    case 'readToDescribe': {
+      const { requestId, frame, topics } = pending;
+      const body = answerDescription(factsOf(state), frame, (topic) => storedIn(results[topics.indexOf(topic)]) ?? {});
+      scope.effects.push({ type: 'respond', requestId, api: 'DescribeConfigs', body });
+      return state;
+    }
+    default:
+      return unreachable(pending);
+  }
+}
+
+function call(state: ZkBroker, step: ConfigStep, operations: readonly ZkOperation[], scope: AdapterScope): ZkBroker {
+  const tag = `${CONFIG_TAG}${state.adapter.configs.nextCall}`;
+  scope.effects.push({ type: 'zk', tag, operations });
+  const configs = {
+    ...state.adapter.configs,
+    nextCall: state.adapter.configs.nextCall + 1,
+    calls: [...state.adapter.configs.calls, { tag, ...step }],
+  };
+  return withAdapter(state, { configs });
+}
+
+function onList(state: ZkBroker, list: ZkResult | undefined, scope: AdapterScope): ZkBroker {
+  if (list?.ok !== true || list.op !== 'getChildren' || list.children.length === 0) return state;
+  const names = list.children;
+  const obeyAbove = state.adapter.configs.lastExecutedChange;
+  const latest = names.reduce((greatest, name) => Math.max(greatest, changeNumber(name)), obeyAbove);
+  const listening = withAdapter(state, { configs: { ...state.adapter.configs, lastExecutedChange: latest } });
+  const operations = names.map((name): ZkOperation => ({
+    op: 'getData',
+    path: `${CONFIG_CHANGES_PATH}/${name}`,
+    watch: false,
+  }));
+  return call(listening, { step: 'notifications', names, obeyAbove }, operations, scope);
+}
+
+function changeNumber(name: string): number {
+  const number = Number(name.slice(NOTIFICATION.length));
+  return name.startsWith(NOTIFICATION) && Number.isInteger(number) ? number : -1;
+}
+
+/** What was announced is read anew; announcements past their time are deleted. */
+function onNotifications(
+  state: ZkBroker,
+  pending: Extract<ConfigStep, { step: 'notifications' }>,
+  results: readonly ZkResult[],
+  scope: AdapterScope,
+): ZkBroker {
+  const entities: string[] = [];
+  const expired: ZkOperation[] = [];
+  pending.names.forEach((name, i) => {
+    const result = results[i];
+    if (result?.ok !== true || result.op !== 'getData') return;
+    const entity = changeNumber(name) > pending.obeyAbove ? announcedEntity(result.data) : null;
+    if (entity !== null && !entities.includes(entity)) entities.push(entity);
+    if (scope.context.nowMs - result.stat.ctimeMs > CHANGE_EXPIRATION_MS)
+      expired.push({ op: 'delete', path: `${CONFIG_CHANGES_PATH}/${name}`, version: -1 });
+  });
+  let next = state;
+  const reads = entities.map((entity): ZkOperation => ({ op: 'getData', path: `/config/${entity}`, watch: false }));
+  if (entities.length > 0) next = call(next, { step: 'changed', entities }, reads, scope);
+  if (expired.length > 0) next = call(next, { step: 'purge' }, expired, scope);
+  return next;
+}
+
+/** `{"version":2,"entity_path":"topics/orders"}`: the path, or null for what is no such JSON. */
+function announcedEntity(data: string): string | null {
+  try {
+    const parsed: unknown = JSON.parse(data);
+    const path = typeof parsed === 'object' && parsed !== null && 'entity_path' in parsed ? parsed.entity_path : null;
+    return typeof path === 'string' ? path : null;
+  } catch {
+    return null;
+  }
+}
+
+function onChanged(
+  state: ZkBroker,
+  entities: readonly string[],
+  results: readonly ZkResult[],
+  scope: AdapterScope,
+): ZkBroker {
+  const configs = entities.flatMap((entity, i) => configChangesOf(entity, storedIn(results[i])));
+  return { ...state, broker: applyDelta(state.broker, { configs }, brokerScope(scope)).state };
+}
+
+/** Translates a path below `/config` and its stored configs. Entities other than topics and brokers are ignored. */
+function configChangesOf(entity: string, configs: ConfigTexts | null): ConfigChange[] {
+  if (configs === null) return [];
+  const name = entity.slice(entity.indexOf('/') + 1);
+  if (entity.startsWith('topics/')) return [{ resource: 'topic', topic: name, configs }];
+  if (!entity.startsWith('brokers/')) return [];
+  if (name === CLUSTER_DEFAULT) return [{ resource: 'broker', brokerId: null, configs }];
+  return String(Number(name)) === name ? [{ resource: 'broker', brokerId: Number(name), configs }] : [];
+}
+
+function storedIn(result: ZkResult | undefined): ReturnType<typeof decodeConfigs> | null {
+  return result?.ok === true && result.op === 'getData' ? decodeConfigs(result.data) : null;
+}
+
+/** The configs as they are, with the operations applied and judged; what passes is written and announced. */
+function alter(state: ZkBroker, request: AlterRequest, results: readonly ZkResult[], scope: AdapterScope): ZkBroker {
+  const facts = factsOf(state);
+  const operations: ZkOperation[] = [];
+  const verdicts = request.alterations.map((alteration, i): AlterVerdict => {
+    const { resourceType, resourceName } = alteration;
+    if (isTwice(request.alterations, alteration))
+      return {
+        resourceType,
+        resourceName,
+        error: 'INVALID_REQUEST',
+        message: 'Each resource must appear at most once.',
+      };
+    const stored = storedIn(results[i]);
+    const outcome = alterConfigs(alteration, stored ?? {}, facts);
+    if (!outcome.ok) return { resourceType, resourceName, error: outcome.error, message: outcome.message };
+    const path = `/config/${entityOf(alteration)}`;
+    const data = configZnode(outcome.configs);
+    operations.push(
+      stored === null
+        ? { op: 'create', path, data, ephemeral: false, sequential: false }
+        : { op: 'setData', path, data, version: -1 },
+    );
+    operations.push(announcement(entityOf(alteration)));
+    return { resourceType, resourceName, error: 'NONE', message: null };
+  });
+  if (operations.length > 0 && !request.validateOnly)
+    return call(state, { step: 'write', request, verdicts }, operations, scope);
+  respond(request, verdicts, scope);
+  return state;
+}
+
+function factsOf({ broker: { identity, config, metadata } }: ZkBroker): AlterFacts {
+  return {
+    brokerId: identity.brokerId,
+    sources: config.sources,
+    knowsTopic: (topic) => findTopic(metadata, topic) !== null,
+  };
+}
+
+function isTwice(alterations: readonly Alteration[], { resourceType, resourceName }: Alteration): boolean {
+  return (
+    alterations.filter((other) => other.resourceType === resourceType && other.resourceName === resourceName).length > 1
+  );
+}
+
+function announcement(entity: string): ZkOperation {
+  const data = JSON.stringify({ version: 2, entity_path: entity });
+  return { op: 'create', path: `${CONFIG_CHANGES_PATH}/${NOTIFICATION}`, data, ephemeral: false, sequential: true };
+}
+
+/** A write that ZooKeeper did not do: the session expired, or the znode went meanwhile. */
+function judgeWrite(verdict: AlterVerdict, results: readonly ZkResult[]): AlterVerdict {
+  const failed = results.find((result) => !result.ok);
+  if (verdict.error !== 'NONE' || failed === undefined || failed.ok) return verdict;
+  return { ...verdict, error: 'UNKNOWN_SERVER_ERROR', message: `KeeperErrorCode = ${failed.error}` };
+}
+
+function respond({ requestId, api }: AlterRequest, verdicts: readonly AlterVerdict[], scope: AdapterScope): void {
+  const fields = verdicts.map(({ resourceType, resourceName, error, message }) => ({
+    resourceType,
+    resourceName,
+    errorCode: errorCode(error),
+    errorMessage: message,
+  }));
+  if (api === 'AlterConfigs') {
+    const responses = fields.map(alterConfigsResponseAlterConfigsResourceResponse);
+    scope.effects.push({ type: 'respond', requestId, api, body: alterConfigsResponse({ responses }) });
+    return;
+  }
+  const responses = fields.map(incrementalAlterConfigsResponseAlterConfigsResourceResponse);
+  scope.effects.push({ type: 'respond', requestId, api, body: incrementalAlterConfigsResponse({ responses }) });
+}

@@ -1,0 +1,94 @@
+import { describe, expect, test } from 'vitest';
+import type { WireStat } from '../../../protocol/zookeeper-types.ts';
+import type { ZkOperation, ZkResult } from '../client/contract.ts';
+import {
+  advance,
+  followerFetch,
+  leaderRole,
+  makeLeader,
+  newTestBroker,
+  offsets,
+  produce,
+  step,
+  thePartition,
+  type TestBroker,
+} from '../../../broker/test-support.ts';
+import type { AdapterEffect } from './contract.ts';
+
+const STATE = '/brokers/topics/orders/partitions/0/state';
+const SHRUNK = '{"controller_epoch":5,"leader":1,"version":1,"leader_epoch":0,"isr":[1]}';
+
+function callsOf(effects: readonly AdapterEffect[]): readonly (readonly ZkOperation[])[] {
+  return effects.flatMap((effect) => (effect.type === 'zk' ? [effect.operations] : []));
+}
+
+function statOf(version: number): WireStat {
+  return {
+    czxid: 1,
+    mzxid: 1,
+    pzxid: 1,
+    ctimeMs: 0,
+    mtimeMs: 0,
+    version,
+    cversion: 0,
+    ephemeralOwner: null,
+    dataLength: 0,
+    numChildren: 0,
+  };
+}
+
+/** Leader 1 wants to let go of follower 2, which had its chance. */
+function shrinking(): TestBroker {
+  const leader = newTestBroker(1, { 'replica.lag.time.max.ms': '10000' }, { features: { isrWriter: 'leader' } });
+  makeLeader(leader, [1, 2], { partitionEpoch: 3 });
+  followerFetch(leader, 2, 0, {}, 0);
+  produce(leader, 1);
+  expect(callsOf(advance(leader, 15_000))).toEqual([
+    [
+      { op: 'setData', path: STATE, data: SHRUNK, version: 3 },
+      { op: 'getData', path: STATE, watch: false },
+    ],
+  ]);
+  return leader;
+}
+
+function answer(leader: TestBroker, results: readonly ZkResult[]): void {
+  step(leader, { type: 'zkAnswer', tag: 'broker-isr/orders-0', results });
+}
+
+const REFUSED: ZkResult = { ok: false, op: 'setData', error: 'BADVERSION' };
+
+describe('a leader that writes its ISR itself', () => {
+  test('goes by it when it is written, and tells the controller when no more has changed for five seconds', () => {
+    const leader = shrinking();
+    expect(offsets(leader)).toEqual({ leo: 1, hw: 0 });
+    answer(leader, [
+      { ok: true, op: 'setData', stat: statOf(4) },
+      { ok: true, op: 'getData', data: SHRUNK, stat: statOf(4) },
+    ]);
+    expect(leaderRole(leader)).toMatchObject({ committedIsr: [1], pendingIsr: null });
+    expect([thePartition(leader).partitionEpoch, offsets(leader).hw]).toEqual([4, 1]);
+    expect(callsOf(advance(leader, 4999))).toEqual([]);
+    const data = '{"version":1,"partitions":[{"topic":"orders","partition":0}]}';
+    const told = [
+      { op: 'create', path: '/isr_change_notification/isr_change_', data, ephemeral: false, sequential: true },
+    ];
+    expect(callsOf(advance(leader, 2501))).toEqual([told]);
+  });
+
+  test('finds another version there and skips it, again and again: only LeaderAndIsr could help', () => {
+    const leader = shrinking();
+    answer(leader, [
+      REFUSED,
+      { ok: true, op: 'getData', data: SHRUNK.replace('"leader":1', '"leader":2'), stat: statOf(9) },
+    ]);
+    expect(leaderRole(leader)).toMatchObject({ committedIsr: [1, 2], pendingIsr: null });
+    expect(callsOf(advance(leader, 5000))).toHaveLength(1);
+  });
+
+  test('takes a write that was repeated after a lost connection for done', () => {
+    const leader = shrinking();
+    answer(leader, [REFUSED, { ok: true, op: 'getData', data: SHRUNK, stat: statOf(4) }]);
+    expect(leaderRole(leader).committedIsr).toEqual([1]);
+  });
+});

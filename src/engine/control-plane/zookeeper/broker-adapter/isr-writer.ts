@@ -1,0 +1,117 @@
+import type { BrokerId, ControllerEpoch, EpochMs, PartitionId } from '../../../kernel/units.ts';
+import { alterPartitionResponsePartitionData } from '../../../protocol/generated/alter-partition-response.ts';
+import { isrChangeZnode, partitionStateZnode } from '../../../protocol/znode-texts.ts';
+import { ISR_CHANGES_PATH, statePath } from '../../../protocol/znodes.ts';
+import type { ZkAnswer, ZkResult } from '../client/contract.ts';
+import type { AlterPartitionAnswer, AlterPartitionItem } from '../../../broker/contract/contract.ts';
+import type { AdapterScope } from './contract.ts';
+
+/**
+ * Before KIP-497 a leader wrote its ISR itself, over the version of the state znode that it knew (ReplicationUtils.updateLeaderAndIsr), and let the
+ * controller read of it some seconds later (ZkIsrManager). `Simplified:` Kafka kept the partition locked until ZooKeeper had answered; here requests go
+ * on, and the high watermark waits for the larger of both ISRs, as it does since.
+ */
+export interface IsrWriter {
+  /** One a partition at most. */
+  readonly writes: readonly IsrWrite[];
+  /** Written, and not told to the controller; `telling` is on its way. */
+  readonly untold: readonly ChangedPartition[];
+  readonly telling: readonly ChangedPartition[];
+  readonly lastChangeMs: EpochMs;
+  readonly lastToldMs: EpochMs;
+}
+
+interface IsrWrite {
+  readonly item: AlterPartitionItem;
+  readonly data: string;
+}
+
+interface ChangedPartition {
+  readonly topic: string;
+  readonly partition: PartitionId;
+}
+
+export function newIsrWriter(nowMs: EpochMs): IsrWriter {
+  return { writes: [], untold: [], telling: [], lastChangeMs: nowMs, lastToldMs: nowMs };
+}
+
+/** Tags of its ZooKeeper calls. */
+export const ISR_TAG = 'broker-isr';
+const NOTIFICATION = `${ISR_TAG}-notification`;
+const writeTag = (key: string): string => `${ISR_TAG}/${key}`;
+
+/** IsrChangePropagationConfig: the quiet time before a notification, and the longest delay. */
+const LINGER_MS = 5000;
+const MAX_DELAY_MS = 60_000;
+
+/** Writes the partition's state znode if its version is still the one that the leader knows. */
+export function writeIsr(
+  writer: IsrWriter,
+  item: AlterPartitionItem,
+  by: { readonly leader: BrokerId; readonly controllerEpoch: ControllerEpoch },
+  scope: AdapterScope,
+): IsrWriter {
+  const { key, topic, partition, isr, leaderEpoch, partitionEpoch } = item;
+  const data = partitionStateZnode({ ...by, leaderEpoch, isr, recovering: false });
+  const path = statePath(topic, partition);
+  const operations = [
+    { op: 'setData', path, data, version: partitionEpoch },
+    { op: 'getData', path, watch: false },
+  ] as const;
+  scope.effects.push({ type: 'zk', tag: writeTag(key), operations });
+  return { ...writer, writes: [...writer.writes, { item, data }] };
+}
+
+/** What came of a write, as the partition would hear it from a controller; null for an answer that is about none. */
+export function onIsrWriterAnswer(
+  writer: IsrWriter,
+  { tag, results }: ZkAnswer,
+  nowMs: EpochMs,
+): { readonly writer: IsrWriter; readonly answer: AlterPartitionAnswer | null } {
+  if (tag === NOTIFICATION) {
+    const untold = results[0]?.ok === true ? writer.untold : union(writer.telling, writer.untold);
+    return { writer: { ...writer, untold, telling: [] }, answer: null };
+  }
+  const write = writer.writes.find(({ item }) => tag === writeTag(item.key));
+  if (write === undefined) return { writer, answer: null };
+  const { item } = write;
+  const next: IsrWriter = { ...writer, writes: writer.writes.filter((other) => other !== write) };
+  const version = writtenVersion(write, results);
+  if (version === null) return { writer: next, answer: { item, error: 'INVALID_UPDATE_VERSION' } };
+  const { partition, leaderEpoch, isr } = item;
+  const state = alterPartitionResponsePartitionData({
+    partitionIndex: partition,
+    leaderEpoch,
+    isr,
+    partitionEpoch: version,
+  });
+  return {
+    writer: { ...next, untold: union(next.untold, [{ topic: item.topic, partition }]), lastChangeMs: nowMs },
+    answer: { item, error: null, state },
+  };
+}
+
+/** A write that was repeated after a lost connection has succeeded before if the znode says just what was wanted (checkLeaderAndIsrZkData). */
+function writtenVersion({ data }: IsrWrite, [written, read]: readonly ZkResult[]): number | null {
+  if (written?.ok === true && written.op === 'setData') return written.stat.version;
+  return read?.ok === true && read.op === 'getData' && read.data === data ? read.stat.version : null;
+}
+
+function union(some: readonly ChangedPartition[], others: readonly ChangedPartition[]): readonly ChangedPartition[] {
+  return [
+    ...some,
+    ...others.filter((one) => !some.some((other) => other.topic === one.topic && other.partition === one.partition)),
+  ];
+}
+
+/** Task `isr-change-propagation`: news goes to the controller when no more has come for a while, or when the last was long ago. */
+export function propagateIsrChanges(writer: IsrWriter, scope: AdapterScope): IsrWriter {
+  const { untold, telling, lastChangeMs, lastToldMs } = writer;
+  const { nowMs } = scope.context;
+  const isTime = lastChangeMs + LINGER_MS < nowMs || lastToldMs + MAX_DELAY_MS < nowMs;
+  if (untold.length === 0 || telling.length > 0 || !isTime) return writer;
+  const path = `${ISR_CHANGES_PATH}/isr_change_`;
+  const operation = { op: 'create', path, data: isrChangeZnode(untold), ephemeral: false, sequential: true } as const;
+  scope.effects.push({ type: 'zk', tag: NOTIFICATION, operations: [operation] });
+  return { ...writer, untold: [], telling: untold, lastToldMs: nowMs };
+}

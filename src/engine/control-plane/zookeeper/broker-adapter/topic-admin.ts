@@ -1,0 +1,292 @@
+import type { BrokerConfigSources } from '../../../configs/broker-sources.ts';
+import type { ConfigTexts } from '../../../configs/config-def.ts';
+import { CONFIG_SOURCES, describeTopicConfigs } from '../../../configs/describe-configs.ts';
+import { unreachable } from '../../../kernel/assert.ts';
+import { msToUs } from '../../../kernel/units.ts';
+import { uuidFromBase64, uuidToBase64 } from '../../../log/partition-metadata.ts';
+import { ZERO_UUID } from '../../../protocol/codec.ts';
+import { errorCode } from '../../../protocol/errors.ts';
+import { makeRequest } from '../../../protocol/frames.ts';
+import { LATEST_VERSIONS } from '../../../protocol/generated/apis.ts';
+import type { CreatePartitionsRequest } from '../../../protocol/generated/create-partitions-request.ts';
+import {
+  createPartitionsResponse,
+  createPartitionsResponseCreatePartitionsTopicResult,
+} from '../../../protocol/generated/create-partitions-response.ts';
+import { createTopicsRequest, type CreateTopicsRequest } from '../../../protocol/generated/create-topics-request.ts';
+import {
+  createTopicsResponse,
+  createTopicsResponseCreatableTopicConfigs,
+  createTopicsResponseCreatableTopicResult,
+  type CreateTopicsResponseCreatableTopicConfigs,
+} from '../../../protocol/generated/create-topics-response.ts';
+import type { DeleteTopicsRequest } from '../../../protocol/generated/delete-topics-request.ts';
+import {
+  deleteTopicsResponse,
+  deleteTopicsResponseDeletableTopicResult,
+} from '../../../protocol/generated/delete-topics-response.ts';
+import { deletionPath, DELETIONS_PATH, TOPICS_PATH } from '../../../protocol/znodes.ts';
+import type { ZkOperation, ZkResult } from '../client/contract.ts';
+import { refused, type PendingAdmin, type TopicAdminState, type TopicResult, type Work } from './admin-work.ts';
+import { TOPIC_ADMIN } from './topic-admin-contract.ts';
+import { judgeTopics, refusalsAtOnce } from './topic-creation.ts';
+import { growthReads, growthRefusedAtOnce, judgeGrowth } from './topic-growth.ts';
+
+export const NEW_TOPIC_ADMIN: TopicAdminState = { pending: [], nextTag: 1 };
+
+/** Begins a request; what needs no ZooKeeper is refused at once, then everything that ZooKeeper must tell is read. */
+export function beginAdminRequest(work: Work, requestId: number, frame: PendingAdmin['frame']): void {
+  const deadlineUs = work.scope.context.nowUs + msToUs(Math.max(0, frame.body.timeoutMs));
+  const pending: PendingAdmin = { requestId, frame, tag: null, stage: 'reading', results: [], deadlineUs };
+  if (!work.facts.isController)
+    return answer(work, { ...pending, results: namesOf(frame).map((name) => refused(name, 'NOT_CONTROLLER', null)) });
+  switch (frame.api) {
+    case 'CreateTopics':
+      return beginCreation(work, pending, frame.body);
+    case 'CreatePartitions':
+      return beginGrowth(work, pending, frame.body);
+    case 'DeleteTopics':
+      return beginDeletion(work, { ...pending, stage: 'writing', results: judgeDeletions(work, frame.body) });
+    default:
+      return unreachable(frame);
+  }
+}
+
+/** The broker part wants topics: on whatever broker, and without waiting for their leaders (a time-out of 0). */
+export function beginOwnCreation(work: Work, creation: number, topics: CreateTopicsRequest['topics']): void {
+  const body = createTopicsRequest({ topics, timeoutMs: 0 });
+  const frame = makeRequest({
+    api: 'CreateTopics',
+    version: LATEST_VERSIONS.CreateTopics,
+    correlationId: 0,
+    clientId: '',
+    body,
+  });
+  beginCreation(
+    work,
+    { requestId: -creation, frame, tag: null, stage: 'reading', results: [], deadlineUs: work.scope.context.nowUs },
+    body,
+  );
+}
+
+function beginCreation(work: Work, pending: PendingAdmin, body: CreateTopicsRequest): void {
+  const refusals = refusalsAtOnce(work, body).flatMap((refusal) => refusal ?? []);
+  if (refusals.length === body.topics.length) return answer(work, { ...pending, results: refusals });
+  callFor(work, pending, [
+    { op: 'getChildren', path: TOPICS_PATH, watch: false },
+    { op: 'getChildren', path: DELETIONS_PATH, watch: false },
+  ]);
+}
+
+function beginGrowth(work: Work, pending: PendingAdmin, body: CreatePartitionsRequest): void {
+  const results = growthRefusedAtOnce(work, body);
+  const operations = growthReads(body, results);
+  if (operations.length === 0) return answer(work, { ...pending, results });
+  callFor(work, { ...pending, results }, operations);
+}
+
+function namesOf(frame: PendingAdmin['frame']): readonly string[] {
+  return frame.body.topics.map((topic) => topic.name ?? '');
+}
+
+/** KafkaApis.handleDeleteTopicsRequest: by name or by id; what this broker has not heard of is not deleted. */
+function judgeDeletions(work: Work, body: DeleteTopicsRequest): TopicResult[] {
+  const { facts } = work;
+  return body.topics.map(({ name, topicId }) => {
+    const known = topicId === ZERO_UUID ? name : facts.topicNameOf(topicId);
+    if (!facts.deletesTopics) return refused(known ?? '', 'TOPIC_DELETION_DISABLED', null);
+    if (known === null) return { ...refused('', 'UNKNOWN_TOPIC_ID', null), topicId: uuidToBase64(topicId) };
+    if (!facts.knowsTopic(known)) return refused(known, 'UNKNOWN_TOPIC_OR_PARTITION', null);
+    const wish: ZkOperation = {
+      op: 'create',
+      path: deletionPath(known),
+      data: '',
+      ephemeral: false,
+      sequential: false,
+    };
+    return {
+      ...refused(known, 'NONE', null),
+      topicId: topicId === ZERO_UUID ? '' : uuidToBase64(topicId),
+      operations: [wish],
+    };
+  });
+}
+
+function beginDeletion(work: Work, pending: PendingAdmin): void {
+  const operations = pending.results.flatMap((result) => result.operations);
+  if (operations.length === 0) return answer(work, pending);
+  callFor(work, pending, operations);
+}
+
+function callFor(work: Work, pending: PendingAdmin, operations: readonly ZkOperation[]): void {
+  const tag = `${TOPIC_ADMIN}-${work.state.nextTag}`;
+  work.scope.effects.push({ type: 'zk', tag, operations });
+  work.state = { nextTag: work.state.nextTag + 1, pending: [...without(work, pending), { ...pending, tag }] };
+}
+
+function without(work: Work, pending: PendingAdmin): readonly PendingAdmin[] {
+  return work.state.pending.filter((other) => other.requestId !== pending.requestId);
+}
+
+/** ZooKeeper answered one of our calls. */
+export function onAdminAnswer(work: Work, tag: string, results: readonly ZkResult[]): void {
+  const pending = work.state.pending.find((one) => one.tag === tag);
+  if (pending === undefined) return;
+  if (pending.stage === 'reading') onRead(work, pending, results);
+  else onWrote(work, pending, results);
+}
+
+function onRead(work: Work, pending: PendingAdmin, results: readonly ZkResult[]): void {
+  const { frame } = pending;
+  if (frame.api === 'DeleteTopics') return;
+  const judged =
+    frame.api === 'CreateTopics'
+      ? judgeTopics(work, frame.body, { existing: childrenOf(results[0]), marked: childrenOf(results[1]) })
+      : judgeGrowth(work, frame.body, pending.results, results);
+  const operations = judged.flatMap((result) => result.operations);
+  const next: PendingAdmin = { ...pending, stage: 'writing', results: judged };
+  if (operations.length === 0 || frame.body.validateOnly) return answer(work, next);
+  callFor(work, next, operations);
+}
+
+function childrenOf(result: ZkResult | undefined): readonly string[] {
+  return result?.ok === true && result.op === 'getChildren' ? result.children : [];
+}
+
+/** Written: the answer waits until this broker's metadata shows the leaders (DelayedCreatePartitions). */
+function onWrote(work: Work, pending: PendingAdmin, results: readonly ZkResult[]): void {
+  let at = 0;
+  const judged = pending.results.map((result): TopicResult => {
+    const own = results.slice(at, at + result.operations.length);
+    at += result.operations.length;
+    const last = own[own.length - 1];
+    if (last === undefined || last.ok) return result;
+    // A topic that is marked already is waited for all the same (TopicAlreadyMarkedForDeletionException).
+    if (last.error === 'NODEEXISTS' && pending.frame.api === 'DeleteTopics') return result;
+    if (last.error === 'NODEEXISTS')
+      return refused(result.name, 'TOPIC_ALREADY_EXISTS', `Topic '${result.name}' already exists.`);
+    return refused(result.name, 'UNKNOWN_SERVER_ERROR', null);
+  });
+  const waiting: PendingAdmin = { ...pending, tag: null, stage: 'waiting', results: judged };
+  if (pending.frame.body.timeoutMs <= 0) return answerWhatIsDone(work, waiting, () => false);
+  work.state = { ...work.state, pending: [...without(work, pending), waiting] };
+  work.scope.effects.push({
+    type: 'setTimer',
+    owner: TOPIC_ADMIN,
+    name: `expire-${pending.requestId}`,
+    atUs: pending.deadlineUs,
+  });
+  checkAdminWaiting(work);
+}
+
+/** Answers what is complete; called whenever the metadata cache may have changed. */
+export function checkAdminWaiting(work: Work): void {
+  for (const pending of work.state.pending) {
+    if (pending.stage !== 'waiting') continue;
+    if (pending.results.every((result) => result.error !== 'NONE' || isDone(work, pending, result)))
+      answer(work, pending);
+  }
+}
+
+/** Made: all its partitions have leaders. Deleted: this broker has not heard of it any more. */
+function isDone(work: Work, pending: PendingAdmin, result: TopicResult): boolean {
+  if (pending.frame.api === 'DeleteTopics') return !work.facts.knowsTopic(result.name);
+  return work.facts.ledPartitionCount(result.name) >= result.partitionCount;
+}
+
+/** The request's time is over: what has no leader yet is answered as timed out, though it may come to be. */
+export function onAdminTimer(work: Work, name: string): void {
+  const requestId = Number(name.slice('expire-'.length));
+  const pending = work.state.pending.find((one) => one.requestId === requestId && one.stage === 'waiting');
+  if (pending === undefined) return;
+  answerWhatIsDone(work, pending, (result) => isDone(work, pending, result));
+}
+
+function answerWhatIsDone(work: Work, pending: PendingAdmin, isDoneNow: (result: TopicResult) => boolean): void {
+  const results = pending.results.map((result) =>
+    result.error === 'NONE' && !isDoneNow(result)
+      ? { ...result, error: 'REQUEST_TIMED_OUT' as const, message: null }
+      : result,
+  );
+  answer(work, { ...pending, results });
+}
+
+function answer(work: Work, pending: PendingAdmin): void {
+  const { requestId, frame, results } = pending;
+  work.state = { ...work.state, pending: without(work, pending) };
+  if (requestId < 0) {
+    work.scope.effects.push({
+      type: 'topicsCreated',
+      creation: -requestId,
+      results: results.map(({ name, error }) => ({ topic: name, error })),
+    });
+    return;
+  }
+  if (frame.api === 'CreateTopics') {
+    const topics = results.map((result) =>
+      createTopicsResponseCreatableTopicResult({
+        name: result.name,
+        errorCode: errorCode(result.error),
+        errorMessage: result.message,
+        configs:
+          result.error === 'NONE' && result.configs !== undefined
+            ? answeredConfigs(result.configs, work.facts.brokerConfigs)
+            : [],
+        numPartitions: result.error === 'NONE' ? result.partitionCount : -1,
+        replicationFactor: result.error === 'NONE' ? result.replicationFactor : -1,
+        ...idOf(result),
+      }),
+    );
+    work.scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'CreateTopics',
+      body: createTopicsResponse({ topics }),
+    });
+    return;
+  }
+  if (frame.api === 'DeleteTopics') {
+    const responses = results.map((result) =>
+      deleteTopicsResponseDeletableTopicResult({
+        name: result.name === '' ? null : result.name,
+        errorCode: errorCode(result.error),
+        ...idOf(result),
+      }),
+    );
+    work.scope.effects.push({
+      type: 'respond',
+      requestId,
+      api: 'DeleteTopics',
+      body: deleteTopicsResponse({ responses }),
+    });
+    return;
+  }
+  const growth = results.map((result) =>
+    createPartitionsResponseCreatePartitionsTopicResult({
+      name: result.name,
+      errorCode: errorCode(result.error),
+      errorMessage: result.message,
+    }),
+  );
+  work.scope.effects.push({
+    type: 'respond',
+    requestId,
+    api: 'CreatePartitions',
+    body: createPartitionsResponse({ results: growth }),
+  });
+}
+
+/** All configs that the new topic goes by. */
+function answeredConfigs(
+  own: ConfigTexts,
+  broker: BrokerConfigSources,
+): readonly CreateTopicsResponseCreatableTopicConfigs[] {
+  return describeTopicConfigs(own, broker).map(({ name, value, readOnly, source }) =>
+    createTopicsResponseCreatableTopicConfigs({ name, value, readOnly, configSource: CONFIG_SOURCES.indexOf(source) }),
+  );
+}
+
+function idOf(result: TopicResult): { topicId?: string } {
+  const topicId = uuidFromBase64(result.topicId);
+  return topicId === null ? {} : { topicId };
+}

@@ -1,0 +1,169 @@
+import { effectiveBrokerConfigs } from '../../../configs/broker-sources.ts';
+import { validateTopicConfigs } from '../../../log/log-config.ts';
+import { uuidToBase64 } from '../../../log/partition-metadata.ts';
+import type {
+  CreateTopicsRequest,
+  CreateTopicsRequestCreatableTopic,
+} from '../../../protocol/generated/create-topics-request.ts';
+import { placementProblem, placeReplicas } from '../../../protocol/replica-placement.ts';
+import { configZnode } from '../../../protocol/znode-texts.ts';
+import { topicConfigPath, topicPath } from '../../../protocol/znodes.ts';
+import { duplicateNames, refused, topicData, type TopicResult, type Work } from './admin-work.ts';
+import { collides, topicNameProblem } from '../../../broker/metadata/topic-name.ts';
+
+/** What ZooKeeper says: topics that there are, and those that are to be deleted. */
+export interface KnownTopics {
+  readonly existing: readonly string[];
+  readonly marked: readonly string[];
+}
+
+type Replicas = readonly (readonly number[])[];
+
+const CLUSTER_METADATA = '__cluster_metadata';
+
+/** ZkAdminManager.createTopics, checks in Kafka's order. */
+export function judgeTopics(work: Work, body: CreateTopicsRequest, known: KnownTopics): TopicResult[] {
+  const atOnce = refusalsAtOnce(work, body);
+  return body.topics.map((topic, i) => atOnce[i] ?? judgeTopic(work, topic, known));
+}
+
+/** For each topic, why it is refused without a look at ZooKeeper; null where that cannot be said yet. */
+export function refusalsAtOnce(work: Work, body: CreateTopicsRequest): (TopicResult | null)[] {
+  const duplicates = duplicateNames(body.topics);
+  return body.topics.map((topic) => {
+    const { name } = topic;
+    if (name === CLUSTER_METADATA)
+      return refused(name, 'INVALID_REQUEST', `Creation of internal topic ${CLUSTER_METADATA} is prohibited.`);
+    if (duplicates.has(name)) return refused(name, 'INVALID_REQUEST', 'Found multiple entries for this topic.');
+    return refusalAtOnce(work, topic);
+  });
+}
+
+/** The topic is in this broker's metadata cache, replicas cannot be placed, the name is no topic's. */
+function refusalAtOnce(work: Work, topic: CreateTopicsRequestCreatableTopic): TopicResult | null {
+  const { name } = topic;
+  if (work.facts.knowsTopic(name)) return refused(name, 'TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
+  const nulls = topic.configs.filter((config) => config.value === null).map((config) => config.name);
+  if (nulls.length > 0)
+    return refused(name, 'INVALID_CONFIG', `Null value not supported for topic configs: ${nulls.join(',')}`);
+  if (topic.assignments.length > 0 && (topic.numPartitions !== -1 || topic.replicationFactor !== -1)) {
+    const both =
+      'Both numPartitions or replicationFactor and replicasAssignments were set. Both cannot be used at the same time.';
+    return refused(name, 'INVALID_REQUEST', both);
+  }
+  const problem =
+    topic.assignments.length > 0
+      ? null
+      : placementProblem({ brokers: work.facts.liveBrokers, ...countsOf(work, topic) });
+  if (problem !== null) return refused(name, problem.error, problem.message);
+  const nameProblem = topicNameProblem(name);
+  return nameProblem === null ? null : refused(name, 'INVALID_TOPIC_EXCEPTION', nameProblem);
+}
+
+/** AdminZkClient.validateTopicCreate, then the znodes to write. */
+function judgeTopic(
+  work: Work,
+  topic: CreateTopicsRequestCreatableTopic,
+  { existing, marked }: KnownTopics,
+): TopicResult {
+  const { name } = topic;
+  if (marked.includes(name)) return refused(name, 'TOPIC_ALREADY_EXISTS', `Topic '${name}' is marked for deletion.`);
+  if (existing.includes(name)) return refused(name, 'TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
+  const colliding = existing.filter((other) => collides(other, name));
+  if (colliding.length > 0)
+    return refused(
+      name,
+      'INVALID_TOPIC_EXCEPTION',
+      `Topic '${name}' collides with existing topics: ${colliding.join(', ')}`,
+    );
+  const problem = assignmentProblem(topic);
+  if (problem !== null) return refused(name, 'INVALID_REPLICA_ASSIGNMENT', problem);
+  const configs: Record<string, string> = {};
+  for (const config of topic.configs) configs[config.name] = config.value ?? '';
+  const configProblem = validateTopicConfigs(configs, effectiveBrokerConfigs(work.facts.brokerConfigs));
+  if (configProblem !== null) return refused(name, configProblem.error, configProblem.message);
+  return newTopic(
+    work,
+    name,
+    configs,
+    topic.assignments.length > 0 ? givenReplicas(topic) : placedReplicas(work, topic),
+  );
+}
+
+function newTopic(
+  work: Work,
+  name: string,
+  configs: Readonly<Record<string, string>>,
+  partitions: Replicas,
+): TopicResult {
+  const topicId = uuidToBase64(drawUuid(work));
+  const persistent = { ephemeral: false, sequential: false } as const;
+  return {
+    name,
+    error: 'NONE',
+    message: null,
+    topicId,
+    partitionCount: partitions.length,
+    replicationFactor: partitions[0]?.length ?? 0,
+    configs,
+    operations: [
+      { op: 'create', path: topicConfigPath(name), data: configZnode(configs), ...persistent },
+      { op: 'create', path: topicPath(name), data: topicData(topicId, partitions), ...persistent },
+    ],
+  };
+}
+
+function drawUuid(work: Work): string {
+  let hex = '';
+  for (let i = 0; i < 4; i++) hex += work.scope.context.draw('topic-id').toString(16).padStart(8, '0');
+  return hex;
+}
+
+/**
+ * What is wrong with replicas that the request names; null where it names none. Brokers that nobody knows are none of it: they count as offline
+ * replicas, unlike in CreatePartitions.
+ */
+function assignmentProblem({ assignments }: CreateTopicsRequestCreatableTopic): string | null {
+  if (assignments.length === 0) return null;
+  const partitions = new Map(assignments.map((part) => [part.partitionIndex, part.brokerIds]));
+  const all = [...partitions.values()];
+  if (all.some((replicas) => replicas.length !== all[0]?.length))
+    return 'All partitions should have the same number of replicas';
+  if (all.some((replicas) => new Set(replicas).size !== replicas.length)) {
+    const shown = [...partitions]
+      .sort(([a], [b]) => a - b)
+      .map(([partition, replicas]) => `${partition} -> ArrayBuffer(${replicas.join(', ')})`);
+    return `Duplicate replica assignment found: HashMap(${shown.join(', ')})`;
+  }
+  const isSequence = all.every((_, partition) => partitions.has(partition));
+  return isSequence ? null : 'partitions should be a consecutive 0-based integer sequence';
+}
+
+function givenReplicas({ assignments }: CreateTopicsRequestCreatableTopic): Replicas {
+  const partitions: (readonly number[])[] = [];
+  for (const part of assignments) partitions[part.partitionIndex] = part.brokerIds;
+  return partitions;
+}
+
+function countsOf(
+  work: Work,
+  topic: CreateTopicsRequestCreatableTopic,
+): { readonly partitionCount: number; readonly replicationFactor: number } {
+  const { numPartitions, replicationFactor } = topic;
+  const { defaultPartitionCount, defaultReplicationFactor } = work.facts;
+  return {
+    partitionCount: numPartitions === -1 ? defaultPartitionCount : numPartitions,
+    replicationFactor: replicationFactor === -1 ? defaultReplicationFactor : replicationFactor,
+  };
+}
+
+/** From a drawn broker and with a drawn shift; whether it can be done was judged before. */
+function placedReplicas(work: Work, topic: CreateTopicsRequestCreatableTopic): Replicas {
+  const { facts, scope } = work;
+  const brokers = facts.liveBrokers;
+  const startIndex = scope.context.draw('placement') % brokers.length;
+  const startShift = scope.context.draw('placement') % brokers.length;
+  return [
+    ...placeReplicas({ brokers, ...countsOf(work, topic), startIndex, startShift, startPartitionId: 0 }).values(),
+  ];
+}

@@ -1,0 +1,88 @@
+import type {
+  ControllerEpoch,
+  BrokerId,
+  Uuid,
+  PartitionId,
+  LeaderEpoch,
+  PartitionEpoch,
+  HostName,
+} from '../kernel/units.ts';
+import type { ConfigTexts } from '../configs/config-def.ts';
+
+/**
+ * A change of cluster metadata that a control plane delivers to one broker. It is the only way in which a broker learns
+ * about leaders, replicas, other brokers and dynamic configs. The broker applies the sections in the order given here.
+ */
+export interface MetadataDelta {
+  /** The epoch of the controller that decided the change. The control plane has already checked that it is not stale. */
+  readonly controllerEpoch?: ControllerEpoch;
+  readonly configs?: readonly ConfigChange[];
+  readonly cluster?: ClusterChange;
+  readonly stoppedReplicas?: readonly StoppedReplica[];
+  readonly partitionStates?: readonly PartitionStateChange[];
+}
+
+/** The complete set of dynamic configs of one topic or broker. A null `brokerId` means the cluster-wide defaults. */
+export type ConfigChange =
+  | { readonly resource: 'topic'; readonly topic: string; readonly configs: ConfigTexts }
+  | { readonly resource: 'broker'; readonly brokerId: BrokerId | null; readonly configs: ConfigTexts };
+
+/** An update of the metadata cache: the controller, all live brokers, and the topics that changed. */
+export interface ClusterChange {
+  /** The id of the controller, or -1 if there is none. */
+  readonly controllerId: BrokerId;
+  readonly brokers: readonly LiveBroker[];
+  readonly topics: readonly TopicChange[];
+}
+
+export interface TopicChange {
+  readonly topic: string;
+  readonly topicId: Uuid;
+  /** The partitions that changed. `metadata` is null for a partition that is being deleted. */
+  readonly partitions: readonly { readonly partition: PartitionId; readonly metadata: PartitionMetadata | null }[];
+}
+
+/** A replica that the broker must stop, and delete if `deleted` is set. */
+export interface StoppedReplica {
+  readonly topic: string;
+  readonly partition: PartitionId;
+  /** The change is rejected if the replica has a later leader epoch. Null stops the replica at any epoch. */
+  readonly leaderEpoch: LeaderEpoch | null;
+  readonly deleted: boolean;
+}
+
+/** The new leader and ISR of a partition of which the broker hosts a replica. */
+export interface PartitionStateChange {
+  readonly topic: string;
+  readonly topicId: Uuid;
+  readonly partition: PartitionId;
+  readonly controllerEpoch: ControllerEpoch;
+  readonly leader: BrokerId;
+  readonly leaderEpoch: LeaderEpoch;
+  readonly partitionEpoch: PartitionEpoch;
+  readonly isr: readonly BrokerId[];
+  readonly replicas: readonly BrokerId[];
+  readonly addingReplicas: readonly BrokerId[];
+  readonly removingReplicas: readonly BrokerId[];
+  /** Whether the partition was just created, so that no earlier log of it can exist in a failed log directory. */
+  readonly isNew: boolean;
+}
+
+export interface PartitionMetadata {
+  readonly partition: PartitionId;
+  readonly controllerEpoch: ControllerEpoch;
+  /** -1: none. */
+  readonly leader: BrokerId;
+  readonly leaderEpoch: LeaderEpoch;
+  readonly isr: readonly BrokerId[];
+  readonly partitionEpoch: PartitionEpoch;
+  readonly replicas: readonly BrokerId[];
+  readonly offlineReplicas: readonly BrokerId[];
+}
+
+export interface LiveBroker {
+  readonly brokerId: BrokerId;
+  readonly host: HostName;
+  readonly port: number;
+  readonly rack: string | null;
+}

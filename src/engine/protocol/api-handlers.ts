@@ -1,0 +1,59 @@
+/**
+ * Every API that the engine has codecs for, with the part of a server process that handles it. The code generator,
+ * request routing and the ApiVersions response all read this table. A request for an `unserved` API closes its
+ * connection.
+ */
+export const API_HANDLERS = {
+  Produce: 'broker',
+  Fetch: 'broker',
+  ListOffsets: 'broker',
+  Metadata: 'broker',
+  OffsetForLeaderEpoch: 'broker',
+  ApiVersions: 'broker',
+  FindCoordinator: 'broker',
+  InitProducerId: 'broker',
+  DescribeCluster: 'broker',
+  DeleteRecords: 'broker',
+  AddPartitionsToTxn: 'broker',
+  AddOffsetsToTxn: 'broker',
+  EndTxn: 'broker',
+  WriteTxnMarkers: 'broker',
+  JoinGroup: 'groupCoordinator',
+  SyncGroup: 'groupCoordinator',
+  Heartbeat: 'groupCoordinator',
+  LeaveGroup: 'groupCoordinator',
+  OffsetCommit: 'groupCoordinator',
+  OffsetFetch: 'groupCoordinator',
+  OffsetDelete: 'groupCoordinator',
+  TxnOffsetCommit: 'groupCoordinator',
+  ListGroups: 'groupCoordinator',
+  DescribeGroups: 'groupCoordinator',
+  DeleteGroups: 'groupCoordinator',
+  ConsumerGroupHeartbeat: 'groupCoordinator',
+  ConsumerGroupDescribe: 'groupCoordinator',
+  LeaderAndIsr: 'brokerAdapter',
+  StopReplica: 'brokerAdapter',
+  UpdateMetadata: 'brokerAdapter',
+  IncrementalAlterConfigs: 'brokerAdapter',
+  AlterConfigs: 'brokerAdapter',
+  DescribeConfigs: 'brokerAdapter',
+  CreateTopics: 'topicAdmin',
+  CreatePartitions: 'topicAdmin',
+  DeleteTopics: 'topicAdmin',
+  AlterPartition: 'controller',
+  ControlledShutdown: 'controller',
+  ElectLeaders: 'controller',
+  AlterPartitionReassignments: 'controller',
+  ListPartitionReassignments: 'controller',
+  AllocateProducerIds: 'controller',
+  DescribeProducers: 'unserved',
+  DescribeTransactions: 'unserved',
+  ListTransactions: 'unserved',
+} as const;
+
+type ApiHandlers = typeof API_HANDLERS;
+
+/** The names of the APIs that one part handles. */
+export type ApiOf<Handler extends ApiHandlers[keyof ApiHandlers]> = {
+  [Api in keyof ApiHandlers]: ApiHandlers[Api] extends Handler ? Api : never;
+}[keyof ApiHandlers];

@@ -1,0 +1,68 @@
+import type { World } from './world-state.ts';
+import type { ClusterImage } from '../metadata/cluster-image.ts';
+import { imageOfTree } from '../control-plane/zookeeper/cluster-image/read-image.ts';
+import type { Servers } from '../metadata/hosts.ts';
+import type { HostName } from '../kernel/units.ts';
+import type { ZnodeTree } from '../control-plane/zookeeper/ensemble/znode-tree.ts';
+import type { ZooKeeperState } from '../control-plane/zookeeper/ensemble/state.ts';
+import type { FileTree } from '../kernel/files.ts';
+import { readStoredState } from '../control-plane/zookeeper/ensemble/stored-state.ts';
+
+/** Returns the committed metadata of the cluster. */
+export function clusterImage(world: World): ClusterImage {
+  const tree = committedTree(world);
+  if (tree !== null) return imageOfTree(tree);
+  const { topics, partitions } = imageOfTree(storedTree(world));
+  return { ...imageOfTree(null), topics, partitions };
+}
+
+/** Returns the identities of the machines that are not clients. The list is the same object until a machine is added. */
+export function serversOf({ runners, surroundings }: World): Servers {
+  const servers =
+    serverLists.get(surroundings.hosts) ??
+    runners.flatMap(
+      ({
+        environment: {
+          spec: { host, process },
+        },
+      }): Servers => {
+        if (process.kind === 'kafka') return [{ host, brokerId: process.config.brokerId, quorumId: null }];
+        return process.kind === 'zooKeeper' ? [{ host, brokerId: null, quorumId: process.config.myid }] : [];
+      },
+    );
+  serverLists.set(surroundings.hosts, servers);
+  return servers;
+}
+
+const serverLists = new WeakMap<readonly HostName[], Servers>();
+
+/** The committed tree: the leader's, else that of the running server which is furthest; null when none runs. */
+export function committedTree(world: World): ZnodeTree | null {
+  let best: ZooKeeperState | null = null;
+  for (const runner of world.runners) {
+    const process = runner.state.process.state;
+    if (process?.kind !== 'zooKeeper') continue;
+    if (process.state.leading?.stage === 'broadcast') return process.state.tree;
+    if (best === null || process.state.tree.lastZxid > best.tree.lastZxid) best = process.state;
+  }
+  return best?.tree ?? null;
+}
+
+const storedTrees = new WeakMap<FileTree, ZnodeTree>();
+
+/**
+ * What the ZooKeeper servers would start with: the furthest tree on their disks. For when none of them runs: brokers go on with the leaders there
+ * are, so topics stay in view. Files that did not change are read once.
+ */
+function storedTree(world: World): ZnodeTree | null {
+  let best: ZnodeTree | null = null;
+  for (const { environment, state } of world.runners) {
+    if (environment.spec.process.kind !== 'zooKeeper') continue;
+    const files = state.disk.cache;
+    const tree = storedTrees.get(files) ?? readStoredState(files)?.tree;
+    if (tree === undefined) continue;
+    storedTrees.set(files, tree);
+    if (best === null || tree.lastZxid > best.lastZxid) best = tree;
+  }
+  return best;
+}
