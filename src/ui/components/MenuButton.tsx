@@ -1,4 +1,5 @@
-import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { Menu } from '@base-ui/react/menu';
+import type { ReactNode } from 'react';
 import { Icon } from './Icon.tsx';
 import type { IconName } from './icons.ts';
 
@@ -30,90 +31,29 @@ export function MenuButton<Id extends string>({
   opens = 'down',
   children,
 }: MenuButtonProps<Id>) {
-  const [isOpen, setIsOpen] = useState(false);
-  const whole = useRef<HTMLDivElement>(null);
-  const id = useId();
-  useEffect(() => {
-    if (!isOpen) return;
-    const items = itemsOf(whole.current);
-    (items.find((item) => item.getAttribute('aria-checked') === 'true') ?? items[0])?.focus();
-    const onPointerDown = (event: PointerEvent): void => {
-      if (event.target instanceof Node && whole.current?.contains(event.target) !== true) setIsOpen(false);
-    };
-    window.addEventListener('pointerdown', onPointerDown, true);
-    return () => window.removeEventListener('pointerdown', onPointerDown, true);
-  }, [isOpen]);
-  const close = (): void => {
-    setIsOpen(false);
-    whole.current?.querySelector('button')?.focus();
-  };
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const items = itemsOf(whole.current);
-    const at = items.findIndex((item) => item === document.activeElement);
-    const places: Readonly<Record<string, number>> = {
-      ArrowDown: at + 1,
-      ArrowUp: at - 1,
-      Home: 0,
-      End: items.length - 1,
-    };
-    const next = places[event.key];
-    if (event.key === 'Escape' || event.key === 'Tab') close();
-    else if (next !== undefined) items[(next + items.length) % items.length]?.focus();
-    else return;
-    event.preventDefault();
-    event.stopPropagation();
-  };
+  const chosen = choices.find(({ isChosen }) => isChosen === true)?.id ?? null;
   return (
-    <div ref={whole} className="with-menu">
-      <button
-        type="button"
-        className={className}
-        aria-label={label}
-        title={label}
-        aria-haspopup="menu"
-        aria-expanded={isOpen}
-        aria-controls={isOpen ? id : undefined}
-        onClick={() => setIsOpen(!isOpen)}
-        onKeyDown={(event) => {
-          if (event.key !== 'ArrowDown') return;
-          event.preventDefault();
-          setIsOpen(true);
-        }}
-      >
+    <Menu.Root modal={false}>
+      <Menu.Trigger className={className} aria-label={label} title={label}>
         {children}
-      </button>
-      {isOpen ? (
-        <div
-          id={id}
-          className={`menu-list ${opens}`}
-          role="menu"
-          aria-label={label}
-          tabIndex={-1}
-          onKeyDown={onKeyDown}
-        >
-          {choices.map((choice) => (
-            <button
-              key={choice.id}
-              type="button"
-              tabIndex={-1}
-              className="menu-item"
-              role={choice.isChosen === undefined ? 'menuitem' : 'menuitemradio'}
-              aria-checked={choice.isChosen}
-              onClick={() => {
-                close();
-                onChoose(choice.id);
-              }}
-            >
-              {choice.icon === undefined ? null : <Icon name={choice.icon} size={15} />}
-              <span>{choice.text}</span>
-            </button>
-          ))}
-        </div>
-      ) : null}
-    </div>
+      </Menu.Trigger>
+      <Menu.Portal>
+        <Menu.Positioner className="popup-layer" side={opens === 'up' ? 'top' : 'bottom'} align="end" sideOffset={4}>
+          <Menu.Popup className="menu-list">
+            <Menu.RadioGroup value={chosen} role="presentation">
+              {choices.map(({ id, text, icon, isChosen }) => {
+                const Item = isChosen === undefined ? Menu.Item : Menu.RadioItem;
+                return (
+                  <Item key={id} value={id} className="menu-item" closeOnClick onClick={() => onChoose(id)}>
+                    {icon === undefined ? null : <Icon name={icon} size={15} />}
+                    <span>{text}</span>
+                  </Item>
+                );
+              })}
+            </Menu.RadioGroup>
+          </Menu.Popup>
+        </Menu.Positioner>
+      </Menu.Portal>
+    </Menu.Root>
   );
-}
-
-function itemsOf(box: HTMLElement | null): HTMLElement[] {
-  return box === null ? [] : Array.from(box.querySelectorAll<HTMLElement>('[role^="menuitem"]'));
 }

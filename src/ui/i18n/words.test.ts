@@ -35,14 +35,14 @@ const ENGLISH = leaves({
   ...en,
   ...panelWordsEn,
   MEANINGS: configMeaningsEn,
-  INVARIANTS: { ...invariantsEn, loss: allowedLossEn, lossByOldBug: oldBugLossEn },
+  invariants: { ...invariantsEn, loss: allowedLossEn, lossByOldBug: oldBugLossEn },
 });
 const KOREAN = new Map(
   leaves({
     ...ko,
     ...panelWordsKo,
     MEANINGS: configMeaningsKo,
-    INVARIANTS: { ...invariantsKo, loss: allowedLossKo, lossByOldBug: oldBugLossKo },
+    invariants: { ...invariantsKo, loss: allowedLossKo, lossByOldBug: oldBugLossKo },
   }),
 );
 

@@ -1,3 +1,4 @@
+import { Menu } from '@base-ui/react/menu';
 import { useId, useState } from 'react';
 import { usePlayground } from '../context/playground-context.tsx';
 import { termsOf } from '../glossary/machine-terms.ts';
@@ -11,23 +12,21 @@ export function MachineTerms({ host }: { readonly host: string }) {
   const [chosen, setChosen] = useState(terms[0]);
   return (
     <>
-      <div className="cables" role="presentation">
+      <Menu.RadioGroup className="cables" role="presentation" value={chosen}>
         {terms.map((term) => (
-          <button
+          <Menu.RadioItem
             key={term}
-            type="button"
-            role="menuitemradio"
-            aria-checked={term === chosen}
+            value={term}
             aria-describedby={id + term}
-            tabIndex={-1}
+
             className="cable-chip"
             onFocus={() => setChosen(term)}
             onClick={() => setChosen(term)}
           >
             {explanations[term].name}
-          </button>
+          </Menu.RadioItem>
         ))}
-      </div>
+      </Menu.RadioGroup>
       <div className="menu-meanings" aria-hidden="true">
         {terms.map((term) => (
           <p key={term} id={id + term} className={term === chosen ? 'chosen' : undefined}>

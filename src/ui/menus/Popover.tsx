@@ -1,11 +1,10 @@
-import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { Menu } from '@base-ui/react/menu';
+import { useEffect, useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import type { PressPlace } from '../interactions/press.ts';
-import { clamp } from '../layout/geometry.ts';
-import { zoomOf } from '../interactions/pointer-within.ts';
 
 interface ItemProps {
   readonly icon: IconName;
@@ -18,10 +17,8 @@ interface ItemProps {
 
 export function Item({ icon, text, hint, onPress, opens }: ItemProps) {
   return (
-    <button
-      type="button"
-      role="menuitem"
-      tabIndex={-1}
+    <Menu.Item
+      closeOnClick={false}
       className="menu-item"
       aria-haspopup={opens === undefined ? undefined : 'menu'}
       data-opens={opens}
@@ -31,7 +28,7 @@ export function Item({ icon, text, hint, onPress, opens }: ItemProps) {
       <span>{text}</span>
       <small>{hint}</small>
       {opens === undefined ? null : <Icon name="chevronRight" size={12} />}
-    </button>
+    </Menu.Item>
   );
 }
 
@@ -45,26 +42,16 @@ interface PopoverProps {
   readonly children: ReactNode;
 }
 
-/** Stands where it was opened, within the window (measured at its left edge, where nothing makes it narrower); arrow keys move, also into and out of a submenu; Escape closes and gives the focus back. */
+/** Stands where it was opened, within the window; arrow keys move, also into and out of a submenu; Escape closes and gives the focus back. */
 export function Popover({ at: origin, title, submenu, children }: PopoverProps) {
   const { playground } = usePage();
   const words = useWords();
   const opened = submenu?.name;
-  const left = useRef<string | undefined>(undefined);
-  const box = useRef<HTMLDivElement>(null);
-  const [place, setPlace] = useState<{ left: number; top: number } | null>(null);
-  const close = (): void => changeLook(playground.store, { menu: null });
+  const lastOpened = useRef<string | undefined>(undefined);
+  const [popup, setPopup] = useState<HTMLElement | null>(null);
+  const anchor = useMemo(() => ({ getBoundingClientRect: () => new DOMRect(origin.x, origin.y) }), [origin]);
 
-  useLayoutEffect(() => {
-    const element = box.current;
-    if (element === null) return;
-    const { width, height } = element.getBoundingClientRect();
-    setPlace({
-      left: clamp(origin.x + 6, EDGE, Math.max(EDGE, window.innerWidth - width - EDGE)) / zoomOf(element),
-      top: clamp(origin.y + 6, EDGE, Math.max(EDGE, window.innerHeight - height - EDGE)) / zoomOf(element),
-    });
-  }, [origin, opened]);
-
+  // The menu has no trigger element to which Base UI could return the focus.
   useEffect(() => {
     const before = document.activeElement;
     return () => {
@@ -73,83 +60,67 @@ export function Popover({ at: origin, title, submenu, children }: PopoverProps) 
   }, []);
 
   useEffect(() => {
-    const items = itemsOf(box.current);
+    const items = Array.from(popup?.querySelectorAll<HTMLElement>('[role^="menuitem"]') ?? []);
     // A submenu begins with the way back, which leads to the item that opened it.
     const first =
       opened === undefined
-        ? items.find((item) => left.current !== undefined && item.dataset['opens'] === left.current)
+        ? items.find((item) => lastOpened.current !== undefined && item.dataset['opens'] === lastOpened.current)
         : items[1];
-    (first ?? items[0])?.focus();
-    left.current = opened;
-  }, [opened]);
+    (first ?? items[0])?.focus({ preventScroll: true });
+    lastOpened.current = opened;
+  }, [popup, opened]);
 
-  useEffect(() => {
-    const onPointerDown = (event: PointerEvent): void => {
-      if (event.target instanceof Node && box.current?.contains(event.target) !== true)
-        changeLook(playground.store, { menu: null });
-    };
-    window.addEventListener('pointerdown', onPointerDown, true);
-    return () => window.removeEventListener('pointerdown', onPointerDown, true);
-  }, [playground]);
+  const onOpenChange = (_: boolean, details: Menu.Root.ChangeEventDetails): void => {
+    if (details.reason === 'escape-key' && submenu !== undefined) {
+      details.cancel();
+      submenu.onBack();
+    } else changeLook(playground.store, { menu: null });
+  };
 
-  const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
-    const items = itemsOf(box.current);
-    const at = items.findIndex((item) => item === document.activeElement);
-    const moves: Readonly<Record<string, number>> = {
-      ArrowDown: at + 1,
-      ArrowRight: at + 1,
-      ArrowUp: at - 1,
-      ArrowLeft: at - 1,
-      Home: 0,
-      End: items.length - 1,
-    };
-    const next = moves[event.key];
-    const item = items[at];
-    // Among chips, which stand side by side, the left arrow leads to the neighbour.
-    const isBack =
-      event.key === 'Escape' ||
-      (event.key === 'ArrowLeft' && item?.previousElementSibling?.matches('.cable-chip') !== true);
-    if (submenu !== undefined && isBack) submenu.onBack();
-    else if (event.key === 'Escape' || event.key === 'Tab') close();
-    else if (event.key === 'ArrowRight' && item?.dataset['opens'] !== undefined) item.click();
-    else if (next !== undefined) items[(next + items.length) % items.length]?.focus();
-    else return;
-    event.preventDefault();
-    event.stopPropagation();
+  // Base UI's submenus open beside their parent. These replace it, so the horizontal arrows are handled here.
+  const onKeyDown = ({ key }: KeyboardEvent): void => {
+    const target = document.activeElement;
+    if (!(target instanceof HTMLElement) || (key !== 'ArrowLeft' && key !== 'ArrowRight')) return;
+    const neighbour = key === 'ArrowLeft' ? target.previousElementSibling : target.nextElementSibling;
+    if (neighbour instanceof HTMLElement && neighbour.matches('.cable-chip')) neighbour.focus();
+    else if (key === 'ArrowLeft') submenu?.onBack();
+    else if (target.dataset['opens'] !== undefined) target.click();
   };
 
   const whole = submenu === undefined ? title : `${title}: ${submenu.title}`;
   return (
-    <div
-      ref={box}
-      className="menu"
-      role="menu"
-      aria-label={whole}
-      onKeyDown={onKeyDown}
-      style={place === null ? { left: 0, top: 0, opacity: 0 } : place}
-    >
-      {submenu === undefined ? (
-        <p className="menu-title" role="presentation">
-          {title}
-        </p>
-      ) : (
-        <button
-          type="button"
-          role="menuitem"
-          tabIndex={-1}
-          className="menu-item menu-back"
-          title={words.menu.back(title)}
-          onClick={submenu.onBack}
+    <Menu.Root open modal={false} highlightItemOnHover={false} onOpenChange={onOpenChange}>
+      <Menu.Portal>
+        <Menu.Positioner
+          className="popup-layer"
+          positionMethod="fixed"
+          anchor={anchor}
+          align="start"
+          sideOffset={6}
+          alignOffset={6}
+          collisionPadding={EDGE}
+          collisionAvoidance={{ side: 'shift', align: 'shift' }}
         >
-          <Icon name="chevronLeft" size={15} />
-          <span>{whole}</span>
-        </button>
-      )}
-      {children}
-    </div>
+          <Menu.Popup ref={setPopup} className="menu" aria-label={whole} finalFocus={false} onKeyDown={onKeyDown}>
+            {submenu === undefined ? (
+              <p className="menu-title" role="presentation">
+                {title}
+              </p>
+            ) : (
+              <Menu.Item
+                closeOnClick={false}
+                className="menu-item menu-back"
+                title={words.menu.back(title)}
+                onClick={submenu.onBack}
+              >
+                <Icon name="chevronLeft" size={15} />
+                <span>{whole}</span>
+              </Menu.Item>
+            )}
+            {children}
+          </Menu.Popup>
+        </Menu.Positioner>
+      </Menu.Portal>
+    </Menu.Root>
   );
-}
-
-function itemsOf(box: HTMLElement | null): HTMLElement[] {
-  return box === null ? [] : Array.from(box.querySelectorAll<HTMLElement>('[role^="menuitem"]'));
 }

@@ -1,3 +1,4 @@
+import { Menu } from '@base-ui/react/menu';
 import { useState } from 'react';
 import { showZnode } from '../../app/store/panels.ts';
 import { changeLook, type MachineMenuPlace, type WindowPlace } from '../../app/store/playground-store.ts';
@@ -96,19 +97,16 @@ function CableChips({ host }: { readonly host: string }) {
       {peersOf(view, host).map((peer) => {
         const cut = isCut(view.links, host, peer);
         return (
-          <button
+          <Menu.CheckboxItem
             key={peer}
-            type="button"
-            role="menuitemcheckbox"
-            aria-checked={!cut}
-            tabIndex={-1}
+            checked={!cut}
             className={cut ? 'cable-chip cut' : 'cable-chip'}
             aria-label={words.stage.linkAria(host, peer, cut ? words.stage.linkCut : words.stage.linkWhole)}
             onClick={() => send([{ type: cut ? 'healLink' : 'cutLink', from: host, to: peer }])}
           >
             <Icon name={cut ? 'cross' : 'cable'} size={12} />
             {peer}
-          </button>
+          </Menu.CheckboxItem>
         );
       })}
     </div>

@@ -1,38 +1,38 @@
-import { useId } from 'react';
+import { Tabs } from '@base-ui/react/tabs';
 import { openPanels } from '../../../app/store/panels.ts';
 import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { WhyPanel } from './parts.ts';
 import { PanelContent } from './PanelContent.tsx';
 import { PanelEdge } from './PanelEdge.tsx';
 import { PanelStrip } from './PanelStrip.tsx';
-import { useIsPanelOpen } from './use-docking.ts';
+import { useIsPanelOpen, useOpenPanel } from './use-docking.ts';
 
 /** The panel beside the stage, and the row of all panels. Only the open one is rendered; the answer to Why? takes its place until it is closed. */
 export function Inspector() {
   const words = useWords();
-  const id = useId();
+  const openPanel = useOpenPanel();
   const panel = usePlayground((state) => openPanels(state.look).beside);
   const isAsked = usePlayground((state) => state.why !== null);
   const width = usePlayground((state) => state.look.docking.width);
   if (!useIsPanelOpen()) return null;
   return (
-    <aside className="side" aria-label={words.panel.label} style={width === null ? undefined : { width }}>
+    <Tabs.Root
+      render={<aside />}
+      value={panel}
+      onValueChange={openPanel}
+      className="side"
+      aria-label={words.panel.label}
+      style={width === null ? undefined : { width }}
+    >
       <PanelEdge of="width" />
-      <PanelStrip id={id} isCovered={isAsked} />
+      <PanelStrip isCovered={isAsked} />
       {isAsked ? (
         <WhyPanel />
       ) : (
-        <div
-          key={panel}
-          className="tab-panel"
-          role="tabpanel"
-          id={`${id}-panel`}
-          aria-labelledby={`${id}-${panel}`}
-          tabIndex={0}
-        >
+        <Tabs.Panel key={panel} value={panel} className="tab-panel">
           <PanelContent panel={panel} />
-        </div>
+        </Tabs.Panel>
       )}
-    </aside>
+    </Tabs.Root>
   );
 }

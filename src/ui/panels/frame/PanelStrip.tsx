@@ -1,4 +1,5 @@
-import { useMemo, useRef, type KeyboardEvent } from 'react';
+import { Tabs } from '@base-ui/react/tabs';
+import { useMemo, useRef } from 'react';
 import { dockOf, openPanels } from '../../../app/store/panels.ts';
 import type { PanelName } from '../../../app/store/playground-store.ts';
 import { usePlayground, useWords } from '../../context/playground-context.tsx';
@@ -17,7 +18,7 @@ const TAB_PADDING = 17;
 const CHEVRON = 15;
 
 /** All panels by name in one row; those without room stand under More. Those that stand below the stage are no tabs: a press opens them there. */
-export function PanelStrip({ id, isCovered }: { readonly id: string; readonly isCovered: boolean }) {
+export function PanelStrip({ isCovered }: { readonly isCovered: boolean }) {
   const words = useWords();
   const row = useRef<HTMLDivElement>(null);
   const size = useSize(row);
@@ -36,40 +37,21 @@ export function PanelStrip({ id, isCovered }: { readonly id: string; readonly is
   const shown = fittingTabs(widths, { width, more, open: all.indexOf(open) }).flatMap((i) => all[i] ?? []);
   const tabs = shown.filter((name) => dockOf({ docking, isLow }, name) === 'right');
   const hidden = all.filter((name) => !shown.includes(name));
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const at = tabs.findIndex((name) => document.getElementById(`${id}-${name}`) === document.activeElement);
-    const places: Readonly<Record<string, number>> = {
-      ArrowRight: at + 1,
-      ArrowLeft: at - 1,
-      Home: 0,
-      End: tabs.length - 1,
-    };
-    const place = places[event.key];
-    const next = place === undefined ? undefined : tabs[(place + tabs.length) % tabs.length];
-    if (next === undefined) return;
-    event.preventDefault();
-    openPanel(next);
-    document.getElementById(`${id}-${next}`)?.focus();
-  };
   return (
     <div className="tabs">
       <div ref={row} className="tab-row">
-        <div role="tablist" aria-label={words.panels.list} onKeyDown={onKeyDown}>
+        <Tabs.List aria-label={words.panels.list} activateOnFocus>
           {tabs.map((name) => (
-            <button
+            <Tabs.Tab
               key={name}
-              type="button"
-              role="tab"
-              id={`${id}-${name}`}
+              value={name}
               aria-selected={name === open && !isCovered}
-              aria-controls={name === open && !isCovered ? `${id}-panel` : undefined}
-              tabIndex={name === open ? 0 : -1}
-              onClick={() => openPanel(name)}
+              onClick={() => (isCovered ? openPanel(name) : undefined)}
             >
               {panelText(words, name)}
-            </button>
+            </Tabs.Tab>
           ))}
-        </div>
+        </Tabs.List>
         {shown
           .filter((name) => !tabs.includes(name))
           .map((name) => (
