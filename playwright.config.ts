@@ -15,7 +15,7 @@ export default defineConfig({
     // What another machine's text edges differ by. A whole label fits into that, so pictures are taken anew for much less.
     toHaveScreenshot: { maxDiffPixelRatio: isRetaking ? 0.00005 : 0.003, threshold: 0.2, animations: 'disabled' },
   },
-  snapshotPathTemplate: '{testDir}/pictures/{arg}{ext}',
+  snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
   workers: 1,
   forbidOnly: true,
   retries: 0,

@@ -6,7 +6,7 @@ import { generate, programs, root, runPackage } from './run-step.mjs';
 import { setup } from './setup.mjs';
 
 /** Takes the pictures and their texts anew that `npm test` compares the page with, where it looks different now. Arguments go to Playwright: `-g lesson`. */
-const folder = join(root, 'e2e/pictures');
+const folder = join(root, 'e2e/screenshots');
 
 const isReady = (await setup()) === 0 && (await generate()) === 0 && (await runPackage(programs.vite, ['build'])) === 0;
 process.exitCode = isReady ? await takePictures() : 1;
@@ -17,7 +17,7 @@ async function takePictures() {
   const env = { HIGHWATER_BROWSER: browser, HIGHWATER_PORT: String(await freePort()), HIGHWATER_RETAKE: '1' };
   const status = await runPackage(
     programs.playwright,
-    ['test', 'pictures', '--reporter=list', '--update-snapshots', ...process.argv.slice(2)],
+    ['test', 'screenshots', '--reporter=list', '--update-snapshots', ...process.argv.slice(2)],
     { env },
   );
   for (const name of await readdir(folder)) if (name.endsWith('.png')) await shrink(join(folder, name));

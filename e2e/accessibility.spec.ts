@@ -1,8 +1,9 @@
 import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { byPalette, choose, DIALOGS_OF_THINGS, openFilledPanel, openMoment, openPanel } from './reader.ts';
+import { byPalette, choose, DIALOGS_OF_THINGS, openFilledPanel, openMoment, openPanel, openLoading } from './reader.ts';
+import { FAILOVER } from './scenes.ts';
 
-/** axe looks at every view for what bars somebody from it. The views are prepared pictures, or moments of a run that stand still. */
+/** axe looks at every view for what bars somebody from it. The views are moments of a run that stand still. */
 
 const PANELS = [
   'Lens',
@@ -17,51 +18,55 @@ const PANELS = [
   'Files',
 ] as const;
 
-async function openFixture(page: Page, theme: string): Promise<void> {
+async function openFailover(page: Page, theme: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto(`/?fixture=failover&theme=${theme}&lang=en`);
-  await expect(page.getByRole('button', { name: /^Broker 2, running/ })).toBeVisible();
+  await openMoment(page, FAILOVER, `theme=${theme}`);
 }
 
 for (const theme of ['dark', 'light'] as const) {
-  test(`nothing serious on the wide page, in its panels, menus and dialogs: ${theme}`, async ({ page }) => {
-    await page.setViewportSize({ width: 1440, height: 900 });
-    await openFixture(page, theme);
-    const found: Record<string, readonly string[]> = { page: await findings(page, 'html') };
-    const side = page.getByRole('complementary', { name: 'Inspector' });
-    await side.getByRole('button', { name: 'More' }).click();
-    found['More'] = await findings(page, '.side');
-    await page.keyboard.press('Escape');
-    await choose(page, 'Menu of Broker 2', /^Show details/);
-    for (const name of PANELS) {
-      await openFilledPanel(page, name);
-      found[name] = await findings(page, name === 'Files' ? '.lower' : '.side');
-    }
-    await page.getByRole('button', { name: /^Close Files/ }).click();
-    await page.getByRole('button', { name: /^Broker 2, running/ }).press('Enter');
-    await expect(page.getByRole('menuitem').first()).toBeVisible();
-    found['menu'] = await findings(page, '.menu');
-    await page.getByRole('menuitem', { name: /^Cables/ }).click();
-    found['submenu'] = await findings(page, '.menu');
-    await page.keyboard.press('Escape');
-    await page.getByRole('menuitem', { name: /^Terms/ }).click();
-    found['terms'] = await findings(page, '.menu');
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('Escape');
-    for (const name of ['Add a topic', 'Add a broker', 'Scenarios', 'Share']) {
-      await page.getByRole('button', { name, exact: true }).click();
-      await expect(page.getByRole('dialog')).toBeVisible();
-      found[name] = await findings(page, 'dialog');
+  test(
+    `nothing serious on the wide page, in its panels, menus and dialogs: ${theme}`,
+    { tag: theme === 'dark' ? ['@journey'] : [] },
+    async ({ page }) => {
+      await page.setViewportSize({ width: 1440, height: 900 });
+      await openFailover(page, theme);
+      const found: Record<string, readonly string[]> = { page: await findings(page, 'html') };
+      const side = page.getByRole('complementary', { name: 'Inspector' });
+      await side.getByRole('button', { name: 'More' }).click();
+      await expect(page.getByRole('menu')).toBeVisible();
+      found['More'] = await findings(page, '.menu-list');
       await page.keyboard.press('Escape');
-      await expect(page.getByRole('dialog')).toBeHidden();
-    }
-    expect(Object.fromEntries(Object.entries(found).filter(([, list]) => list.length > 0))).toEqual({});
-  });
+      await choose(page, 'Menu of Broker 2', /^Show details/);
+      for (const name of PANELS) {
+        await openFilledPanel(page, name);
+        found[name] = await findings(page, name === 'Files' ? '.lower' : '.side');
+      }
+      await page.getByRole('button', { name: /^Close Files/ }).click();
+      await page.getByRole('button', { name: /^Broker 2, running/ }).press('Enter');
+      await expect(page.getByRole('menuitem').first()).toBeVisible();
+      found['menu'] = await findings(page, '.menu');
+      await page.getByRole('menuitem', { name: /^Cables/ }).click();
+      found['submenu'] = await findings(page, '.menu');
+      await page.keyboard.press('Escape');
+      await page.getByRole('menuitem', { name: /^Terms/ }).click();
+      found['terms'] = await findings(page, '.menu');
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('Escape');
+      for (const name of ['Add a topic', 'Add a broker', 'Scenarios', 'Share']) {
+        await page.getByRole('button', { name, exact: true }).click();
+        await expect(page.getByRole('dialog')).toBeVisible();
+        found[name] = await findings(page, 'dialog');
+        await page.keyboard.press('Escape');
+        await expect(page.getByRole('dialog')).toBeHidden();
+      }
+      expect(Object.fromEntries(Object.entries(found).filter(([, list]) => list.length > 0))).toEqual({});
+    },
+  );
 
   test(`nothing serious on a phone: ${theme}`, async ({ browser }) => {
     const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
     const page = await context.newPage();
-    await openFixture(page, theme);
+    await openFailover(page, theme);
     const found: Record<string, readonly string[]> = { stage: await findings(page, 'html') };
     const nav = page.getByRole('navigation', { name: 'Parts of the page' });
     for (const [name, filled] of Object.entries({ Lens: 'dl', Events: '.event-moment', Flow: '.flow-bar' })) {
@@ -70,16 +75,17 @@ for (const theme of ['dark', 'light'] as const) {
       found[name] = await findings(page, '.main');
     }
     await nav.getByRole('button', { name: 'More' }).click();
-    found['More'] = await findings(page, '.nav');
+    await expect(page.getByRole('menu')).toBeVisible();
+    found['More'] = await findings(page, '.menu-list');
     expect(Object.fromEntries(Object.entries(found).filter(([, list]) => list.length > 0))).toEqual({});
     await context.close();
   });
 }
 
 test('the stage is told in words: who leads, who is in sync, what is committed', async ({ page }) => {
-  await openFixture(page, 'dark');
+  await openFailover(page, 'dark');
   await expect(page.getByRole('status', { name: 'The partition in words' })).toHaveText(
-    /orders-0: broker 2 leads in epoch 4\. In sync: 2, 3\. Down: 1\.\s*Records below offset 16 are committed; the log ends at 20\./,
+    /orders-0: broker 2 leads in epoch 1\. In sync: 2, 3\. Down: 1\.\s*Records below offset 25 are committed; the log ends at 25\./,
   );
 });
 
@@ -125,21 +131,21 @@ test('nothing serious where records are lost: their mark is no button within a b
 test('nothing serious in the glossary, the sheet of keys, Save and Open, on a projector, while it loads and when it has failed', async ({
   page,
 }) => {
-  await openFixture(page, 'light');
+  await openFailover(page, 'light');
   for (const wanted of ['glossary', 'keyboard', 'save as a file', 'open a file']) {
     await byPalette(page, wanted);
     await expectNothingSerious(page, { part: 'dialog', filled: 'header' });
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
   }
-  for (const [query, filled] of Object.entries({
-    'failover&projector': '[data-host=b2]',
-    loading: '.skeleton',
-    failed: '[role=alert]',
-  })) {
-    await page.goto(`/?lang=en&fixture=${query}`);
-    await expectNothingSerious(page, { part: 'html', filled });
-  }
+  await byPalette(page, 'projector');
+  await expect(page.locator('html')).toHaveAttribute('data-projector', 'true');
+  await expectNothingSerious(page, { part: 'html', filled: '[data-host=b2]' });
+  await openLoading(page);
+  await expectNothingSerious(page, { part: 'html', filled: '.skeleton' });
+  await page.route(/-worker-/, (route) => route.abort());
+  await page.reload();
+  await expectNothingSerious(page, { part: 'html', filled: '[role=alert]' });
 });
 
 test('nothing serious in the dialogs of a partition, a topic and the clients, and in the handout', async ({ page }) => {
@@ -155,18 +161,6 @@ test('nothing serious in the dialogs of a partition, a topic and the clients, an
   await expectNothingSerious(page, { part: 'html', filled: 'tbody th' });
 });
 
-test('nothing serious in any exhibit of the gallery', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/?gallery');
-  await expect(page.locator('[data-exhibit=palette-light-ko] [role=option]').first()).toBeAttached({ timeout: 60_000 });
-  await expect(page.locator('[data-exhibit=files-segment-light-ko] .hex-line').first()).toBeAttached();
-  // Of its four frames each exhibit keeps one, the looks in turn: axe takes its time by the element.
-  await page.locator('.gallery-row').evaluateAll((rows) => {
-    for (const [i, row] of rows.entries()) for (const frame of [...row.children].toSpliced(i % 4, 1)) frame.remove();
-  });
-  await expectNothingSerious(page, { part: 'html', filled: '[data-exhibit]' });
-});
-
 test('nothing serious in Korean, in a lesson, on the map of lessons, and embedded', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/?lang=ko&theme=dark#/1/lesson/high-watermark?seed=7');
@@ -175,7 +169,7 @@ test('nothing serious in Korean, in a lesson, on the map of lessons, and embedde
   await byPalette(page, 'lessons');
   await expectNothingSerious(page, { part: 'dialog', filled: 'li button' });
   await page.setViewportSize({ width: 600, height: 400 });
-  await page.goto('/?embed=minimal&fixture=failover&lang=en');
+  await page.goto(`/?embed=minimal&paused&lang=en#/1/${FAILOVER}`);
   await expectNothingSerious(page, { part: 'html', filled: '[aria-label^="Broker 2, running"]' });
 });
 
@@ -227,7 +221,7 @@ test('with reduced motion the water is at its new level at once, and no style mo
 });
 
 test('wherever Tab leads on the page, the focus is seen', async ({ page }) => {
-  await openFixture(page, 'dark');
+  await openFailover(page, 'dark');
   const stops: { readonly name: string; readonly isSeen: boolean }[] = [];
   while (stops.at(-1)?.name !== 'Speed') {
     await page.keyboard.press('Tab');

@@ -55,7 +55,7 @@ async function arm(page: Page): Promise<void> {
   await page.evaluate(`new BroadcastChannel('fault').postMessage('now')`);
 }
 
-test('where the browser forbids storage the page says so and runs in memory', async ({ page }) => {
+test('where the browser forbids storage the page says so and runs in memory', { tag: '@journey' }, async ({ page }) => {
   await withSpoilt({ 'run-worker': THROWING }, page, async () => {
     await runs(page);
     await saysMemory(page, 'this browser does not let the page store anything');
@@ -164,7 +164,7 @@ test('an assertion in a Worker stops the run, shows what failed, and offers a li
   });
 });
 
-test('a Worker that cannot even start stops the run and says which', async ({ page }) => {
+test('a Worker that cannot even start stops the run and says which', { tag: '@journey' }, async ({ page }) => {
   await withSpoilt(
     { 'machine-worker': `if (self.name === 'machine zk1') throw new Error('no such luck')` },
     page,

@@ -8,24 +8,26 @@ async function ask(page: Page, action: RegExp): Promise<void> {
   await page.getByRole('menuitem', { name: action }).click();
 }
 
-test('the Znodes panel shows a broker’s ephemeral vanish with its session, and the controller panel who is the next one', async ({
-  page,
-}) => {
-  test.setTimeout(120_000);
-  await openPage(page);
-  await openPanel(page, 'Znodes');
-  const registration = page.getByRole('treeitem', { name: /^1 ephemeral/ });
-  await registration.click();
-  const panel = page.getByRole('tabpanel');
-  await expect(panel.getByText(/Broker 1, session 0x[0-9a-f]{16}/)).toBeVisible();
-  await choose(page, 'Menu of Broker 1', /^Kill/);
-  await setSpeed(page, 5);
-  await expect(registration).toBeHidden({ timeout: 60_000 });
-  await expect(panel.getByText('/brokers/ids/1 does not exist.')).toBeVisible();
-  await expect(panel.getByText(/session expired/).first()).toBeVisible();
-  await openPanel(page, 'Controller');
-  await expect(panel.getByText('controller epoch 2')).toBeVisible({ timeout: 30_000 });
-});
+test(
+  'the Znodes panel shows a broker’s ephemeral vanish with its session, and the controller panel who is the next one',
+  { tag: '@journey' },
+  async ({ page }) => {
+    test.setTimeout(120_000);
+    await openPage(page);
+    await openPanel(page, 'Znodes');
+    const registration = page.getByRole('treeitem', { name: /^1 ephemeral/ });
+    await registration.click();
+    const panel = page.getByRole('tabpanel');
+    await expect(panel.getByText(/Broker 1, session 0x[0-9a-f]{16}/)).toBeVisible();
+    await choose(page, 'Menu of Broker 1', /^Kill/);
+    await setSpeed(page, 5);
+    await expect(registration).toBeHidden({ timeout: 60_000 });
+    await expect(panel.getByText('/brokers/ids/1 does not exist.')).toBeVisible();
+    await expect(panel.getByText(/session expired/).first()).toBeVisible();
+    await openPanel(page, 'Controller');
+    await expect(panel.getByText('controller epoch 2')).toBeVisible({ timeout: 30_000 });
+  },
+);
 
 test('replicas are moved from the menu of a partition: the lens tells the epochs it takes, and another leads', async ({
   page,

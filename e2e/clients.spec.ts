@@ -9,22 +9,24 @@ const SOON = { timeout: 60_000 };
 /** For what comes and goes. */
 const OFTEN = { ...SOON, intervals: [70] };
 
-test('a record that is typed by hand is followed from the accumulator to the consumer that reads it', async ({
-  page,
-}) => {
-  test.setTimeout(240_000);
-  await openPage(page);
-  await openPanel(page, 'Clients');
-  const panel = page.getByRole('tabpanel');
-  await expect(panel.getByRole('listitem', { name: /^orders-0: \d+ records wait/ })).toBeVisible();
-  await panel.getByRole('textbox', { name: 'Value' }).fill('follow me');
-  await panel.getByRole('combobox', { name: 'Partition' }).selectOption('1');
-  await panel.getByRole('button', { name: 'Send and follow it' }).click();
-  await expect(panel.getByText('producer-1 is given it')).toBeVisible();
-  await expect(panel.getByText(/committed: the high watermark is \d+/)).toBeVisible(SOON);
-  await expect(panel.getByText('consumer-1 reads it')).toBeVisible(SOON);
-  await expect(panel.getByRole('heading', { name: /“follow me” → orders-1 @ \d+/ })).toBeVisible();
-});
+test(
+  'a record that is typed by hand is followed from the accumulator to the consumer that reads it',
+  { tag: '@journey' },
+  async ({ page }) => {
+    test.setTimeout(240_000);
+    await openPage(page);
+    await openPanel(page, 'Clients');
+    const panel = page.getByRole('tabpanel');
+    await expect(panel.getByRole('listitem', { name: /^orders-0: \d+ records wait/ })).toBeVisible();
+    await panel.getByRole('textbox', { name: 'Value' }).fill('follow me');
+    await panel.getByRole('combobox', { name: 'Partition' }).selectOption('1');
+    await panel.getByRole('button', { name: 'Send and follow it' }).click();
+    await expect(panel.getByText('producer-1 is given it')).toBeVisible();
+    await expect(panel.getByText(/committed: the high watermark is \d+/)).toBeVisible(SOON);
+    await expect(panel.getByText('consumer-1 reads it')).toBeVisible(SOON);
+    await expect(panel.getByRole('heading', { name: /“follow me” → orders-1 @ \d+/ })).toBeVisible();
+  },
+);
 
 test('a consumer joins a group, is given every partition, and is paused: it stays a member and falls behind; killed, it is counted out when its session is over', async ({
   page,
@@ -75,17 +77,24 @@ test('a consumer is removed for good: it closes in order, and its place on the s
   await expect(page.getByRole('tabpanel').getByText(/consumer-1 is gone for good/i)).toBeVisible();
 });
 
-test('Kafka’s metrics are drawn by their JMX names, and read at a moment by the keyboard', async ({ page }) => {
-  await openPage(page);
-  await openPanel(page, 'Metrics');
-  const panel = page.getByRole('tabpanel');
-  const messages = panel.getByRole('slider', { name: 'MessagesInPerSec' });
-  await expect(messages).toHaveAttribute('aria-valuetext', /^b1 \d[\d.]*, b2 \d[\d.]*, b3 \d/);
-  await messages.press('ArrowLeft');
-  await expect(messages).toHaveAttribute('aria-valuetext', /^00:\d\d\.\d: b1 /);
-  await panel.getByRole('radio', { name: 'Producers' }).click();
-  await expect(panel.getByRole('slider', { name: 'request-latency-avg' })).toHaveAttribute('aria-valuetext', /^P1 \d/);
-});
+test(
+  'Kafka’s metrics are drawn by their JMX names, and read at a moment by the keyboard',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openPage(page);
+    await openPanel(page, 'Metrics');
+    const panel = page.getByRole('tabpanel');
+    const messages = panel.getByRole('slider', { name: 'MessagesInPerSec' });
+    await expect(messages).toHaveAttribute('aria-valuetext', /^b1 \d[\d.]*, b2 \d[\d.]*, b3 \d/);
+    await messages.press('ArrowLeft');
+    await expect(messages).toHaveAttribute('aria-valuetext', /^00:\d\d\.\d: b1 /);
+    await panel.getByRole('radio', { name: 'Producers' }).click();
+    await expect(panel.getByRole('slider', { name: 'request-latency-avg' })).toHaveAttribute(
+      'aria-valuetext',
+      /^P1 \d/,
+    );
+  },
+);
 
 /** Plays on fast from a moment after the scenario's last command, so that nobody but the test does anything. */
 async function playFrom(page: Page, link: string): Promise<Locator> {

@@ -40,19 +40,23 @@ test('a producer that compresses tells its codec, how much it saves and what tha
   }).toPass({ timeout: 90_000 });
 });
 
-test('all codecs on the reader’s own text: exact sizes, and times of this machine', async ({ page }) => {
-  await openPage(page);
-  await page.getByRole('button', { name: 'Add a producer' }).click();
-  await page.getByRole('button', { name: /Compare all codecs/ }).click();
-  const dialog = page.getByRole('dialog', { name: 'Compare codecs' });
-  await dialog.getByLabel('Your text').fill('the same line again and again\n'.repeat(200));
-  await dialog.getByLabel('Records a batch').fill('200');
-  await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
-  for (const codec of ['gzip', 'snappy', 'lz4', 'zstd']) {
-    const cells = dialog.getByRole('row', { name: new RegExp(`^${codec}`) }).getByRole('cell');
-    const ratio = /^([\d.]+)×$/.exec(await cells.nth(1).innerText());
-    expect(Number(ratio?.[1])).toBeGreaterThan(5);
-    await expect(cells.nth(2)).toHaveText(/\d ms/);
-  }
-  await expect(dialog.getByText(/200 records in 1 batches/)).toBeVisible();
-});
+test(
+  'all codecs on the reader’s own text: exact sizes, and times of this machine',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openPage(page);
+    await page.getByRole('button', { name: 'Add a producer' }).click();
+    await page.getByRole('button', { name: /Compare all codecs/ }).click();
+    const dialog = page.getByRole('dialog', { name: 'Compare codecs' });
+    await dialog.getByLabel('Your text').fill('the same line again and again\n'.repeat(200));
+    await dialog.getByLabel('Records a batch').fill('200');
+    await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
+    for (const codec of ['gzip', 'snappy', 'lz4', 'zstd']) {
+      const cells = dialog.getByRole('row', { name: new RegExp(`^${codec}`) }).getByRole('cell');
+      const ratio = /^([\d.]+)×$/.exec(await cells.nth(1).innerText());
+      expect(Number(ratio?.[1])).toBeGreaterThan(5);
+      await expect(cells.nth(2)).toHaveText(/\d ms/);
+    }
+    await expect(dialog.getByText(/200 records in 1 batches/)).toBeVisible();
+  },
+);

@@ -48,53 +48,55 @@ async function saved(
   return { path, bytes: new Uint8Array(readFileSync(path)) };
 }
 
-test('bytes and meaning light each other up and are explained, in each language; every file of the directory is there with its meaning', async ({
-  page,
-}) => {
-  await openFiles(page);
-  const reading = page.locator('#byte-read');
-  await page.locator('.hex-cells [data-at="17"]').hover();
-  await expect(page.locator('.meaning-row.lit')).toHaveText(/crc \d+, right/);
-  expect(await litBytes(page)).toEqual([17, 18, 19, 20]);
-  await expect(reading).toHaveText(/crc \d+, right bytes 17–20Checksum of everything behind it/);
-  await field(page, 'baseTimestamp').hover();
-  await expect.poll(() => litBytes(page)).toEqual([27, 28, 29, 30, 31, 32, 33, 34]);
-  await meaning(page).focus();
-  await page.keyboard.press('Home');
-  await page.keyboard.press('ArrowDown');
-  await page.mouse.move(5, 5);
-  await expect.poll(() => litBytes(page)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
-  await expect(reading).toHaveText(/baseOffset 0 bytes 0–7Offset of the first record/);
-  // Into a record: what holds the byte opens on the way.
-  await page.locator('.hex-cells [data-at="61"]').click();
-  await expect(page.locator('.meaning-row[aria-selected="true"]')).toHaveText(/^length/);
-  await page.keyboard.press('ArrowRight');
-  await expect(page.locator('.meaning-row[aria-selected="true"]')).toHaveText(/^attributes/);
+test(
+  'bytes and meaning light each other up and are explained, in each language; every file of the directory is there with its meaning',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openFiles(page);
+    const reading = page.locator('#byte-read');
+    await page.locator('.hex-cells [data-at="17"]').hover();
+    await expect(page.locator('.meaning-row.lit')).toHaveText(/crc \d+, right/);
+    expect(await litBytes(page)).toEqual([17, 18, 19, 20]);
+    await expect(reading).toHaveText(/crc \d+, right bytes 17–20Checksum of everything behind it/);
+    await field(page, 'baseTimestamp').hover();
+    await expect.poll(() => litBytes(page)).toEqual([27, 28, 29, 30, 31, 32, 33, 34]);
+    await meaning(page).focus();
+    await page.keyboard.press('Home');
+    await page.keyboard.press('ArrowDown');
+    await page.mouse.move(5, 5);
+    await expect.poll(() => litBytes(page)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
+    await expect(reading).toHaveText(/baseOffset 0 bytes 0–7Offset of the first record/);
+    // Into a record: what holds the byte opens on the way.
+    await page.locator('.hex-cells [data-at="61"]').click();
+    await expect(page.locator('.meaning-row[aria-selected="true"]')).toHaveText(/^length/);
+    await page.keyboard.press('ArrowRight');
+    await expect(page.locator('.meaning-row[aria-selected="true"]')).toHaveText(/^attributes/);
 
-  const tree = page.getByRole('tree', { name: 'Log directory' });
-  const files: readonly (readonly [RegExp, RegExp])[] = [
-    [/^leader-epoch-checkpoint/, /epoch 0 starts at offset 0/],
-    [/^partition\.metadata/, /topic_id [\w-]{22}/],
-    [/^meta\.properties/, /broker\.id 1.*cluster\.id/],
-    [/^replication-offset-checkpoint/, /orders-0 committed below \d+/],
-    [/^recovery-point-offset-checkpoint/, /version 0.*entries \d/],
-  ];
-  for (const [name, says] of files) {
-    await tree.getByRole('treeitem', { name }).first().click();
-    await expect(meaning(page)).toHaveText(says);
-  }
-  await tree
-    .getByRole('treeitem', { name: /\.index/ })
-    .first()
-    .click();
-  await expect(page.getByText(/set 10 MiB aside for this index/)).toBeVisible();
-  await tree.getByRole('treeitem', { name: /\.log/ }).first().click();
-  await page.getByRole('button', { name: /switch to Korean/ }).click();
-  await page.locator('.hex-cells [data-at="17"]').hover();
-  await expect(reading).toHaveText(/crc \d+, 맞음 바이트 17–20이 뒤에 오는 모든 것의 체크섬입니다/);
-  await page.locator('.hex').press('Escape');
-  await expect(page.locator('.files-panel')).toBeHidden();
-});
+    const tree = page.getByRole('tree', { name: 'Log directory' });
+    const files: readonly (readonly [RegExp, RegExp])[] = [
+      [/^leader-epoch-checkpoint/, /epoch 0 starts at offset 0/],
+      [/^partition\.metadata/, /topic_id [\w-]{22}/],
+      [/^meta\.properties/, /broker\.id 1.*cluster\.id/],
+      [/^replication-offset-checkpoint/, /orders-0 committed below \d+/],
+      [/^recovery-point-offset-checkpoint/, /version 0.*entries \d/],
+    ];
+    for (const [name, says] of files) {
+      await tree.getByRole('treeitem', { name }).first().click();
+      await expect(meaning(page)).toHaveText(says);
+    }
+    await tree
+      .getByRole('treeitem', { name: /\.index/ })
+      .first()
+      .click();
+    await expect(page.getByText(/set 10 MiB aside for this index/)).toBeVisible();
+    await tree.getByRole('treeitem', { name: /\.log/ }).first().click();
+    await page.getByRole('button', { name: /switch to Korean/ }).click();
+    await page.locator('.hex-cells [data-at="17"]').hover();
+    await expect(reading).toHaveText(/crc \d+, 맞음 바이트 17–20이 뒤에 오는 모든 것의 체크섬입니다/);
+    await page.locator('.hex').press('Escape');
+    await expect(page.locator('.files-panel')).toBeHidden();
+  },
+);
 
 test('what is downloaded is a log that dump-log reads, and the zip holds the same bytes; a file of one’s own is opened by button', async ({
   page,

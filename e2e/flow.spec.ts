@@ -1,41 +1,42 @@
 import { expect, test } from '@playwright/test';
 import { byPalette, openMoment, openPage, sharedLink } from './reader.ts';
 
-test('the message flow tells who told whom what; Enter opens a message to its fields and bytes, and a link leads back to it', async ({
-  page,
-  browser,
-}) => {
-  test.setTimeout(240_000);
-  await openPage(page);
-  await page.getByRole('radio', { name: 'Flow' }).click();
-  const list = page.getByRole('listbox', { name: /messages, oldest first/ });
-  await expect(list.getByRole('option', { name: /^Fetch \d+, Broker \d to Broker \d/ }).first()).toBeAttached({
-    timeout: 60_000,
-  });
-  await page.getByRole('button', { name: 'Pause' }).click();
+test(
+  'the message flow tells who told whom what; Enter opens a message to its fields and bytes, and a link leads back to it',
+  { tag: '@journey' },
+  async ({ page, browser }) => {
+    test.setTimeout(240_000);
+    await openPage(page);
+    await page.getByRole('radio', { name: 'Flow' }).click();
+    const list = page.getByRole('listbox', { name: /messages, oldest first/ });
+    await expect(list.getByRole('option', { name: /^Fetch \d+, Broker \d to Broker \d/ }).first()).toBeAttached({
+      timeout: 60_000,
+    });
+    await page.getByRole('button', { name: 'Pause' }).click();
 
-  await list.focus();
-  await list.press('ArrowUp');
-  await list.press('Enter');
-  const panel = page.getByRole('tabpanel');
-  const field = panel.getByRole('treeitem', { name: /CorrelationId/ });
-  await field.click({ timeout: 60_000 });
-  await expect(panel.getByText('CorrelationId is marked')).toBeVisible();
-  await expect(panel.getByRole('slider', { name: 'Bytes' })).toBeVisible();
-  const told = await field.innerText();
+    await list.focus();
+    await list.press('ArrowUp');
+    await list.press('Enter');
+    const panel = page.getByRole('tabpanel');
+    const field = panel.getByRole('treeitem', { name: /CorrelationId/ });
+    await field.click({ timeout: 60_000 });
+    await expect(panel.getByText('CorrelationId is marked')).toBeVisible();
+    await expect(panel.getByRole('slider', { name: 'Bytes' })).toBeVisible();
+    const told = await field.innerText();
 
-  const link = await sharedLink(page);
-  expect(link).toContain('view=flow');
-  const context = await browser.newContext();
-  const other = await context.newPage();
-  await other.goto(link);
-  await expect(other.getByRole('radio', { name: 'Flow' })).toBeChecked({ timeout: 60_000 });
-  await expect(other.getByRole('treeitem', { name: /CorrelationId/ })).toHaveText(told.replace(/\s+/g, ' '), {
-    timeout: 60_000,
-    useInnerText: true,
-  });
-  await context.close();
-});
+    const link = await sharedLink(page);
+    expect(link).toContain('view=flow');
+    const context = await browser.newContext();
+    const other = await context.newPage();
+    await other.goto(link);
+    await expect(other.getByRole('radio', { name: 'Flow' })).toBeChecked({ timeout: 60_000 });
+    await expect(other.getByRole('treeitem', { name: /CorrelationId/ })).toHaveText(told.replace(/\s+/g, ' '), {
+      timeout: 60_000,
+      useInnerText: true,
+    });
+    await context.close();
+  },
+);
 
 test('on a phone those who are silent have no column, and the narrator below is cut nowhere', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

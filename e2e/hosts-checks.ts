@@ -14,8 +14,8 @@ export interface Reference {
   readonly expected: HostReport;
 }
 
-export function playReferences(): Reference[] {
-  return HOST_SEEDS.map(hostRunOf).map((run) => ({ run, expected: playHostRun(run, { digests: true }) }));
+export function playReferences(seeds: readonly number[] = HOST_SEEDS): Reference[] {
+  return seeds.map(hostRunOf).map((run) => ({ run, expected: playHostRun(run, { digests: true }) }));
 }
 
 /** What is wrong with a run that a browser played in one thread; null when nothing is. */

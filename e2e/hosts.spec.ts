@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
-import { differenceOfHosts, playHostRun, wideRun } from '../src/testing/host-runs.ts';
-import { playReferences, wrongInThread, wrongLive, type Reference } from './hosts-checks.ts';
+import { HOST_SEEDS, differenceOfHosts, playHostRun, wideRun } from '../src/testing/host-runs.ts';
+import { playReferences, wrongInThread, wrongLive } from './hosts-checks.ts';
 import type * as HostsPage from './hosts-page.ts';
 import { startHostsServer, type HostsServer } from './hosts-server.ts';
 
@@ -10,11 +10,9 @@ declare const highwaterHosts: typeof HostsPage;
 
 /** Several live runs at a time: each waits for its Workers more than it works. */
 const AT_ONCE = 3;
-let references: Reference[] = [];
 let server: HostsServer;
 
 test.beforeAll(async () => {
-  references = playReferences();
   server = await startHostsServer();
 });
 test.afterAll(() => server.close());
@@ -24,10 +22,25 @@ async function open(page: Page): Promise<void> {
   await page.waitForFunction(() => typeof highwaterHosts !== 'undefined');
 }
 
+test('three runs have the same hashes in Node, in the page and in Workers', { tag: '@journey' }, async ({ page }) => {
+  await open(page);
+  for (const reference of playReferences(HOST_SEEDS.slice(0, 3))) {
+    const inPage = await page.evaluate(
+      (run) => highwaterHosts.playInPage(run, { cuts: 3, digests: true }),
+      reference.run,
+    );
+    expect(wrongInThread(reference, inPage)).toBeNull();
+    expect(
+      wrongLive(reference, await page.evaluate((run) => highwaterHosts.playLive(run, 4), reference.run)),
+    ).toBeNull();
+  }
+});
+
 test('runs in the thread of a page, their windows cut anywhere, come to the hashes and the states that Node came to', async ({
   page,
 }) => {
   await open(page);
+  const references = playReferences();
   expect(references.length).toBeGreaterThanOrEqual(20);
   for (const reference of references) {
     const report = await page.evaluate(
@@ -43,6 +56,7 @@ test('runs by Workers with IndexedDB below, in frames of any length, come to the
 }) => {
   test.setTimeout(240_000);
   await open(page);
+  const references = playReferences();
   expect(references.length).toBeGreaterThanOrEqual(20);
   const waiting = references.slice();
   const player = async (): Promise<void> => {

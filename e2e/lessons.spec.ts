@@ -10,56 +10,58 @@ import { choose, setSpeed, toPrediction } from './reader.ts';
 
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Lessons' });
 
-test('a lesson from the map: predict, cut a cable, see what came of it; what was finished is remembered', async ({
-  page,
-}) => {
-  test.setTimeout(180_000);
-  await page.goto('/?lang=en');
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  const entry = page.getByRole('button', { name: /Consumers drink only committed water/ });
-  await expect(entry.locator('b')).toHaveText(highWatermark.title.en);
-  await page.getByRole('radio', { name: 'By question' }).click();
-  await expect(entry.locator('b')).toHaveText(highWatermark.question.en);
-  await entry.click();
-  const next = panel(page).getByRole('button', { name: 'Next' });
-  await expect(panel(page).getByText(/Broker 1 leads orders-0/)).toBeVisible({ timeout: 60_000 });
-  const second = panel(page).getByText(/Records below the surface/);
-  for (const back of [
-    () => panel(page).getByRole('button', { name: 'Back' }).click(),
-    () => page.keyboard.press('ArrowLeft'),
-  ]) {
-    await next.click();
-    await expect(second).toBeVisible();
-    await back();
-    await expect(second).toBeHidden();
-  }
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  // Nothing moves before there is a prediction.
-  const run = panel(page).getByRole('button', { name: 'Run it' });
-  await expect(run).toBeDisabled();
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await panel(page)
-    .getByLabel(/Nothing until broker 3 is back/)
-    .check();
-  await run.click();
-  await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
-  await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
-  await setSpeed(page, 5);
-  await expect(panel(page).getByText('Not quite')).toBeVisible({ timeout: 90_000 });
-  await expect(panel(page).getByRole('definition')).toHaveText([
-    /^Nothing until broker 3/,
-    /^Nothing at first, then everything/,
-  ]);
-  // It stands still at the moment of which the texts speak.
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  for (let step = 0; step < 8; step++) await page.keyboard.press('ArrowRight');
-  await expect(panel(page).getByText('To take home')).toBeVisible();
-  await panel(page).getByRole('button', { name: 'Play on freely from here' }).click();
-  await expect(panel(page)).toBeHidden();
-  await page.reload();
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  await expect(page.getByRole('dialog').getByText(/^1 of \d+ done$/)).toBeVisible({ timeout: 60_000 });
-});
+test(
+  'a lesson from the map: predict, cut a cable, see what came of it; what was finished is remembered',
+  { tag: '@journey' },
+  async ({ page }) => {
+    test.setTimeout(180_000);
+    await page.goto('/?lang=en');
+    await page.getByRole('button', { name: 'Lessons' }).click();
+    const entry = page.getByRole('button', { name: /Consumers drink only committed water/ });
+    await expect(entry.locator('b')).toHaveText(highWatermark.title.en);
+    await page.getByRole('radio', { name: 'By question' }).click();
+    await expect(entry.locator('b')).toHaveText(highWatermark.question.en);
+    await entry.click();
+    const next = panel(page).getByRole('button', { name: 'Next' });
+    await expect(panel(page).getByText(/Broker 1 leads orders-0/)).toBeVisible({ timeout: 60_000 });
+    const second = panel(page).getByText(/Records below the surface/);
+    for (const back of [
+      () => panel(page).getByRole('button', { name: 'Back' }).click(),
+      () => page.keyboard.press('ArrowLeft'),
+    ]) {
+      await next.click();
+      await expect(second).toBeVisible();
+      await back();
+      await expect(second).toBeHidden();
+    }
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    // Nothing moves before there is a prediction.
+    const run = panel(page).getByRole('button', { name: 'Run it' });
+    await expect(run).toBeDisabled();
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+    await panel(page)
+      .getByLabel(/Nothing until broker 3 is back/)
+      .check();
+    await run.click();
+    await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');
+    await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
+    await setSpeed(page, 5);
+    await expect(panel(page).getByText('Not quite')).toBeVisible({ timeout: 90_000 });
+    await expect(panel(page).getByRole('definition')).toHaveText([
+      /^Nothing until broker 3/,
+      /^Nothing at first, then everything/,
+    ]);
+    // It stands still at the moment of which the texts speak.
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+    for (let step = 0; step < 8; step++) await page.keyboard.press('ArrowRight');
+    await expect(panel(page).getByText('To take home')).toBeVisible();
+    await panel(page).getByRole('button', { name: 'Play on freely from here' }).click();
+    await expect(panel(page)).toBeHidden();
+    await page.reload();
+    await page.getByRole('button', { name: 'Lessons' }).click();
+    await expect(page.getByRole('dialog').getByText(/^1 of \d+ done$/)).toBeVisible({ timeout: 60_000 });
+  },
+);
 
 test('a class gets a link with a seed of its own; a broker is killed and started again, in Korean', async ({
   page,

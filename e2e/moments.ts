@@ -1,12 +1,15 @@
 import { expect, type Page } from '@playwright/test';
 import { toPrediction } from './reader.ts';
+import { LARGE_CLUSTER } from './scenes.ts';
 
 /** A moment that the page can be judged by: what a link opens. */
 export interface Moment {
   readonly name: string;
+  /** The language, theme and size of its screenshot. Without one, only the text of its stage is compared. */
+  readonly screenshot?: `${'en' | 'ko'}-${'dark' | 'light'}-${'desk' | 'phone'}`;
   /** Behind the question mark and from the hash on. */
   readonly query?: string;
-  readonly hash?: string;
+  readonly hash: string;
   /** Selects what is there, at either size, only once the history Worker has answered. */
   readonly filled?: string;
   /** What a link cannot say, done by hand, in English and on a desk. */
@@ -15,32 +18,64 @@ export interface Moment {
 
 /** What the page says in twenty pictures, and one on a wall. Each is a prefix of a run, so it is the same whenever it is opened. */
 export const MOMENTS: readonly Moment[] = [
-  { name: 'first-look', hash: '#/1/first-look?t=24s' },
-  { name: 'leader-killed', hash: '#/1/kill-the-leader?t=28s' },
-  { name: 'new-leader', hash: '#/1/kill-the-leader?t=45500ms&panel=events&view=stage' },
-  { name: 'why-it-stands', hash: '#/1/kill-the-leader?t=30s&why=highWatermark:orders-0' },
-  { name: 'refused', hash: '#/1/min-isr-refusal?t=54s&panel=events&view=stage' },
-  { name: 'zombie-controller', hash: '#/1/zombie-controller?t=47s&panel=controller&view=stage' },
-  { name: 'no-quorum', hash: '#/1/zookeeper-majority?t=50s&panel=znodes&view=stage' },
-  { name: 'new-broker', hash: '#/1/add-a-broker?t=44s&select=b4&panel=details&view=stage' },
-  { name: 'idle-consumer', hash: '#/1/one-consumer-too-many?t=50s&panel=clients&client=group:billing&view=stage' },
-  { name: 'rebalance', hash: '#/1/rebalance?t=50s&panel=clients&client=group:eager&view=stage' },
+  { name: 'first-look', screenshot: 'en-light-phone', hash: '#/1/first-look?t=24s' },
+  { name: 'leader-killed', screenshot: 'en-dark-desk', hash: '#/1/kill-the-leader?t=28s' },
+  { name: 'new-leader', screenshot: 'ko-light-desk', hash: '#/1/kill-the-leader?t=45500ms&panel=events&view=stage' },
+  { name: 'why-it-stands', screenshot: 'ko-dark-phone', hash: '#/1/kill-the-leader?t=30s&why=highWatermark:orders-0' },
+  { name: 'refused', screenshot: 'en-light-desk', hash: '#/1/min-isr-refusal?t=54s&panel=events&view=stage' },
+  {
+    name: 'zombie-controller',
+    screenshot: 'en-light-desk',
+    hash: '#/1/zombie-controller?t=47s&panel=controller&view=stage',
+  },
+  { name: 'no-quorum', screenshot: 'en-light-desk', hash: '#/1/zookeeper-majority?t=50s&panel=znodes&view=stage' },
+  {
+    name: 'new-broker',
+    screenshot: 'en-light-desk',
+    hash: '#/1/add-a-broker?t=44s&select=b4&panel=details&view=stage',
+  },
+  {
+    name: 'idle-consumer',
+    screenshot: 'en-light-desk',
+    hash: '#/1/one-consumer-too-many?t=50s&panel=clients&client=group:billing&view=stage',
+  },
+  {
+    name: 'rebalance',
+    screenshot: 'ko-dark-desk',
+    hash: '#/1/rebalance?t=50s&panel=clients&client=group:eager&view=stage',
+  },
   { name: 'codecs', hash: '#/1/compression-race?t=40s&panel=clients&client=producer:zstd' },
-  { name: 'open-transaction', hash: '#/1/transactions?t=46s&focus=debits-0' },
-  { name: 'compacted', hash: '#/1/compaction?t=80s&focus=prices-0' },
-  { name: 'lost-record', hash: '#/1/acks1-loses-data?t=64100ms&panel=events&view=stage', reach: saysLoss },
+  { name: 'open-transaction', screenshot: 'ko-light-phone', hash: '#/1/transactions?t=46s&focus=debits-0' },
+  { name: 'compacted', screenshot: 'en-dark-phone', hash: '#/1/compaction?t=80s&focus=prices-0' },
+  {
+    name: 'lost-record',
+    screenshot: 'en-dark-desk',
+    hash: '#/1/acks1-loses-data?t=64100ms&panel=events&view=stage',
+    reach: saysLoss,
+  },
   {
     name: 'cut-cable',
+    screenshot: 'en-light-desk',
     hash: '#/1/first-look?do=20s:cutLink(from=b1;to=b3)&do=21s:pauseProcess(b2)&do=32s:cutLink(from=b2;to=b3)&t=33s&select=b1,b3',
     reach: stageSays('cut off'),
   },
-  { name: 'bytes', hash: '#/1/first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61', filled: '.meaning-row' },
-  { name: 'flow', hash: '#/1/first-look?t=24s&view=flow', filled: '.flow [role=option]' },
+  {
+    name: 'bytes',
+    screenshot: 'en-light-desk',
+    hash: '#/1/first-look?t=24s&file=b1:orders-0/00000000000000000000.log@61',
+    filled: '.meaning-row',
+  },
+  { name: 'flow', screenshot: 'en-dark-desk', hash: '#/1/first-look?t=24s&view=flow', filled: '.flow [role=option]' },
   // So small a log is read through in some microseconds, from its event `BrokerStarting` on.
-  { name: 'states', hash: '#/1/kill-the-leader?t=51686710us&select=b1&panel=states', reach: stageSays('recovering') },
-  { name: 'large-cluster', query: 'fixture=cluster:brokers=12,replicas=200' },
-  { name: 'lesson', hash: '#/1/lesson/what-a-broker-remembers', reach: toOutcome },
-  { name: 'projector', query: 'projector', hash: '#/1/kill-the-leader?t=45500ms' },
+  {
+    name: 'states',
+    screenshot: 'ko-dark-desk',
+    hash: '#/1/kill-the-leader?t=51686710us&select=b1&panel=states',
+    reach: stageSays('recovering'),
+  },
+  { name: 'large-cluster', screenshot: 'en-dark-desk', hash: `#/1/${LARGE_CLUSTER}` },
+  { name: 'lesson', screenshot: 'ko-light-desk', hash: '#/1/lesson/what-a-broker-remembers', reach: toOutcome },
+  { name: 'projector', screenshot: 'en-dark-desk', query: 'projector', hash: '#/1/kill-the-leader?t=45500ms' },
 ];
 
 /** A moment that is there for one state of a broker fails when a change of the engine has moved that state elsewhere. */

@@ -101,7 +101,7 @@ test('a follower whose cables are cut falls out of the ISR, and comes back when 
   await expect.poll(() => isrSize(page), { timeout: 90_000 }).toBe(3);
 });
 
-test('a cable, or all of a machine, are slowed and given their speed back', async ({ page }) => {
+test('a cable, or all of a machine, are slowed and given their speed back', { tag: '@journey' }, async ({ page }) => {
   await openMoment(page, 'first-look?t=24s');
   const slow = page.locator('.stage [data-host^=b]').filter({ hasText: 'slow link' });
   await page.getByRole('button', { name: /^Cable Broker 1 – Broker 3/ }).press('Enter');

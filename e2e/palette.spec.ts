@@ -1,5 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
-import { byPalette, openMoment, openPage } from './reader.ts';
+import { byPalette, openMoment, openPage, switchLanguage, nextFrames } from './reader.ts';
+import { FAILOVER, HEALTHY } from './scenes.ts';
 
 /** What a person does with the keyboard: actions by their names, Kafka's tools by their command lines, meanings of words. */
 
@@ -13,51 +14,53 @@ async function run(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('Kafka’s command lines answer as in a terminal, complete, and come back from history; what they did is undone', async ({
-  page,
-}) => {
-  await openPage(page);
-  const printed = page.getByRole('log', { name: 'What was printed' });
-  await openPalette(page);
-  await run(page, 'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic orders');
-  await expect(printed).toContainText("Topic 'orders' already exists.", { timeout: 60_000 });
-  // What the lines do is watched on the stage: nothing lies over it, or dims it.
-  const [stage, palette] = [
-    await page.locator('.stage-frame').boundingBox(),
-    await page.getByRole('dialog').boundingBox(),
-  ];
-  expect(palette?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? Infinity));
-  expect(
-    await page.getByRole('dialog').evaluate((dialog) => getComputedStyle(dialog, '::backdrop').backgroundColor),
-  ).toBe('rgba(0, 0, 0, 0)');
-  await page.keyboard.type('kafka-top');
-  await page.keyboard.press('Tab');
-  await page.keyboard.type('--create --topic t --partitions 3 --replication-factor 3');
-  await page.keyboard.press('Enter');
-  await expect(printed).toContainText('Created topic t.', { timeout: 60_000 });
-  await page.keyboard.press('ArrowUp');
-  await expect(page.getByRole('combobox', { name: /^Find an action/ })).toHaveValue(
-    /--partitions 3 --replication-factor 3$/,
-  );
-  await run(page, 'kafka-topics --describe --topic t');
-  await expect(printed).toContainText(/Topic: t\tTopicId: \S+\tPartitionCount: 3\tReplicationFactor: 3/, {
-    timeout: 60_000,
-  });
-  await run(page, 'zookeeper-shell zk1:2181 ls /brokers/ids');
-  await expect(printed).toContainText('[1, 2, 3]');
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog')).toBeHidden();
-  await page.keyboard.press('Control+z');
-  await openPalette(page);
-  await run(page, 'kafka-topics --list');
-  // What was undone leaves the run standing.
-  await printed.getByRole('button', { name: 'Play' }).click();
-  await expect(printed.locator('section').first()).toContainText('orders', { timeout: 60_000 });
-  await expect(printed.locator('section').first()).not.toContainText(/^t$/m);
-});
+test(
+  'Kafka’s command lines answer as in a terminal, complete, and come back from history; what they did is undone',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openPage(page);
+    const printed = page.getByRole('log', { name: 'What was printed' });
+    await openPalette(page);
+    await run(page, 'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic orders');
+    await expect(printed).toContainText("Topic 'orders' already exists.", { timeout: 60_000 });
+    // What the lines do is watched on the stage: nothing lies over it, or dims it.
+    const [stage, palette] = [
+      await page.locator('.stage-frame').boundingBox(),
+      await page.getByRole('dialog').boundingBox(),
+    ];
+    expect(palette?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? Infinity));
+    expect(
+      await page.getByRole('dialog').evaluate((dialog) => getComputedStyle(dialog, '::backdrop').backgroundColor),
+    ).toBe('rgba(0, 0, 0, 0)');
+    await page.keyboard.type('kafka-top');
+    await page.keyboard.press('Tab');
+    await page.keyboard.type('--create --topic t --partitions 3 --replication-factor 3');
+    await page.keyboard.press('Enter');
+    await expect(printed).toContainText('Created topic t.', { timeout: 60_000 });
+    await page.keyboard.press('ArrowUp');
+    await expect(page.getByRole('combobox', { name: /^Find an action/ })).toHaveValue(
+      /--partitions 3 --replication-factor 3$/,
+    );
+    await run(page, 'kafka-topics --describe --topic t');
+    await expect(printed).toContainText(/Topic: t\tTopicId: \S+\tPartitionCount: 3\tReplicationFactor: 3/, {
+      timeout: 60_000,
+    });
+    await run(page, 'zookeeper-shell zk1:2181 ls /brokers/ids');
+    await expect(printed).toContainText('[1, 2, 3]');
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await page.keyboard.press('Control+z');
+    await openPalette(page);
+    await run(page, 'kafka-topics --list');
+    // What was undone leaves the run standing.
+    await printed.getByRole('button', { name: 'Play' }).click();
+    await expect(printed.locator('section').first()).toContainText('orders', { timeout: 60_000 });
+    await expect(printed.locator('section').first()).not.toContainText(/^t$/m);
+  },
+);
 
 test('an action is found by its name, in either language, and done', async ({ page }) => {
-  await page.goto('/?lang=ko&fixture=failover');
+  await openMoment(page, FAILOVER, 'lang=ko');
   await expect(page.getByRole('button', { name: /^브로커 2, 실행 중/ })).toBeVisible();
   const stage = await page.locator('.stage-frame').boundingBox();
   await page.keyboard.press('Control+k');
@@ -96,70 +99,74 @@ test('an action that needs a value opens its panel with the control in sight and
   expect((await download).suggestedFilename()).toMatch(/b2.*\.zip$/);
 });
 
-test('with text at 200 %, on a small phone and on one held sideways, the brokers are seen and nothing of the page’s frame is cut off or covered', async ({
-  browser,
-}) => {
-  // A window of 1440 by 900 at 200 % has room for half as many pixels, each drawn twice as large.
-  const page = await browser.newPage({ viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 });
-  for (const [language, width, height] of [
-    ['en', 720, 450],
-    ['ko', 720, 450],
-    ['en', 844, 390],
-    ['ko', 932, 430],
-    ['ko', 560, 500],
-    ['en', 320, 568],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    await page.goto(`/?fixture=failover&lang=${language}`);
-    await expect(page.locator('.nav button').first()).toBeVisible();
-    for (const host of ['b1', 'b2', 'b3']) {
-      const card = page.locator(`[data-host=${host}] rect`).first();
-      await expect(card).toBeInViewport({ ratio: 0.99 });
-      // On a scaled stage the browser's rounding takes a millionth from a text that is wholly in sight.
-      await expect(page.locator(`[data-host=${host}]`).getByText('HW 16')).toBeInViewport({ ratio: 0.9999 });
-      // Tanks give way to the clients, as long as their newest records can be read.
-      expect(await page.locator(`[data-host=${host}] .numeral`).count()).toBeGreaterThanOrEqual(3);
+test(
+  'with text at 200 %, on a small phone and on one held sideways, the brokers are seen and nothing of the page’s frame is cut off or covered',
+  { tag: '@journey' },
+  async ({ browser }) => {
+    // A window of 1440 by 900 at 200 % has room for half as many pixels, each drawn twice as large.
+    const page = await browser.newPage({ viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 });
+    await openMoment(page, HEALTHY);
+    for (const [language, width, height] of [
+      ['en', 720, 450],
+      ['ko', 720, 450],
+      ['en', 844, 390],
+      ['ko', 932, 430],
+      ['ko', 560, 500],
+      ['en', 320, 568],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await switchLanguage(page, language);
+      await nextFrames(page);
+      await expect(page.locator('.nav button').first()).toBeVisible();
+      for (const host of ['b1', 'b2', 'b3']) {
+        const card = page.locator(`[data-host=${host}] rect`).first();
+        await expect(card).toBeInViewport({ ratio: 0.99 });
+        // On a scaled stage the browser's rounding takes a millionth from a text that is wholly in sight.
+        await expect(page.locator(`[data-host=${host}]`).getByText(/^HW \d+$/)).toBeInViewport({ ratio: 0.9999 });
+        // Tanks give way to the clients, as long as their newest records can be read.
+        expect(await page.locator(`[data-host=${host}] .numeral`).count()).toBeGreaterThanOrEqual(3);
+      }
+      const troubles = await page.evaluate(() => {
+        const controls = [
+          ...document.querySelectorAll<HTMLElement>(
+            '.top button, .top summary, .transport button, .transport select, .nav button, .why-button',
+          ),
+        ];
+        const shown = controls.filter((control) => control.checkVisibility());
+        const boxes = shown.map((control) => ({
+          name: control.getAttribute('aria-label') ?? control.textContent,
+          box: control.getBoundingClientRect(),
+          control,
+        }));
+        const cut = boxes
+          .filter(({ control }) => control.tagName === 'BUTTON' && control.scrollWidth > control.clientWidth + 1)
+          .map(({ name }) => `${name} is cut off`);
+        const outside = boxes
+          .filter(({ box }) => box.top < 0 || box.right > window.innerWidth || box.bottom > window.innerHeight + 1)
+          .map(({ name }) => `${name} is outside`);
+        const covered = boxes.flatMap((a, i) =>
+          boxes
+            .slice(i + 1)
+            .filter(
+              (b) =>
+                a.box.left < b.box.right - 1 &&
+                b.box.left < a.box.right - 1 &&
+                a.box.top < b.box.bottom - 1 &&
+                b.box.top < a.box.bottom - 1,
+            )
+            .map((b) => `${a.name} covers ${b.name}`),
+        );
+        return { count: boxes.length, troubles: [...cut, ...outside, ...covered] };
+      });
+      expect(troubles.count).toBeGreaterThan(12);
+      expect(troubles.troubles).toEqual([]);
     }
-    const troubles = await page.evaluate(() => {
-      const controls = [
-        ...document.querySelectorAll<HTMLElement>(
-          '.top button, .top summary, .transport button, .transport select, .nav button, .why-button',
-        ),
-      ];
-      const shown = controls.filter((control) => control.checkVisibility());
-      const boxes = shown.map((control) => ({
-        name: control.getAttribute('aria-label') ?? control.textContent,
-        box: control.getBoundingClientRect(),
-        control,
-      }));
-      const cut = boxes
-        .filter(({ control }) => control.tagName === 'BUTTON' && control.scrollWidth > control.clientWidth + 1)
-        .map(({ name }) => `${name} is cut off`);
-      const outside = boxes
-        .filter(({ box }) => box.top < 0 || box.right > window.innerWidth || box.bottom > window.innerHeight + 1)
-        .map(({ name }) => `${name} is outside`);
-      const covered = boxes.flatMap((a, i) =>
-        boxes
-          .slice(i + 1)
-          .filter(
-            (b) =>
-              a.box.left < b.box.right - 1 &&
-              b.box.left < a.box.right - 1 &&
-              a.box.top < b.box.bottom - 1 &&
-              b.box.top < a.box.bottom - 1,
-          )
-          .map((b) => `${a.name} covers ${b.name}`),
-      );
-      return { count: boxes.length, troubles: [...cut, ...outside, ...covered] };
-    });
-    expect(troubles.count).toBeGreaterThan(12);
-    expect(troubles.troubles).toEqual([]);
-  }
-  await page.close();
-});
+    await page.close();
+  },
+);
 
 test('a term under the pointer explains itself; for a projector all is larger and still fits', async ({ page }) => {
-  await page.goto('/?fixture=failover&lang=en');
+  await openMoment(page, FAILOVER);
   await page.getByRole('tab', { name: 'Events' }).click();
   await page.getByRole('tabpanel').getByText('controller', { exact: true }).first().hover();
   const card = page.getByRole('group', { name: /^controller$/i });
@@ -169,12 +176,18 @@ test('a term under the pointer explains itself; for a projector all is larger an
   await page.getByRole('tab', { name: 'Lens' }).click();
   const stage = page.locator('svg.stage');
   for (const [word, name] of [
-    [stage.getByText('LEO 20'), 'Log end offset'],
-    [stage.getByText('epoch 4', { exact: true }), 'Leader epoch'],
-    [stage.getByText('believes it leads, epoch 4'), 'Leader epoch'],
+    [stage.getByText('LEO 25').first(), 'Log end offset'],
+    [stage.getByText('epoch 1', { exact: true }).first(), 'Leader epoch'],
+    [stage.getByText('believes it leads, epoch 1'), 'Leader epoch'],
     [stage.getByText('in ISR', { exact: true }), 'ISR'],
     [page.locator('.facts').getByText('HW / end'), 'High watermark'],
-    [page.locator('.narrator-line em').getByText('broker', { exact: true }), 'Broker'],
+    [
+      page
+        .locator('.narrator-line')
+        .getByText(/^broker$/i)
+        .first(),
+      'Broker',
+    ],
   ] as const) {
     await word.hover();
     await expect(page.locator('.term-card b')).toContainText(name, { ignoreCase: true });

@@ -1,38 +1,41 @@
 import { expect, test } from '@playwright/test';
 import { bringOwnFonts } from './fonts.ts';
-import { openFilledPanel, openMoment, openPage, openPanel, runs } from './reader.ts';
+import { openFilledPanel, openMoment, openPage, openPanel, runs, setSpeed } from './reader.ts';
+import { clusterLink, FAILOVER, HEALTHY } from './scenes.ts';
 
-test('panels stand in one row with More; one that is put below the stage covers nothing, and opens there after a reload too', async ({
-  page,
-}) => {
-  await openPage(page);
-  const side = page.getByRole('complementary', { name: 'Inspector' });
-  const tops = await side
-    .getByRole('tab')
-    .evaluateAll((tabs) => tabs.map((tab) => Math.round(tab.getBoundingClientRect().top)));
-  expect(new Set(tops).size).toBe(1);
-  await openPanel(page, 'Metrics');
-  await side.getByRole('button', { name: 'Where Metrics stands' }).click();
-  await page.getByRole('menuitemradio', { name: 'Below the stage' }).click();
-  const lower = page.getByRole('region', { name: 'Metrics' });
-  const stage = page.locator('.stage-frame');
-  const [above, below] = [await stage.boundingBox(), await lower.boundingBox()];
-  expect((above?.y ?? 0) + (above?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1);
-  expect(above?.height).toBeGreaterThan(150);
-  await lower.getByRole('button', { name: 'Close Metrics' }).click();
-  await expect(lower).toBeHidden();
-  await page.reload();
-  await openPanel(page, 'Metrics');
-  await expect(lower).toBeVisible();
-  await expect(side.getByRole('tab', { name: 'Lens', selected: true })).toBeVisible();
-});
+test(
+  'panels stand in one row with More; one that is put below the stage covers nothing, and opens there after a reload too',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openPage(page);
+    const side = page.getByRole('complementary', { name: 'Inspector' });
+    const tops = await side
+      .getByRole('tab')
+      .evaluateAll((tabs) => tabs.map((tab) => Math.round(tab.getBoundingClientRect().top)));
+    expect(new Set(tops).size).toBe(1);
+    await openPanel(page, 'Metrics');
+    await side.getByRole('button', { name: 'Where Metrics stands' }).click();
+    await page.getByRole('menuitemradio', { name: 'Below the stage' }).click();
+    const lower = page.getByRole('region', { name: 'Metrics' });
+    const stage = page.locator('.stage-frame');
+    const [above, below] = [await stage.boundingBox(), await lower.boundingBox()];
+    expect((above?.y ?? 0) + (above?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1);
+    expect(above?.height).toBeGreaterThan(150);
+    await lower.getByRole('button', { name: 'Close Metrics' }).click();
+    await expect(lower).toBeHidden();
+    await page.reload();
+    await openPanel(page, 'Metrics');
+    await expect(lower).toBeVisible();
+    await expect(side.getByRole('tab', { name: 'Lens', selected: true })).toBeVisible();
+  },
+);
 
 test('on a phone five buttons stand whole below; More has all other panels, and “+ 2 more” the clients without room', async ({
   browser,
 }) => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
   const page = await context.newPage();
-  await page.goto('/?fixture=cluster:brokers=3,replicas=4,producers=1,consumers=5');
+  await openMoment(page, clusterLink({ consumerCount: 5 }));
   const nav = page.getByRole('navigation', { name: 'Parts of the page' });
   const buttons = nav.getByRole('button');
   await expect(buttons).toHaveCount(5);
@@ -46,7 +49,7 @@ test('on a phone five buttons stand whole below; More has all other panels, and 
   await page.getByRole('button', { name: 'consumer + 2 more' }).tap();
   await expect(page.getByRole('radio', { name: 'consumer-4' })).toBeChecked();
   await nav.getByRole('button', { name: 'More' }).tap();
-  await nav.getByRole('menuitemradio', { name: 'Configs' }).tap();
+  await page.getByRole('menuitemradio', { name: 'Configs' }).tap();
   await expect(page.getByRole('heading', { name: /log\.retention\.ms/ }).first()).toBeVisible();
   await context.close();
 });
@@ -93,7 +96,7 @@ test('in the narrowest wide window all of the header is in sight, and Files besi
     localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'right' } })),
   );
   await page.setViewportSize({ width: 900, height: 700 });
-  await page.goto('/?fixture=failover&lang=en');
+  await openMoment(page, FAILOVER);
   await expect(page.locator('.panel-toggle')).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: /^Broker 2, running/ }).press('Enter');
   await page.getByRole('menuitem', { name: /^Files/ }).click();
@@ -111,4 +114,31 @@ test('the checks in the header lead to what each of them claims, in the reader�
   );
   await page.getByRole('button', { name: /switch to Korean/ }).click();
   await expect(page.getByText('파티션의 리더는 많아야 하나입니다')).toBeVisible();
+});
+
+test('the keyboard moves through the panel tabs and the More menu', async ({ page }) => {
+  await openMoment(page, HEALTHY);
+  const side = page.getByRole('complementary', { name: 'Inspector' });
+  await side.getByRole('tab', { name: 'Lens' }).press('ArrowRight');
+  await expect(side.getByRole('tab', { name: 'Events', selected: true })).toBeFocused();
+  await expect(side.getByRole('tabpanel', { name: 'Events' })).toBeVisible();
+  const more = side.getByRole('button', { name: 'More' });
+  await more.press('ArrowDown');
+  await expect(page.getByRole('menuitemradio').first()).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('menu')).toBeHidden();
+  await expect(more).toBeFocused();
+});
+
+test('the event log keeps its scroll position while new events arrive', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 640 });
+  await openMoment(page, 'kill-the-leader?t=25s&panel=events');
+  const lines = page.locator('.events li');
+  const line = await lines.nth(3).elementHandle();
+  await page.getByRole('tabpanel').evaluate((panel) => panel.scrollTo(0, 200));
+  const [count, before] = [await lines.count(), await line.boundingBox()];
+  await setSpeed(page, 10);
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect.poll(() => lines.count()).toBeGreaterThan(count + 2);
+  expect(Math.abs(((await line.boundingBox())?.y ?? Infinity) - (before?.y ?? 0))).toBeLessThan(3);
 });

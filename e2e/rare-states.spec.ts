@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
-import { choose, openMoment, openPanel, runs } from './reader.ts';
+import { choose, openMoment, openPanel, runs, hasMachines, openLoading } from './reader.ts';
+import { clusterLink, FAILOVER } from './scenes.ts';
 
 /** States that people forget. What a browser does to storage and Workers is in bad-host.spec.ts. */
 
@@ -7,14 +8,15 @@ test.describe('somebody who was never here', () => {
   test.use({ storageState: { cookies: [], origins: [] } });
 
   test('is told three things where the narrator speaks, and never again', async ({ page }) => {
-    await page.goto('/?fixture=failover&lang=en');
+    await page.goto('/?lang=en');
     await expect(page.getByText(/^Records land in the tanks dry/)).toBeVisible();
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'Got it' }).click();
-    await expect(page.locator('.narrator-line')).toContainText('broker 2');
+    await expect(page.locator('.narrator .standing')).toBeVisible();
     await page.reload();
-    await expect(page.locator('.narrator-line')).toContainText('broker 2');
+    await hasMachines(page);
+    await expect(page.locator('.narrator .standing')).toBeVisible();
     await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeHidden();
   });
 
@@ -38,11 +40,11 @@ test('without a topic the page says so, and offers one; with too many clients it
   await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
   await expect(page.getByRole('tabpanel')).toHaveText('There is no topic yet. Create one.');
   await expect(page.getByRole('button', { name: 'Add a topic' })).toBeEnabled();
-  await page.goto('/?lang=en&fixture=cluster:consumers=40');
+  await openMoment(page, clusterLink({ consumerCount: 16 }));
   const rest = /(\d+) more$/.exec(
     (await page.getByRole('button', { name: 'Add a consumer' }).locator('..').textContent()) ?? '',
   );
-  await expect(page.getByRole('button', { name: /^consumer / })).toHaveCount(40 - Number(rest?.[1]));
+  await expect(page.getByRole('button', { name: /^consumer / })).toHaveCount(16 - Number(rest?.[1]));
 });
 
 test('the log is searched and filtered; where nothing is left it says so, and shows all again', async ({ page }) => {
@@ -78,7 +80,7 @@ test('a hidden tab says on return that the cluster stood still; a lost network, 
     });
   });
   await page.clock.install();
-  await page.goto('/?fixture=failover&lang=en');
+  await openMoment(page, FAILOVER);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   const hide = (value: boolean): Promise<void> =>
     page.evaluate((is) => (window as unknown as { hide: (is: boolean) => void }).hide(is), value);
@@ -93,37 +95,20 @@ test('a hidden tab says on return that the cluster stood still; a lost network, 
 test('where the stage will stand its outline stands first, and a browser that is too old is told so', async ({
   page,
 }) => {
-  await page.goto('/?fixture=loading&lang=en');
+  await openLoading(page);
   await expect(page.locator('.skeleton rect').nth(4)).toBeVisible();
   await page.addInitScript('delete Array.prototype.toSorted');
-  await page.goto('/?fixture=failover&lang=en');
+  await page.reload();
   await expect(page.getByText(/This browser is too old for Highwater/)).toBeVisible();
 });
 
 test('on paper stand the stage and what is told, without what can be pressed', async ({ page }) => {
-  await page.goto('/?fixture=failover&lang=en');
+  await openMoment(page, FAILOVER);
   await expect(page.getByRole('button', { name: /^Broker 2, running/ })).toBeVisible();
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.stage')).toBeVisible();
   await expect(page.locator('.transport')).toBeHidden();
   await expect(page.locator('.share')).toBeHidden();
-});
-
-test('the gallery shows a component in each theme and language', async ({ page }) => {
-  await page.goto('/?gallery=lens');
-  await expect(page.locator('[data-exhibit]')).toHaveCount(4);
-  await expect(page.locator('[data-exhibit="lens-light-ko"]')).toContainText('리더');
-  await expect(page.locator('[data-exhibit="lens-dark-en"]')).toContainText('Leader');
-  for (const [name, text] of [
-    ['lesson-explain', '브로커 3이 7초 동안'],
-    ['flow', 'LeaderAndIsr'],
-    ['files-segment', '00000000000000000000.log'],
-  ] as const) {
-    await page.goto(`/?gallery=${name}`);
-    await expect(page.locator(`[data-exhibit="${name}-light-ko"]`)).toContainText(text);
-  }
-  await page.goto('/?gallery=dialog-topic');
-  await expect(page.getByRole('dialog')).toHaveCount(4);
 });
 
 test('what is printed is one sheet with every broker and what is told, whatever the paper; then the page is as before', async ({

@@ -3,60 +3,62 @@ import type { DialogName, PanelName } from '../src/app/store/playground-store.ts
 import { en } from '../src/ui/i18n/en.ts';
 import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';
-import { byPalette, FILLED, hasMachines, isChecked } from './reader.ts';
+import { byPalette, FILLED, openMoment } from './reader.ts';
+import { FAILOVER } from './scenes.ts';
 
 /** All is within reach of who has only fingers, or needs large text. */
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('two fingers zoom the stage, one drags it or cuts a cable, and a tap opens a broker’s menu and acts', async ({
-    page,
-    context,
-  }) => {
-    await page.goto('/?fixture=failover&lang=en');
-    const broker = page.getByRole('button', { name: /^Broker 2, running/ });
-    const card = page.locator('[data-host=b2] rect').first();
-    const box = (): Promise<DOMRect> => card.evaluate((rect) => rect.getBoundingClientRect().toJSON() as DOMRect);
-    const whole = await box();
-    const x = whole.x + whole.width / 2;
-    let y = whole.y + whole.height / 2;
-    const screen = await context.newCDPSession(page);
-    /** Each finger goes sideways, from and to so far beside the broker's middle. */
-    const slide = async (...fingers: readonly (readonly [from: number, to: number])[]): Promise<void> => {
-      for (let step = 0; step <= 4; step++) {
-        const touchPoints = fingers.map(([from, to], id) => ({ id, x: x + from + ((to - from) * step) / 4, y }));
-        await screen.send('Input.dispatchTouchEvent', { type: step === 0 ? 'touchStart' : 'touchMove', touchPoints });
-      }
-      await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-    };
-    // The gestures come with a script of their own, after the first picture.
-    await page.waitForFunction(() => '__zoom' in (document.querySelector('.stage-layers') ?? {}));
-    const map = page.getByRole('img', { name: /^The whole stage/ });
-    await slide([-40, -80], [40, 80]);
-    await expect(map).toBeVisible();
-    const near = await box();
-    expect(near.width / whole.width).toBeCloseTo(2, 1);
-    expect(await page.evaluate(() => window.visualViewport?.scale)).toBe(1);
-    await slide([0, -100]);
-    await expect.poll(async () => Math.round(near.x - (await box()).x)).toBe(100);
-    await expect(page.getByRole('menu')).toBeHidden();
-    await slide([-100, -30], [100, 30]);
-    await expect(map).toBeHidden();
+  test(
+    'two fingers zoom the stage, one drags it or cuts a cable, and a tap opens a broker’s menu and acts',
+    { tag: '@journey' },
+    async ({ page, context }) => {
+      await openMoment(page, FAILOVER);
+      const broker = page.getByRole('button', { name: /^Broker 2, running/ });
+      const card = page.locator('[data-host=b2] rect').first();
+      const box = (): Promise<DOMRect> => card.evaluate((rect) => rect.getBoundingClientRect().toJSON() as DOMRect);
+      const whole = await box();
+      const x = whole.x + whole.width / 2;
+      let y = whole.y + whole.height / 2;
+      const screen = await context.newCDPSession(page);
+      /** Each finger goes sideways, from and to so far beside the broker's middle. */
+      const slide = async (...fingers: readonly (readonly [from: number, to: number])[]): Promise<void> => {
+        for (let step = 0; step <= 4; step++) {
+          const touchPoints = fingers.map(([from, to], id) => ({ id, x: x + from + ((to - from) * step) / 4, y }));
+          await screen.send('Input.dispatchTouchEvent', { type: step === 0 ? 'touchStart' : 'touchMove', touchPoints });
+        }
+        await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+      };
+      // The gestures come with a script of their own, after the first picture.
+      await page.waitForFunction(() => '__zoom' in (document.querySelector('.stage-layers') ?? {}));
+      const map = page.getByRole('img', { name: /^The whole stage/ });
+      await slide([-40, -80], [40, 80]);
+      await expect(map).toBeVisible();
+      const near = await box();
+      expect(near.width / whole.width).toBeCloseTo(2, 1);
+      expect(await page.evaluate(() => window.visualViewport?.scale)).toBe(1);
+      await slide([0, -100]);
+      await expect.poll(async () => Math.round(near.x - (await box()).x)).toBe(100);
+      await expect(page.getByRole('menu')).toBeHidden();
+      await slide([-100, -30], [100, 30]);
+      await expect(map).toBeHidden();
 
-    // Nothing was dropped by any of that. On the whole stage a finger carries, here from one broker's head to the next.
-    const cable = page.getByRole('button', { name: /^Cable Broker 2 – Broker 3/ });
-    await expect(cable).not.toHaveAccessibleName(/cut/);
-    y = whole.y + 20;
-    await slide([0, whole.width]);
-    await expect(cable).toHaveAccessibleName(/cut/);
-    await expect(page.getByRole('menu')).toBeHidden();
+      // Nothing was dropped by any of that. On the whole stage a finger carries, here from one broker's head to the next.
+      const cable = page.getByRole('button', { name: /^Cable Broker 2 – Broker 3/ });
+      await expect(cable).not.toHaveAccessibleName(/cut/);
+      y = whole.y + 20;
+      await slide([0, whole.width]);
+      await expect(cable).toHaveAccessibleName(/cut/);
+      await expect(page.getByRole('menu')).toBeHidden();
 
-    await broker.tap();
-    await expect(page.getByRole('menu')).toBeInViewport({ ratio: 1 });
-    await page.getByRole('menuitem', { name: /^Kill/ }).tap();
-    await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible();
-  });
+      await broker.tap();
+      await expect(page.getByRole('menu')).toBeInViewport({ ratio: 1 });
+      await page.getByRole('menuitem', { name: /^Kill/ }).tap();
+      await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible();
+    },
+  );
 });
 
 /** What is lost of a part: it leaves the window or must be scrolled sideways, a control's words are cut off, or no scrolling brings a control under the pointer. */
@@ -131,9 +133,7 @@ test.describe('with text at 200 %', () => {
 
   for (const [language, words] of Object.entries({ en, ko }))
     test(`nothing of a panel or a dialog is cut off or out of reach (${language})`, async ({ page }) => {
-      await page.goto(`/?paused&lang=${language}#/1/rebalance?t=50s&select=b1`);
-      await hasMachines(page);
-      await isChecked(page);
+      await openMoment(page, 'rebalance?t=50s&select=b1', `lang=${language}`);
       await page.keyboard.press('Control+k');
       await expect(page.getByRole('dialog').getByRole('option').first()).toBeInViewport({ ratio: 1 });
       expect.soft(await losses(page.locator('.palette-box')), 'palette').toEqual([]);
@@ -158,7 +158,7 @@ test.describe('with text at 200 %', () => {
         const name = panelText(words, panel as PanelName);
         const isInRow = await nav.getByRole('button', { name }).isVisible();
         await nav.getByRole('button', { name: isInRow ? name : words.panels.more }).click();
-        if (!isInRow) await nav.getByRole('menuitemradio', { name }).click();
+        if (!isInRow) await page.getByRole('menuitemradio', { name }).click();
         await expectWhole(panel, filled);
       }
       for (const [wanted, filled] of Object.entries(IN_PANELS)) {

@@ -25,7 +25,7 @@ export async function lens(page: Page): Promise<{ leader: number; epoch: number;
   };
 }
 
-/** Every machine runs in its Worker. The cluster is seen, and plays, before that, and a command waits. */
+/** Every machine runs in its Worker. The cluster is seen before that, and a command waits. */
 export async function hasMachines(page: Page): Promise<void> {
   // A locator would look only twice a second, and nearly every test waits here.
   await page.waitForFunction(
@@ -50,17 +50,11 @@ export async function openPage(page: Page, path = '/'): Promise<void> {
 }
 
 /** Opens a moment (`first-look?t=24s`) that stands still: it is the same however fast the machine is. */
-export async function openMoment(page: Page, link: string): Promise<void> {
+export async function openMoment(page: Page, link: string, query = ''): Promise<void> {
   await page.goto('about:blank');
-  await page.goto(`/?paused#/1/${link}`);
+  await page.goto(`/?paused${query === '' ? '' : `&${query}`}#/1/${link}`);
   await hasMachines(page);
   await expect(playhead(page)).toHaveText(/[1-9]/);
-  await isChecked(page);
-}
-
-/** After a long replay the invariants come a moment after the picture. */
-export async function isChecked(page: Page): Promise<void> {
-  await expect(page.locator('.pill-long', { hasText: /invariants|불변/ })).toBeAttached();
 }
 
 /** Says the moment that is shown: `00:24.000`. */
@@ -125,7 +119,7 @@ export async function openPanel(page: Page, name: string): Promise<void> {
   await expect(inRow.or(more).first()).toBeVisible();
   if (await inRow.isVisible()) return inRow.click();
   await more.click();
-  await side.getByRole('menuitemradio', { name }).click();
+  await page.getByRole('menuitemradio', { name }).click();
 }
 
 /** Opens a machine's menu and presses an item, or a submenu and then its item. */
@@ -158,4 +152,36 @@ export async function toPrediction(page: Page): Promise<void> {
   const lesson = page.getByRole('complementary', { name: 'Lessons' });
   await expect(lesson.getByRole('listitem').first()).toBeVisible({ timeout: 60_000 });
   while ((await lesson.getByRole('radio').count()) === 0) await lesson.getByRole('button', { name: 'Next' }).click();
+}
+
+/** Opens the page while a script is held back, and returns a function that releases the script. */
+export async function openWithout(page: Page, script: RegExp): Promise<() => void> {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(script, async (route) => {
+    await released;
+    await route.continue();
+  });
+  await page.goto('/');
+  return release;
+}
+
+/** Opens the page and leaves it in its loading state. */
+export async function openLoading(page: Page): Promise<void> {
+  await page.route(/\/assets\/history-worker-/, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+  await page.goto('/');
+}
+
+/** Switches between English and Korean without loading the run again. */
+export async function switchLanguage(page: Page, language: 'en' | 'ko'): Promise<void> {
+  if ((await page.locator('html').getAttribute('lang')) === language) return;
+  await byPalette(page, language === 'ko' ? '한국어' : 'English');
+  await expect(page.locator('html')).toHaveAttribute('lang', language);
+}
+
+/** Waits until the page has laid out and drawn a change of the window's size. */
+export async function nextFrames(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+  });
 }

@@ -2,11 +2,10 @@ import { expect, test, type Locator } from '@playwright/test';
 import { build } from 'vite';
 import type { Measure } from '../src/ui/layout/text-measure.ts';
 import { bringOwnFonts } from './fonts.ts';
-import { byPalette, openMoment, toPrediction } from './reader.ts';
+import { byPalette, openMoment, toPrediction, switchLanguage, openLoading, runs } from './reader.ts';
+import { FAILOVER } from './scenes.ts';
 
 /** Where room is short nothing is cut off, covered or too small for a thumb. */
-
-const FAILOVER = '/?fixture=failover&lang=en';
 
 /** The texts of those of its children that an edge of it cuts through. */
 function cutBy(box: Locator): Promise<(string | null)[]> {
@@ -24,7 +23,7 @@ test('the palette shows whole columns, and a notice lies below the stage and wha
   context,
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto(FAILOVER);
+  await openMoment(page, FAILOVER);
   await expect(page.locator('svg.stage')).toBeVisible();
   await page.keyboard.press('Control+k');
   await expect(page.locator('.palette-list [role=option]').first()).toBeVisible();
@@ -37,7 +36,7 @@ test('the palette shows whole columns, and a notice lies below the stage and wha
 
 test('the palette says how many actions lie beyond its edge', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
-  await page.goto(`${FAILOVER}&paused`);
+  await openMoment(page, FAILOVER);
   await expect(page.locator('svg.stage')).toBeVisible();
   await page.keyboard.press('Control+k');
   const palette = page.getByRole('dialog');
@@ -63,8 +62,9 @@ async function measureScript(): Promise<string> {
 test('a text of the stage is as wide as the page measures it, digits and all', async ({ page }) => {
   await bringOwnFonts(page);
   await page.addInitScript(`${await measureScript()}; Object.assign(globalThis, { highwaterMeasure });`);
-  for (const query of ['failover&lang=en', 'failover&lang=ko', 'many&lang=en']) {
-    await page.goto(`/?fixture=${query}&paused`);
+  await openMoment(page, FAILOVER);
+  for (const language of ['en', 'ko'] as const) {
+    await switchLanguage(page, language);
     await expect(page.locator('svg.stage [data-host=b2]').first()).toBeVisible();
     const texts = await page.locator('svg.stage text').evaluateAll((all: SVGTextElement[]) =>
       all.map((text) => {
@@ -85,14 +85,14 @@ test('a text of the stage is as wide as the page measures it, digits and all', a
 
 test('a low projector says in words how the cluster stands, and has the legend behind a button', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto(`${FAILOVER}&projector`);
+  await openMoment(page, FAILOVER, 'projector');
   expect((await page.locator('.standing span').boundingBox())?.width).toBeGreaterThan(100);
   await page.getByRole('button', { name: 'Legend' }).click();
   await expect(page.getByRole('group', { name: 'Legend' })).toContainText('committed');
 });
 
 test('while it loads, the page asks for nothing that cannot be done yet', async ({ page }) => {
-  await page.goto('/?fixture=loading&lang=en');
+  await openLoading(page);
   await expect(page.locator('.skeleton')).toBeVisible();
   await expect(page.locator('.app')).not.toContainText(/Create one|Press play/);
 });
@@ -277,7 +277,8 @@ test.describe('on a phone', () => {
   test('small buttons take a thumb, the menu has the legend of the stage, and the legend of the flow is whole', async ({
     page,
   }) => {
-    await page.goto(FAILOVER);
+    await page.goto('/');
+    await runs(page);
     await expect(page.locator('.greeting-skip')).toBeVisible();
     const missed = await page
       .locator('.greeting .pri, .greeting-skip, .picks .pill:first-child, .top .btn')

@@ -55,52 +55,54 @@ test('a link of another version of the engine says so, and is played on', async 
   await expect.poll(async () => (await playhead(page).innerText()) > '00:24.500').toBe(true);
 });
 
-test('a run is saved as a scenario, a trace, a picture and a cluster for docker; the scenario is dropped on the page and plays', async ({
-  page,
-}) => {
-  await openPage(page);
-  await page.getByRole('button', { name: 'Pause' }).click();
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('button', { name: 'Save as a file…' }).click();
-  const scenario = await saved(page, 'JSON');
-  expect(JSON.parse(scenario.text)).toMatchObject({ format: 1, name: 'first-look' });
-  const trace = await saved(page, 'JSON Lines');
-  expect(
-    trace.text
-      .trimEnd()
-      .split('\n')
-      .map((line) => (JSON.parse(line) as { event: { type: string } }).event.type),
-  ).toContain('BecameLeader');
-  expect((await saved(page, 'YAML')).text).toContain('--replica-assignment 1:2:3');
-  const picture = await saved(page, 'SVG');
-  // Nothing in it needs the page: no variables, classes or addresses.
-  expect(picture.text).not.toMatch(/var\(| class=| style=|https?:\/\/(?!www\.w3\.org)|<script/);
-  expect(picture.text).toMatch(/>Broker 1<[\s\S]*>orders-0</);
-  const png = await saved(page, 'PNG');
-  expect([png.name, png.bytes.toString('hex', 0, 8)]).toEqual(['first-look.png', '89504e470d0a1a0a']);
-  const { size, drawnShare } = await drawnOf(page, png.bytes);
-  expect(size).toEqual(
-    ['width', 'height'].map((side) =>
-      Math.floor(2 * Number(new RegExp(`<svg[^>]* ${side}="([\\d.]+)"`).exec(picture.text)?.[1])),
-    ),
-  );
-  expect(drawnShare).toBeGreaterThan(0.1);
-  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+test(
+  'a run is saved as a scenario, a trace, a picture and a cluster for docker; the scenario is dropped on the page and plays',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openPage(page);
+    await page.getByRole('button', { name: 'Pause' }).click();
+    await page.getByRole('button', { name: 'Share' }).click();
+    await page.getByRole('button', { name: 'Save as a file…' }).click();
+    const scenario = await saved(page, 'JSON');
+    expect(JSON.parse(scenario.text)).toMatchObject({ format: 1, name: 'first-look' });
+    const trace = await saved(page, 'JSON Lines');
+    expect(
+      trace.text
+        .trimEnd()
+        .split('\n')
+        .map((line) => (JSON.parse(line) as { event: { type: string } }).event.type),
+    ).toContain('BecameLeader');
+    expect((await saved(page, 'YAML')).text).toContain('--replica-assignment 1:2:3');
+    const picture = await saved(page, 'SVG');
+    // Nothing in it needs the page: no variables, classes or addresses.
+    expect(picture.text).not.toMatch(/var\(| class=| style=|https?:\/\/(?!www\.w3\.org)|<script/);
+    expect(picture.text).toMatch(/>Broker 1<[\s\S]*>orders-0</);
+    const png = await saved(page, 'PNG');
+    expect([png.name, png.bytes.toString('hex', 0, 8)]).toEqual(['first-look.png', '89504e470d0a1a0a']);
+    const { size, drawnShare } = await drawnOf(page, png.bytes);
+    expect(size).toEqual(
+      ['width', 'height'].map((side) =>
+        Math.floor(2 * Number(new RegExp(`<svg[^>]* ${side}="([\\d.]+)"`).exec(picture.text)?.[1])),
+      ),
+    );
+    expect(drawnShare).toBeGreaterThan(0.1);
+    await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
 
-  const dropped = await page.evaluateHandle(
-    ([name, text]) => {
-      const transfer = new DataTransfer();
-      transfer.items.add(new File([text ?? ''], name ?? ''));
-      return transfer;
-    },
-    ['mine.json', scenario.text.replace('"A first look"', '"Mine <b>own</b>"')] as const,
-  );
-  await page.dispatchEvent('body', 'drop', { dataTransfer: dropped });
-  await expect(page.getByRole('dialog').getByRole('heading', { name: 'Mine <b>own</b>' })).toBeVisible();
-  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
-  await expect(page.getByRole('banner').getByText('Mine <b>own</b>')).toBeVisible({ timeout: 60_000 });
-  await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
-});
+    const dropped = await page.evaluateHandle(
+      ([name, text]) => {
+        const transfer = new DataTransfer();
+        transfer.items.add(new File([text ?? ''], name ?? ''));
+        return transfer;
+      },
+      ['mine.json', scenario.text.replace('"A first look"', '"Mine <b>own</b>"')] as const,
+    );
+    await page.dispatchEvent('body', 'drop', { dataTransfer: dropped });
+    await expect(page.getByRole('dialog').getByRole('heading', { name: 'Mine <b>own</b>' })).toBeVisible();
+    await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+    await expect(page.getByRole('banner').getByText('Mine <b>own</b>')).toBeVisible({ timeout: 60_000 });
+    await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible({ timeout: 60_000 });
+  },
+);
 
 test('what kafka-topics.sh --describe printed is pasted, and that cluster stands', async ({ page }) => {
   await openPage(page);

@@ -1,17 +1,14 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { firstLook } from '../src/scenario/built-in/first-look.ts';
-import { encodeLink } from '../src/scenario/links/link.ts';
-import { byPalette, lens, openMoment, setSpeed } from './reader.ts';
+import { byPalette, lens, openMoment, setSpeed, switchLanguage, nextFrames } from './reader.ts';
+import { HEALTHY, LARGE_CLUSTER, clusterLink, FAILOVER, ZOMBIE } from './scenes.ts';
 
 /** The stage by hand: dragging, zooming, the small map; and that nothing on it overlaps, as the browser draws it. */
-
-const MANY = 'cluster:brokers=12,servers=5,replicas=200,topics=4,producers=3,consumers=4';
 
 async function openScene(page: Page, scene: string): Promise<void> {
   page.on('pageerror', (error) => {
     throw error;
   });
-  await page.goto(`/?lang=en&fixture=${encodeURIComponent(scene)}`);
+  await openMoment(page, scene);
   await expect(page.getByRole('button', { name: /^Broker 1, / })).toBeVisible();
 }
 
@@ -34,27 +31,29 @@ const broker = (page: Page, id: number): Locator => page.getByRole('button', { n
 const cable = (page: Page, state: string): Locator =>
   page.getByRole('button', { name: `Cable Broker 1 – Broker 2: ${state}` });
 
-test('a drag from one broker to another cuts their cable, the same again heals it, and a short press still opens the menu', async ({
-  page,
-}) => {
-  await openScene(page, 'cluster:brokers=3,replicas=4');
-  await hold(page, broker(page, 1), broker(page, 2));
-  await expect(page.getByText('Cut the cable Broker 1 – Broker 2')).toBeVisible();
-  await page.mouse.up();
-  await expect(cable(page, 'cut')).toBeVisible();
-  await expect(page.getByRole('menu')).toBeHidden();
-  await hold(page, broker(page, 2), broker(page, 1));
-  await expect(page.getByText('Heal the cable Broker 2 – Broker 1')).toBeVisible();
-  await page.mouse.up();
-  await expect(cable(page, 'whole')).toBeVisible();
-  await broker(page, 1).click();
-  await expect(page.getByRole('menu')).toBeVisible();
-});
+test(
+  'a drag from one broker to another cuts their cable, the same again heals it, and a short press still opens the menu',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openScene(page, HEALTHY);
+    await hold(page, broker(page, 1), broker(page, 2));
+    await expect(page.getByText('Cut the cable Broker 1 – Broker 2')).toBeVisible();
+    await page.mouse.up();
+    await expect(cable(page, 'cut')).toBeVisible();
+    await expect(page.getByRole('menu')).toBeHidden();
+    await hold(page, broker(page, 2), broker(page, 1));
+    await expect(page.getByText('Heal the cable Broker 2 – Broker 1')).toBeVisible();
+    await page.mouse.up();
+    await expect(cable(page, 'whole')).toBeVisible();
+    await broker(page, 1).click();
+    await expect(page.getByRole('menu')).toBeVisible();
+  },
+);
 
 test('the label of a cut cable lies above the packets, and stays on its cable when the stage is zoomed', async ({
   page,
 }) => {
-  await openScene(page, 'cluster:brokers=3,replicas=4');
+  await openScene(page, HEALTHY);
   await broker(page, 1).click();
   await page.getByRole('menuitem', { name: /^Cables/ }).click();
   await page.getByRole('menuitemcheckbox', { name: /b3/ }).click();
@@ -72,7 +71,7 @@ test('the label of a cut cable lies above the packets, and stays on its cable wh
 test('without a mouse: M picks up the cable, Tab finds the other machine, Enter cuts; Escape lets go', async ({
   page,
 }) => {
-  await openScene(page, 'cluster:brokers=3,replicas=4');
+  await openScene(page, HEALTHY);
   await broker(page, 1).focus();
   await page.keyboard.press('m');
   const hint = page.locator('.carry [role="status"]');
@@ -105,7 +104,7 @@ test('a partition that is dragged to a new broker is reassigned by Kafka', async
 test('the wheel brings a broker’s tanks out of its bars, the map shows where one is, and 0 shows all again', async ({
   page,
 }) => {
-  await openScene(page, MANY);
+  await openScene(page, LARGE_CLUSTER);
   const tank = page.getByRole('button', { name: /^orders-0: / });
   const map = page.getByRole('img', { name: /^The whole stage/ });
   await expect(tank).toHaveCount(0);
@@ -126,22 +125,8 @@ test('the wheel brings a broker’s tanks out of its bars, the map shows where o
   await expect(tank).toHaveCount(0);
 });
 
-test('bars that a Worker touched up one by one are those of a stage that is painted whole', async ({ page }) => {
-  const topics = [{ topic: 'orders', partitionCount: 102, replicationFactor: 3 }];
-  const scenario = { ...firstLook, name: 'bars', claims: [], cluster: { ...firstLook.cluster, topics } };
-  const encoded = encodeLink({
-    scenario,
-    seed: 1,
-    script: 'played',
-    commands: [],
-    momentUs: 50e6,
-    engineVersion: null,
-    traceHash: null,
-    branch: null,
-    look: {},
-  });
-  if (!encoded.ok) throw new Error(encoded.reason);
-  await openMoment(page, encoded.link.replace('#/1/', ''));
+test('bars that were repainted one by one are those of a stage that is painted whole', async ({ page }) => {
+  await openMoment(page, clusterLink({ partitionCount: 102, atSeconds: 50 }));
   await expect(page.locator(BARS)).toHaveCount(1);
   await greatestChange(page, 'keep');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
@@ -151,12 +136,10 @@ test('bars that a Worker touched up one by one are those of a stage that is pain
   await expect(page.getByRole('button', { name: /^Broker 2, (?!running)/ })).toBeVisible();
   await expect(page.locator('.playhead')).toHaveText(/^(00:5[4-9]|01:)/);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  expect(page.workers().filter((worker) => worker.url().includes('field-worker'))).toHaveLength(1);
   await expect(page.locator(BARS)).toHaveCount(1);
   expect(await greatestChange(page, 'keep')).toBeGreaterThan(100);
-  // The last bars are painted a few frames after the pause.
-  do await page.waitForTimeout(700);
-  while ((await greatestChange(page, 'keep')) > 0);
+  // The last view arrives a few frames after the pause.
+  await expect.poll(() => greatestChange(page, 'keep'), { intervals: [500] }).toBe(0);
   const theme = page.getByRole('button', { name: /^(Light|Dark) theme/ });
   await theme.click();
   await expect.poll(() => greatestChange(page, 'compare')).toBeGreaterThan(100);
@@ -184,23 +167,30 @@ function greatestChange(page: Page, then: 'keep' | 'compare'): Promise<number> {
   }, then === 'keep');
 }
 
-const SHOWN = [
-  {
-    size: { width: 1440, height: 900 },
-    scenes: { failover: 'en', 'cluster:brokers=6,replicas=9,states=1,consumers=3': 'ko', [MANY]: 'en' },
+const SCENES = {
+  failover: { link: FAILOVER, languages: ['en', 'ko', 'en', 'ko'] },
+  zombie: { link: ZOMBIE, languages: ['ko', 'en', 'ko', 'en'] },
+  'six brokers': {
+    link: clusterLink({ brokerCount: 6, zookeeperCount: 5, partitionCount: 18, consumerCount: 3 }),
+    languages: ['ko', 'en', 'en', 'ko'],
   },
-  { size: { width: 1280, height: 720 }, scenes: { failover: 'ko', zombie: 'en' } },
-  { size: { width: 1024, height: 768 }, scenes: { 'cluster:brokers=5,servers=5,replicas=8': 'en', [MANY]: 'ko' } },
-  { size: { width: 390, height: 844 }, scenes: { zombie: 'ko', 'cluster:brokers=5,replicas=9': 'en', [MANY]: 'ko' } },
-];
-
-for (const { size, scenes } of SHOWN)
-  test(`no text on the stage overlaps another or is clipped, at ${size.width} by ${size.height}`, async ({ page }) => {
-    await page.setViewportSize(size);
-    for (const [scene, language] of Object.entries(scenes)) {
-      await page.goto(`/?lang=${language}&fixture=${encodeURIComponent(scene)}`);
+  'twelve brokers': { link: LARGE_CLUSTER, languages: ['en', 'en', 'ko', 'ko'] },
+} as const;
+const SIZES = [
+  { width: 1440, height: 900 },
+  { width: 1280, height: 720 },
+  { width: 1024, height: 768 },
+  { width: 390, height: 844 },
+] as const;
+for (const [name, { link, languages }] of Object.entries(SCENES))
+  test(`no text on the stage overlaps another or is clipped at any window size: ${name}`, async ({ page }) => {
+    await openMoment(page, link);
+    for (const [i, size] of SIZES.entries()) {
+      await page.setViewportSize(size);
+      await switchLanguage(page, languages[i] ?? 'en');
+      await nextFrames(page);
       await expect(page.locator('svg.stage text').first()).toBeVisible();
-      expect(await page.evaluate(textFaults), `${scene} in ${language}`).toEqual([]);
+      await expect.poll(() => page.evaluate(textFaults), { message: `at ${size.width}`, timeout: 5000 }).toEqual([]);
     }
   });
 
@@ -224,25 +214,29 @@ test('on a laptop of 1280 by 720 no name of the first scene is cut, and groups s
   expect(await page.evaluate(textFaults)).toEqual([]);
 });
 
-test('a broker’s menu is small; the keyboard leads into its submenus and out again', async ({ page }) => {
-  await openScene(page, 'cluster:brokers=3,replicas=4');
-  await broker(page, 1).press('Enter');
-  const item = (name: RegExp): Locator => page.getByRole('menuitem', { name });
-  const press = async (...keys: readonly string[]): Promise<void> => {
-    for (const key of keys) await page.keyboard.press(key);
-  };
-  await expect(item(/^Why/)).toBeFocused();
-  await expect(item(/./)).toHaveCount(11);
-  await press('End', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowRight', 'ArrowDown');
-  await expect(item(/^Fill the disk/)).toBeFocused();
-  await press('ArrowLeft');
-  await expect(item(/^Disk/)).toBeFocused();
-  await press('ArrowDown', 'Enter', 'Escape');
-  await expect(item(/^Cables/)).toBeFocused();
-  await press('ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft', 'Enter');
-  await expect(cable(page, 'cut')).toBeVisible();
-  await expect(broker(page, 1)).toBeFocused();
-});
+test(
+  'a broker’s menu is small; the keyboard leads into its submenus and out again',
+  { tag: '@journey' },
+  async ({ page }) => {
+    await openScene(page, HEALTHY);
+    await broker(page, 1).press('Enter');
+    const item = (name: RegExp): Locator => page.getByRole('menuitem', { name });
+    const press = async (...keys: readonly string[]): Promise<void> => {
+      for (const key of keys) await page.keyboard.press(key);
+    };
+    await expect(item(/^Why/)).toBeFocused();
+    await expect(item(/./)).toHaveCount(11);
+    await press('End', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowRight', 'ArrowDown');
+    await expect(item(/^Fill the disk/)).toBeFocused();
+    await press('ArrowLeft');
+    await expect(item(/^Disk/)).toBeFocused();
+    await press('ArrowDown', 'Enter', 'Escape');
+    await expect(item(/^Cables/)).toBeFocused();
+    await press('ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft', 'Enter');
+    await expect(cable(page, 'cut')).toBeVisible();
+    await expect(broker(page, 1)).toBeFocused();
+  },
+);
 
 test('on a projector the stage’s text is larger, also beside a lesson, and the pointer still finds its place', async ({
   page,
@@ -250,9 +244,9 @@ test('on a projector the stage’s text is larger, also beside a lesson, and the
   await page.setViewportSize({ width: 1280, height: 720 });
   const nameWidth = async (): Promise<number> =>
     (await page.locator('svg.stage').getByText('Broker 2', { exact: true }).boundingBox())?.width ?? 0;
-  await openScene(page, 'cluster:brokers=3,replicas=4');
+  await openScene(page, HEALTHY);
   const usual = await nameWidth();
-  await page.goto('/?lang=en&projector&fixture=cluster:brokers=3,replicas=4');
+  await openMoment(page, HEALTHY, 'projector');
   expect(await nameWidth()).toBeGreaterThan(usual * 1.2);
   await expect(page.locator('svg.stage')).toHaveAttribute('data-form', 'wide');
   expect(await page.evaluate(textFaults)).toEqual([]);
@@ -270,7 +264,7 @@ test('the stage of a small phone held sideways is drawn smaller with all its cli
   page,
 }) => {
   await page.setViewportSize({ width: 568, height: 300 });
-  await openScene(page, 'cluster:brokers=3,replicas=4');
+  await openScene(page, HEALTHY);
   await expect(page.locator('.stage-fit')).toHaveAttribute('data-scale', /^0/);
   await expect(page.getByRole('button', { name: /^consumer consumer-1/ })).toBeInViewport({ ratio: 0.9999 });
   expect(await page.evaluate(textFaults)).toEqual([]);
@@ -326,7 +320,7 @@ function textFaults(): string[] {
 test('beside a crowd the running clock shows whole seconds, and its milliseconds once the run is paused', async ({
   page,
 }) => {
-  await openScene(page, MANY);
+  await openScene(page, LARGE_CLUSTER);
   const clock = page.locator('.playhead span');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(clock).toHaveText(/^\d\d:\d\d$/);

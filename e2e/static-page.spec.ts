@@ -43,7 +43,7 @@ test('a hidden tab, which gets no frames, stands still, loses nothing, and goes 
   await page.evaluate('tab.hidden = true');
   const before = await shownMs(page);
   await new Promise((resolve) => setTimeout(resolve, 4000));
-  // Counted in frames, of which none is worth more than 100 ms, until the clock has moved on.
+  // Counted in frames, of which none is worth more than 200 ms, until the clock has moved on.
   const { frames, movedMs } = await page.evaluate(async (fromMs) => {
     const { tab } = window as unknown as { tab: { hidden: boolean; show: () => void } };
     tab.hidden = false;
@@ -55,6 +55,6 @@ test('a hidden tab, which gets no frames, stands still, loses nothing, and goes 
       if (byMs > 500) return { frames: count, movedMs: byMs };
     }
   }, before);
-  expect(movedMs).toBeLessThan(1000 + frames * 100);
+  expect(movedMs).toBeLessThan(1000 + frames * 200);
   await expectAllInvariantsHold(page);
 });

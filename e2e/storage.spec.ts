@@ -34,7 +34,7 @@ async function open(page: Page): Promise<void> {
   await page.addScriptTag({ content: script });
 }
 
-test('IndexedDB keeps every rule of the device port', async ({ page }) => {
+test('IndexedDB keeps every rule of the device port', { tag: '@journey' }, async ({ page }) => {
   await open(page);
   const report = await page.evaluate(() => highwaterStorage.runDiskCases());
   expect(report.failures).toEqual([]);
@@ -63,18 +63,22 @@ test('a page that goes away in the middle of writing leaves whole batches, and t
   }
 });
 
-test('a second tab does not get the runs, and gets them once the first is gone', async ({ context }) => {
-  const [first, second] = [await context.newPage(), await context.newPage()];
-  await open(first);
-  await open(second);
-  expect(await first.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
-  expect(await second.evaluate(() => highwaterStorage.takeRuns())).toBe('otherTab');
-  await first.reload();
-  await open(first);
-  expect(await first.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
-  await first.close();
-  expect(await second.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
-});
+test(
+  'a second tab does not get the runs, and gets them once the first is gone',
+  { tag: '@journey' },
+  async ({ context }) => {
+    const [first, second] = [await context.newPage(), await context.newPage()];
+    await open(first);
+    await open(second);
+    expect(await first.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
+    expect(await second.evaluate(() => highwaterStorage.takeRuns())).toBe('otherTab');
+    await first.reload();
+    await open(first);
+    expect(await first.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
+    await first.close();
+    expect(await second.evaluate(() => highwaterStorage.takeRuns())).toBe('opened');
+  },
+);
 
 test('a tab of an older page that keeps a disk open is told of, not waited for; once it is gone the disk is there', async ({
   context,

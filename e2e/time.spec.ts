@@ -61,39 +61,41 @@ test('the timeline is dragged to a past moment and the whole stage is there; ste
   await expect.poll(() => lens(page)).toEqual(present);
 });
 
-test('what if broker 3 had died instead: a branch from the past, both futures side by side, undone and done again, there after a reload', async ({
-  page,
-}) => {
-  test.setTimeout(240_000);
-  await openMoment(page, 'first-look?do=24s:killProcess(b1)&t=40s');
-  await expect.poll(async () => (await lens(page)).leader).toBe(2);
-  while ((await clock(page)) >= '00:24.000') await step(page, 'Back to the event before');
-  await choose(page, 'Menu of Broker 3', /^Kill/);
-  await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible({ timeout: 30_000 });
-  await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+test(
+  'what if broker 3 had died instead: a branch from the past, both futures side by side, undone and done again, there after a reload',
+  { tag: '@journey' },
+  async ({ page }) => {
+    test.setTimeout(240_000);
+    await openMoment(page, 'first-look?do=24s:killProcess(b1)&t=40s');
+    await expect.poll(async () => (await lens(page)).leader).toBe(2);
+    while ((await clock(page)) >= '00:24.000') await step(page, 'Back to the event before');
+    await choose(page, 'Menu of Broker 3', /^Kill/);
+    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible({ timeout: 30_000 });
+    await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
 
-  await page.getByRole('button', { name: '2 futures' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Compare' }).click();
-  const other = page.getByRole('region', { name: 'the original run' });
-  await expect(other.getByText(/^Broker 3: killed here, running there/)).toBeVisible({ timeout: 30_000 });
-  const markedCards = page.getByRole('group', { name: 'Cluster' }).getByText('≠').locator('xpath=../..');
-  // On both stages.
-  await expect(markedCards.filter({ hasText: 'Broker 3' })).toHaveCount(2);
-  await other.getByRole('button', { name: 'Stop comparing' }).click();
-  await expect(markedCards).toHaveCount(0);
+    await page.getByRole('button', { name: '2 futures' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Compare' }).click();
+    const other = page.getByRole('region', { name: 'the original run' });
+    await expect(other.getByText(/^Broker 3: killed here, running there/)).toBeVisible({ timeout: 30_000 });
+    const markedCards = page.getByRole('group', { name: 'Cluster' }).getByText('≠').locator('xpath=../..');
+    // On both stages.
+    await expect(markedCards.filter({ hasText: 'Broker 3' })).toHaveCount(2);
+    await other.getByRole('button', { name: 'Stop comparing' }).click();
+    await expect(markedCards).toHaveCount(0);
 
-  await page.getByRole('button', { name: 'Undo the last thing you did' }).click();
-  await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible({ timeout: 30_000 });
-  await page.getByRole('button', { name: 'Do it again' }).click();
-  await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible({ timeout: 30_000 });
-  // Until its machines are there a reload would still go on where the run was.
-  await expect(page.getByRole('button', { name: '2 futures' })).toBeEnabled({ timeout: 30_000 });
+    await page.getByRole('button', { name: 'Undo the last thing you did' }).click();
+    await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible({ timeout: 30_000 });
+    await page.getByRole('button', { name: 'Do it again' }).click();
+    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible({ timeout: 30_000 });
+    // Until its machines are there a reload would still go on where the run was.
+    await expect(page.getByRole('button', { name: '2 futures' })).toBeEnabled({ timeout: 30_000 });
 
-  await page.reload();
-  await page.getByRole('button', { name: '2 futures' }).click({ timeout: 60_000 });
-  await page.getByRole('dialog').getByRole('button', { name: 'Go on there' }).click();
-  await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
-});
+    await page.reload();
+    await page.getByRole('button', { name: '2 futures' }).click({ timeout: 60_000 });
+    await page.getByRole('dialog').getByRole('button', { name: 'Go on there' }).click();
+    await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
+  },
+);
 
 test('steps stop at a truncation, a refusal and a change of the ISR, or at the events of one broker alone', async ({
   page,

@@ -5,7 +5,7 @@ import { ko } from '../src/ui/i18n/ko.ts';
 import { panelText } from '../src/ui/panels/frame/panel-text.ts';
 import { cutTexts } from './cut-texts.ts';
 import { bringOwnFonts } from './fonts.ts';
-import { FILLED, isChecked, openMoment, openPanel } from './reader.ts';
+import { FILLED, openMoment, openPanel } from './reader.ts';
 
 /** No text of any panel is cut off, wherever the panel stands. */
 
@@ -19,10 +19,13 @@ async function press(page: Page, presses: readonly Press[], filled: string): Pro
   await page.evaluate(
     async ([all, wanted]) => {
       for (const [selector, text] of all) {
-        [...document.querySelectorAll<HTMLElement>(selector)]
-          .find((one) => [one.textContent, one.ariaLabel].includes(text))
-          ?.click();
-        await Promise.resolve();
+        const button = [...document.querySelectorAll<HTMLElement>(selector)].find((one) =>
+          [one.textContent, one.ariaLabel].includes(text),
+        );
+        if (button === undefined) continue;
+        button.click();
+        // A menu opens in the frame after its button was pressed.
+        await new Promise(requestAnimationFrame);
       }
       do await new Promise(requestAnimationFrame);
       while (document.querySelector(wanted) === null);
@@ -46,35 +49,36 @@ const PLACES = {
 function wayTo({ panels }: Dictionary, name: string, dock: keyof Dictionary['panels']['docks']): readonly Press[] {
   return [
     [':is(.tabs, .nav) button', panels.more],
-    [':is(.tabs, .nav) button', name],
+    [':is(.tabs, .nav) button, .menu-item', name],
     [':is(.tabs, .nav) [aria-expanded=true]', panels.more],
     ['button', panels.dock(name)],
     ['.menu-item', panels.docks[dock]],
   ];
 }
 
-for (const size of ['desk', 'phone'] as const)
-  for (const [scene, link] of Object.entries(SCENES))
-    test(`no text of any panel is cut off, in any place and either language (${size}, ${scene})`, async ({ page }) => {
-      await page.setViewportSize(SIZES[size]);
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      await bringOwnFonts(page);
-      await openMoment(page, link);
-      const found = new Map<string, string>();
-      for (const words of [en, ko]) {
-        await press(
-          page,
-          words === ko ? [['.top button', en.language.other]] : [],
-          `[aria-label="${words.header.share}"]`,
-        );
-        for (const [dock, holder] of PLACES[size])
-          for (const [panel, filled] of Object.entries(FILLED)) {
-            await press(page, wayTo(words, panelText(words, panel as PanelName), dock), `${holder} :is(${filled})`);
-            for (const text of await cutTexts(page)) found.set(text, found.get(text) ?? `${panel} in ${holder}`);
-          }
+/** Every pair of size, scene and language occurs once. */
+const CASES = [
+  ['desk', 'calm', 'en'],
+  ['desk', 'eventful', 'ko'],
+  ['phone', 'calm', 'ko'],
+  ['phone', 'eventful', 'en'],
+] as const;
+
+for (const [size, scene, language] of CASES)
+  test(`no text of any panel is cut off, in any place (${size}, ${scene}, ${language})`, async ({ page }) => {
+    await page.setViewportSize(SIZES[size]);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await bringOwnFonts(page);
+    await openMoment(page, SCENES[scene], `lang=${language}`);
+    const found = new Map<string, string>();
+    const words = { en, ko }[language];
+    for (const [dock, holder] of PLACES[size])
+      for (const [panel, filled] of Object.entries(FILLED)) {
+        await press(page, wayTo(words, panelText(words, panel as PanelName), dock), `${holder} :is(${filled})`);
+        for (const text of await cutTexts(page)) found.set(text, found.get(text) ?? `${panel} in ${holder}`);
       }
-      expect([...found].map(([text, where]) => `${where}, ${text}`)).toEqual([]);
-    });
+    expect([...found].map(([text, where]) => `${where}, ${text}`)).toEqual([]);
+  });
 
 for (const link of ['duplicates-and-idempotence?t=1s', 'before-leader-epochs?t=45s'])
   test(`the title of ${link} is whole in the header, and so are the brokers’ sentences`, async ({ page }) => {
@@ -143,8 +147,7 @@ test('on a projector of 1024 by 768 the narrator’s sentence is whole and clear
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await bringOwnFonts(page);
-  await page.goto('/?paused&projector&lang=en#/1/zombie-controller?t=47s');
-  await isChecked(page);
+  await openMoment(page, 'zombie-controller?t=47s', 'projector&lang=en');
   const line = page.locator('.narrator-line');
   for (const word of ['epoch', '에포크']) {
     if (word !== 'epoch') await page.locator('.top .language').click();
@@ -179,8 +182,7 @@ test('on a Korean phone the count of events has one line, and leaves how the clu
 }) => {
   await page.setViewportSize(SIZES.phone);
   await bringOwnFonts(page);
-  await page.goto(`/?paused&lang=ko#/1/${SCENES.eventful}`);
-  await isChecked(page);
+  await openMoment(page, SCENES.eventful, 'lang=ko');
   // Only a run that plays has a count, and only for a while.
   const lines = await page.locator('.standing.lost').evaluate((standing, textContent) => {
     const count = Object.assign(document.createElement('button'), { className: 'btn ghost passed-over', textContent });

@@ -7,35 +7,37 @@ function answer(page: Page): Locator {
   return page.getByRole('region', { name: 'Why?' });
 }
 
-test('Why? leads from a new leader back to the kill, and each sentence to its moment and its machine', async ({
-  page,
-}) => {
-  test.setTimeout(120_000);
-  await openMoment(page, 'first-look?t=24s');
-  await choose(page, 'Menu of Broker 1', /^Kill/);
-  await expect(page.getByRole('status', { name: 'Narrator' })).toContainText('killed');
-  await page.getByRole('button', { name: 'Why?', exact: true }).last().click();
-  await expect(answer(page).getByText('Somebody killed broker 1.')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(answer(page)).toBeHidden();
-  await page.getByRole('combobox').first().selectOption({ label: '5×' });
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await page
-    .getByRole('tabpanel')
-    .getByRole('button', { name: /^Why\? Broker 1, out of ISR/ })
-    .click();
-  const sentences = answer(page).getByRole('listitem');
-  await expect(sentences.last()).toContainText('Broker 1 was killed (SIGKILL).');
-  expect(await sentences.count()).toBeLessThanOrEqual(7);
-  await expect(answer(page).getByRole('heading')).toContainText('out of the ISR of orders-0');
-  await sentences.last().getByRole('button').first().click();
-  await expect(playhead(page)).toHaveText('00:24.000');
-  await expect(page.getByRole('button', { name: /state: leader 1, epoch 0/ })).toBeVisible();
-  await openPanel(page, 'Details');
-  await expect(page.getByRole('tabpanel')).toContainText('Broker 1');
-});
+test(
+  'Why? leads from a new leader back to the kill, and each sentence to its moment and its machine',
+  { tag: '@journey' },
+  async ({ page }) => {
+    test.setTimeout(120_000);
+    await openMoment(page, 'first-look?t=24s');
+    await choose(page, 'Menu of Broker 1', /^Kill/);
+    await expect(page.getByRole('status', { name: 'Narrator' })).toContainText('killed');
+    await page.getByRole('button', { name: 'Why?', exact: true }).last().click();
+    await expect(answer(page).getByText('Somebody killed broker 1.')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(answer(page)).toBeHidden();
+    await page.getByRole('combobox').first().selectOption({ label: '5×' });
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await expect.poll(async () => (await lens(page)).leader, { timeout: 60_000 }).toBe(2);
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await page
+      .getByRole('tabpanel')
+      .getByRole('button', { name: /^Why\? Broker 1, out of ISR/ })
+      .click();
+    const sentences = answer(page).getByRole('listitem');
+    await expect(sentences.last()).toContainText('Broker 1 was killed (SIGKILL).');
+    expect(await sentences.count()).toBeLessThanOrEqual(7);
+    await expect(answer(page).getByRole('heading')).toContainText('out of the ISR of orders-0');
+    await sentences.last().getByRole('button').first().click();
+    await expect(playhead(page)).toHaveText('00:24.000');
+    await expect(page.getByRole('button', { name: /state: leader 1, epoch 0/ })).toBeVisible();
+    await openPanel(page, 'Details');
+    await expect(page.getByRole('tabpanel')).toContainText('Broker 1');
+  },
+);
 
 test('Why? is asked by keyboard, of a machine, in Korean', async ({ page }) => {
   await page.goto('/?lang=ko');

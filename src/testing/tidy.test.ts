@@ -13,6 +13,7 @@ const NOT_OURS = [
   'src/engine/protocol/generated',
   'src/engine/configs/generated',
   'src/testing/goldens',
+  'src/testing/released',
   'src/engine/protocol/spec',
 ];
 
