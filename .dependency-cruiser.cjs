@@ -1,66 +1,62 @@
 /**
- * Imports run one way: ui -> playground -> {projection, host} -> engine/world -> engine/machine -> engine/process ->
- * engine/{broker, controller, zookeeper, client} -> engine/{log, zookeeper-client, network-client} -> engine/{configs, protocol} -> engine/kernel.
- * Tests may reach further: they may use npm packages, Node and src/testing.
+ * Imports run one way; docs/architecture.md shows the order. Tests may import anything. `.ci/check-imports.mjs` also
+ * checks that the folders within each folder form no cycle.
  */
-/** Tests, and what only tests import. */
+
+/** Tests, and the files that only tests import. */
 const TEST = '(\\.test|test-support|/test-[a-z-]+|/disk-contract|/runs-suite)\\.tsx?$';
 
-/** What each engine folder may import besides itself. */
-const LIBRARIES = ['log', 'configs', 'zookeeper-client', 'network-client'];
-const PARTS = ['broker', 'controller', 'zookeeper', 'client'];
-const ENGINE = {
-  kernel: [],
-  protocol: ['kernel'],
-  configs: ['kernel'],
-  log: ['configs', 'protocol', 'kernel'],
-  'zookeeper-client': ['protocol', 'kernel'],
-  'network-client': ['protocol', 'kernel'],
-  broker: [...LIBRARIES, 'protocol', 'kernel'],
-  controller: [...LIBRARIES, 'protocol', 'kernel'],
-  zookeeper: [...LIBRARIES, 'protocol', 'kernel'],
-  client: [...LIBRARIES, 'protocol', 'kernel'],
-  process: [...PARTS, ...LIBRARIES, 'protocol', 'kernel'],
-  machine: ['process', ...PARTS, ...LIBRARIES, 'protocol', 'kernel'],
-  world: ['machine', 'process', ...PARTS, ...LIBRARIES, 'protocol', 'kernel'],
-  invariants: ['world', 'machine', 'process', ...PARTS, ...LIBRARIES, 'protocol', 'kernel'],
-};
+/** The engine's folders from the bottom up. A folder imports only from earlier rows. */
+const ENGINE = [
+  ['kernel'],
+  ['protocol', 'configs'],
+  ['log', 'network-client', 'metadata'],
+  ['broker', 'client'],
+  ['control-plane'],
+  ['process'],
+  ['machine'],
+  ['world'],
+  ['invariants'],
+];
 
-const engineRules = Object.entries(ENGINE).map(([folder, allowed]) => ({
-  name: `engine-${folder}`,
-  comment: `engine/${folder} imports only ${[...allowed, 'itself'].join(', ')}.`,
-  severity: 'error',
-  from: { path: `^src/engine/${folder}/`, pathNot: TEST },
-  to: { path: '^src/', pathNot: `^src/engine/(${[folder, ...allowed].join('|')})/` },
-}));
+/** The folders of `src` from the bottom up. */
+const LAYERS = [
+  ['engine', 'offline'],
+  ['projection'],
+  ['scenario'],
+  ['runtime'],
+  ['simulation', 'lessons', 'kafka-tools'],
+  ['conformance', 'app'],
+  ['ui', 'cli'],
+];
 
-const LAYERS = {
-  projection: ['engine'],
-  host: ['engine'],
-  playground: ['projection', 'host', 'engine'],
-  ui: ['playground', 'projection', 'host', 'engine'],
-  cli: ['playground', 'projection', 'host', 'testing', 'engine'],
-};
+/** The folders whose code can run in the page. */
+const IN_PAGE = '^src/(engine|projection|scenario|runtime|simulation|lessons|kafka-tools|app|ui)/';
 
-const layerRules = Object.entries(LAYERS).map(([folder, allowed]) => ({
-  name: `layer-${folder}`,
-  comment: `${folder} imports only ${[...allowed, 'itself'].join(', ')}.`,
-  severity: 'error',
-  from: { path: `^src/${folder}/`, pathNot: TEST },
-  to: { path: '^src/', pathNot: `^src/(${[folder, ...allowed].join('|')})/` },
-}));
+/** These read files or generate code, and run only in Node. */
+const NODE_ONLY = ['^src/engine/protocol/generate/', '^src/kafka-tools/dump-log/', 'json-schema\\.ts$'];
+
+/**
+ * @param {string} parent
+ * @param {string[][]} rows
+ */
+function orderRules(parent, rows) {
+  const rules = rows.flatMap((row, i) =>
+    row.map((folder) => ({
+      name: `order-${folder}`,
+      severity: 'error',
+      from: { path: `^${parent}/${folder}/`, pathNot: TEST },
+      to: { path: `^${parent}/`, pathNot: `^${parent}/(${[folder, ...rows.slice(0, i).flat()].join('|')})/` },
+    })),
+  );
+  const unlisted = { path: `^${parent}/[^/]+/`, pathNot: `^${parent}/(${rows.flat().join('|')}|testing)/` };
+  return [...rules, { name: 'folder-has-no-place-in-the-order', severity: 'error', from: unlisted, to: {} }];
+}
 
 module.exports = {
   forbidden: [
-    ...engineRules,
-    ...layerRules,
-    {
-      name: 'engine-folder-unknown',
-      comment: 'Every folder of the engine has its place in the order of imports.',
-      severity: 'error',
-      from: { path: '^src/engine/[^/]+/', pathNot: `^src/engine/(${Object.keys(ENGINE).join('|')})/` },
-      to: {},
-    },
+    ...orderRules('src', LAYERS),
+    ...orderRules('src/engine', ENGINE),
     {
       name: 'engine-is-pure',
       comment: 'The engine imports no npm package and nothing of Node.',
@@ -69,32 +65,32 @@ module.exports = {
       to: { dependencyTypes: ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-no-pkg', 'npm-unknown', 'core'] },
     },
     {
-      name: 'ui-knows-engine-and-host-by-type-only',
+      name: 'ui-imports-engine-and-runtime-as-types',
       severity: 'error',
       from: { path: '^src/ui/', pathNot: TEST },
-      to: { path: '^src/(engine|host)/', dependencyTypesNot: ['type-only'] },
+      to: { path: '^src/(engine|runtime)/', pathNot: '^src/engine/metadata/hosts', dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'react-in-ui-only',
       severity: 'error',
-      from: { path: '^src/(engine|projection|host|playground|cli)/' },
+      from: { path: '^src/[^/]+/', pathNot: ['^src/ui/', TEST] },
       to: { path: 'node_modules/(react|react-dom|@xstate/react|d3-[a-z]+)/' },
     },
     {
       name: 'page-without-node',
       comment: 'What runs in the page imports nothing of Node.',
       severity: 'error',
-      from: { path: '^src/(projection|host|playground|ui)/', pathNot: TEST },
+      from: { path: IN_PAGE, pathNot: [TEST, ...NODE_ONLY] },
       to: { dependencyTypes: ['core'] },
     },
     {
       name: 'testing-for-tests',
       severity: 'error',
-      from: { path: '^src/', pathNot: [TEST, '^src/testing/', '^src/cli/', '^src/engine/protocol/generate/'] },
+      from: { path: '^src/', pathNot: [TEST, '^src/testing/'] },
       to: { path: '^src/testing/' },
     },
     {
-      name: 'nobody-imports-a-test',
+      name: 'tests-are-not-imported',
       severity: 'error',
       from: {},
       to: { path: '\\.test\\.tsx?$' },
@@ -127,7 +123,7 @@ module.exports = {
     {
       name: 'no-development-packages-in-the-page',
       severity: 'error',
-      from: { path: '^src/(engine|projection|host|playground|ui)/', pathNot: TEST },
+      from: { path: IN_PAGE, pathNot: [TEST, ...NODE_ONLY] },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'], pathNot: 'node_modules/@types/' },
     },
   ],

@@ -45,6 +45,7 @@ export const programs = {
   tsc: 'typescript/bin/tsc',
   vite: 'vite/bin/vite.js',
   vitest: 'vitest/vitest.mjs',
+  knip: 'knip/bin/knip.js',
   oxlint: 'oxlint/bin/oxlint',
   prettier: 'prettier/bin/prettier.cjs',
   playwright: '@playwright/test/cli.js',

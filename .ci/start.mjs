@@ -8,7 +8,8 @@ const USUAL_PORT = 4173;
 
 await must(setup());
 await must(generate());
-await must(runPackage(programs.vite, ['build']));
+console.log('Building the page ...');
+await must(runPackage(programs.vite, ['build', '--logLevel', 'warn']));
 const port = await freePort(USUAL_PORT);
 const url = `http://localhost:${port}/`;
 const server = spawn(

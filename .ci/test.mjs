@@ -1,60 +1,53 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { findBrowser } from './browser.mjs';
-import { freePort } from './ports.mjs';
-import { generate, programs, root, run, runPackage } from './run-step.mjs';
+import { programs, generate, root, run, runPackage } from './run-step.mjs';
 import { setup } from './setup.mjs';
+import { browserTests, unitTests } from './test-suites.mjs';
 
 /**
- * The whole check: packages, generated code, types, lint, format, order of imports, unit tests, build, its size, browser tests. Every test counts,
- * and each other step counts as one. The last line is `N passed, N failed`.
+ * Runs the checks of one tier, or of both: `node .ci/test.mjs quick|long|all`. Every test counts as one result, and so
+ * does every other step. The last line is `N passed, N failed`.
  */
+const selected = process.argv.at(-1);
+if (selected !== 'quick' && selected !== 'long' && selected !== 'all')
+  throw new Error(`Expected quick, long or all, got ${selected}.`);
+/** @type {readonly ('quick' | 'long')[]} */
+const tiers = selected === 'all' ? ['quick', 'long'] : [selected];
+
 const total = { passed: 0, failed: 0, skipped: 0 };
+/** @type {string[]} */
 const failures = [];
-const reports = mkdtempSync(join(tmpdir(), 'highwater-'));
 const startedMs = Date.now();
 
-const prepared = (await step('packages', setup)) && (await step('generated code', generate));
-if (prepared) {
-  await twoAtATime([
-    ['types', (output) => runPackage(programs.tsc, ['-p', 'tsconfig.json'], { output })],
-    ['format', (output) => runPackage(programs.prettier, ['--check', '--log-level', 'warn', '.'], { output })],
-    ['lint', (output) => runPackage(programs.oxlint, ['--type-aware', '--deny-warnings'], { output })],
-    ['imports', (output) => run(process.execPath, [join(root, '.ci/check-imports.mjs')], { output })],
-    ['types of the engine alone', (output) => runPackage(programs.tsc, ['-p', 'src/engine/tsconfig.json'], { output })],
-  ]);
-  await tests('unit tests', unitTests);
-  if (await step('build', () => runPackage(programs.vite, ['build']))) {
-    await step('size of the first scripts', () => run(process.execPath, [join(root, '.ci/check-size.mjs')]));
-    await tests('browser tests', browserTests);
+if ((await step('packages', setup)) && (await step('generated code', generate))) {
+  const isBuilt = await step('build', () => runPackage(programs.vite, ['build', '--logLevel', 'warn']));
+  for (const tier of tiers) {
+    if (tier === 'quick') await staticChecks();
+    const unit = await suite(`unit tests (${tier})`, () => unitTests(tier));
+    const browser = isBuilt ? await suite(`browser tests (${tier})`, () => browserTests(tier)) : [];
+    printSlowest(tier, [...unit, ...browser]);
   }
 }
-rmSync(reports, { recursive: true, force: true });
 for (const failure of failures) console.log(`FAILED ${failure}`);
 if (total.skipped > 0) console.log(`${total.skipped} skipped`);
-console.log(`${Math.round((Date.now() - startedMs) / 1000)} s`);
 console.log(`${total.passed} passed, ${total.failed} failed`);
 process.exitCode = total.failed === 0 && total.passed > 0 ? 0 : 1;
 
-/**
- * @param {string} name
- * @param {() => Promise<number>} work
- */
-async function step(name, work) {
-  console.log(`\n== ${name}`);
-  const passed = (await work()) === 0;
-  count(name, { passed: passed ? 1 : 0, failed: passed ? 0 : 1, skipped: 0 });
-  return passed;
-}
-
-/**
- * Steps that only read, and mostly keep one core busy; the longest first. What each printed is shown in one piece when it has ended.
- * @param {[name: string, work: (output: Buffer[]) => Promise<number>][]} waiting
- */
-async function twoAtATime(waiting) {
-  const takeTurns = async () => {
-    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+/** Runs the checks two at a time, the longest first. The output of each is printed in one piece when it ends. */
+async function staticChecks() {
+  /** @type {[name: string, work: (output: Buffer[]) => Promise<number>][]} */
+  const queue = [
+    ['types', (output) => runPackage(programs.tsc, ['-p', 'tsconfig.json'], { output })],
+    [
+      'format',
+      (output) => runPackage(programs.prettier, ['--check', '--cache', '--log-level', 'warn', '.'], { output }),
+    ],
+    ['lint', (output) => runPackage(programs.oxlint, ['--type-aware', '--deny-warnings'], { output })],
+    ['imports', (output) => run(process.execPath, [`${root}/.ci/check-imports.mjs`], { output })],
+    ['engine types', (output) => runPackage(programs.tsc, ['-p', 'src/engine/tsconfig.json'], { output })],
+    ['unused code', (output) => runPackage(programs.knip, ['--no-gitignore', '--no-progress'], { output })],
+    ['size of the first scripts', (output) => run(process.execPath, [`${root}/.ci/check-size.mjs`], { output })],
+  ];
+  const runQueue = async () => {
+    for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const [name, work] = next;
       /** @type {Buffer[]} */
       const output = [];
@@ -65,19 +58,33 @@ async function twoAtATime(waiting) {
       });
     }
   };
-  await Promise.all([takeTurns(), takeTurns()]);
+  await Promise.all([runQueue(), runQueue()]);
 }
 
 /**
- * Many tests at once. A run that ends badly without a failed test (a file that does not load, nothing found) is one failure.
+ * Runs a step that counts as one result, and returns whether it passed.
  * @param {string} name
- * @param {() => Promise<{ status: number, passed: number, failed: number, skipped: number }>} work
+ * @param {() => Promise<number>} work
  */
-async function tests(name, work) {
-  console.log(`\n== ${name}`);
-  const { status, passed, failed, skipped } = await work();
-  const bad = failed === 0 && (status !== 0 || passed === 0);
-  count(name, { passed, failed: bad ? 1 : failed, skipped });
+async function step(name, work) {
+  printHeading(name);
+  const passed = (await work()) === 0;
+  count(name, { passed: passed ? 1 : 0, failed: passed ? 0 : 1, skipped: 0 });
+  return passed;
+}
+
+/**
+ * Runs a test suite and returns the time of each file. A run that fails without a failed test, or that finds no test,
+ * counts as one failure.
+ * @param {string} name
+ * @param {() => Promise<import('./test-suites.mjs').SuiteResult>} work
+ */
+async function suite(name, work) {
+  printHeading(name);
+  const { status, passed, failed, skipped, files } = await work();
+  const isBroken = failed === 0 && (status !== 0 || passed === 0);
+  count(name, { passed, failed: isBroken ? 1 : failed, skipped });
+  return files;
 }
 
 /**
@@ -91,49 +98,17 @@ function count(name, counts) {
   if (counts.failed > 0) failures.push(`${name} (${counts.failed})`);
 }
 
-/** On every core: left to itself the runner keeps one free, which is half of a small machine. */
-async function unitTests() {
-  const file = join(reports, 'unit.json');
-  const status = await runPackage(programs.vitest, [
-    'run',
-    '--maxWorkers=100%',
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile.json=${file}`,
-  ]);
-  const report = readReport(file);
-  return {
-    status,
-    passed: report?.numPassedTests ?? 0,
-    failed: report?.numFailedTests ?? 0,
-    skipped: (report?.numPendingTests ?? 0) + (report?.numTodoTests ?? 0),
-  };
+/**
+ * @param {string} tier
+ * @param {import('./test-suites.mjs').SuiteResult['files']} files
+ */
+function printSlowest(tier, files) {
+  printHeading(`the ten slowest files (${tier})`);
+  for (const { name, ms } of files.toSorted((a, b) => b.ms - a.ms).slice(0, 10))
+    console.log(`${(ms / 1000).toFixed(1).padStart(7)} s  ${name}`);
 }
 
-async function browserTests() {
-  const browser = await findBrowser();
-  if (browser === null) return { status: 1, passed: 0, failed: 1, skipped: 0 };
-  const file = join(reports, 'browser.json');
-  const env = {
-    HIGHWATER_BROWSER: browser,
-    HIGHWATER_PORT: String(await freePort()),
-    PLAYWRIGHT_JSON_OUTPUT_FILE: file,
-  };
-  const status = await runPackage(programs.playwright, ['test', '--reporter=list,json'], { env });
-  const stats = readReport(file)?.stats;
-  return {
-    status,
-    passed: (stats?.expected ?? 0) + (stats?.flaky ?? 0),
-    failed: stats?.unexpected ?? 0,
-    skipped: stats?.skipped ?? 0,
-  };
-}
-
-/** @param {string} file */
-function readReport(file) {
-  try {
-    return JSON.parse(readFileSync(file, 'utf8'));
-  } catch {
-    return null;
-  }
+/** @param {string} name */
+function printHeading(name) {
+  console.log(`\n== ${name} [${Math.round((Date.now() - startedMs) / 1000)} s]`);
 }

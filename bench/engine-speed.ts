@@ -1,6 +1,6 @@
 import { newPlayer, playUntil, type Player, type PlayerOptions } from '../src/runtime/in-process/player.ts';
 import { diffViews } from '../src/projection/diff-view.ts';
-import { projectView } from '../src/projection/project.ts';
+import { projectView } from '../src/projection/cluster/project.ts';
 import { EMPTY_VIEW } from '../src/projection/view.ts';
 import { newBareHeap, turnHeap } from './bare-heap.ts';
 import { benchScenario } from './bench-scenario.ts';

@@ -3,7 +3,7 @@ import type { Language } from '../projection/narration/sentence.ts';
 import { checkLesson, seedsOf } from '../lessons/check-lesson.ts';
 import { claimsOfLesson } from '../lessons/claims-of-lesson.ts';
 import { ALL_LESSONS, COURSE, INCIDENTS, lessonOf } from '../lessons/course/course.ts';
-import type { Lesson } from '../lessons/lesson.ts';
+import type { Lesson } from '../lessons/format/lesson.ts';
 import { parseLessonText } from '../lessons/parse-lesson.ts';
 import type { LessonsArguments } from './arguments.ts';
 import { printable, UsageProblem, type ExitStatus, type Io } from '../kafka-tools/output.ts';
@@ -12,8 +12,9 @@ import { printable, UsageProblem, type ExitStatus, type Io } from '../kafka-tool
 export function runLessons(given: LessonsArguments, io: Io): ExitStatus {
   if (given.what === 'check') return checkLessons(given, io);
   if (given.lessons.length > 0 || given.what === 'claims') {
-    for (const lesson of lessonsOf(given, io) ?? []) tellClaims(lesson, given.language, io);
-    return 0;
+    const lessons = lessonsOf(given, io);
+    for (const lesson of lessons ?? []) tellClaims(lesson, given.language, io);
+    return lessons === null ? 1 : 0;
   }
   for (const { title, lessons } of [...COURSE, INCIDENTS]) {
     io.out(title[given.language]);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { checkLesson } from './check-lesson.ts';
 import { rollingUpgrade } from './course/at-work/rolling-upgrade.ts';
 import { highWatermark } from './course/commits/high-watermark.ts';
-import type { Lesson } from './lesson.ts';
+import type { Lesson } from './format/lesson.ts';
 import { OUTAGES } from './outages.ts';
 
 const SEED = 1;

@@ -1,7 +1,7 @@
 import type { InstantUs } from '../engine/kernel/units.ts';
 import type { View } from '../projection/view.ts';
 import { isAllReached, noneReached, reachedAfter, type Reached } from './goals.ts';
-import type { Lesson } from './lesson.ts';
+import type { Lesson } from './format/lesson.ts';
 import { openedUsOf } from './lesson-run.ts';
 import { isWonBy, OUTAGES } from './outages.ts';
 import { LessonPlayer } from './play-lesson.ts';

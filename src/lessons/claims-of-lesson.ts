@@ -1,4 +1,4 @@
-import type { Lesson, Words } from './lesson.ts';
+import type { Lesson, Words } from './format/lesson.ts';
 import { expressionsIn } from '../runtime/expressions/words.ts';
 import { textsOf } from './texts.ts';
 

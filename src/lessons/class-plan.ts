@@ -1,4 +1,4 @@
-import type { Words } from './lesson.ts';
+import type { Words } from './format/lesson.ts';
 
 /** One lesson in a class: how long it takes there, and what the teacher does with it. */
 export interface ClassStep {

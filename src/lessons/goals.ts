@@ -1,5 +1,5 @@
 import type { InstantUs } from '../engine/kernel/units.ts';
-import type { Task } from './lesson.ts';
+import type { Task } from './format/lesson.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 
 /** When each goal was reached; null: not yet. */

@@ -1,7 +1,7 @@
 import { packJson, unpackJson } from '../scenario/links/packed-link.ts';
 import { LinkProblem } from '../scenario/links/shared-run.ts';
 import { lessonOf } from './course/course.ts';
-import type { Lesson } from './lesson.ts';
+import type { Lesson } from './format/lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 
 /** `open-page.tsx` looks for it too, to know that this script is needed. */

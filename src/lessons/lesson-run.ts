@@ -1,7 +1,7 @@
 import type { Scenario } from '../engine/world/scenario.ts';
 import { ENGINE_VERSION } from '../scenario/engine-version.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
-import type { Lesson } from './lesson.ts';
+import type { Lesson } from './format/lesson.ts';
 
 /** How long a lesson may be played on for. */
 const AFTERWARDS_MS = 600_000;

@@ -2,7 +2,7 @@ import type { InstantUs } from '../engine/kernel/units.ts';
 import type { Command } from '../engine/world/command.ts';
 import type { Readings } from '../runtime/expressions/readings.ts';
 import { isAllReached, noneReached, reachedAfter, type Reached } from './goals.ts';
-import type { Lesson } from './lesson.ts';
+import type { Lesson } from './format/lesson.ts';
 import { openedUsOf } from './lesson-run.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 import { neededForSolution, nextMove, NOTHING_GIVEN, type Progress } from './solution.ts';

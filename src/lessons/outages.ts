@@ -1,6 +1,6 @@
 import type { Command } from '../engine/world/command.ts';
 import { isAllReached, noneReached, reachedAfter } from './goals.ts';
-import type { Task } from './lesson.ts';
+import type { Task } from './format/lesson.ts';
 import type { LessonPlayer } from './play-lesson.ts';
 
 /** What somebody tries who has not understood a lesson: all goes down, and comes back. */

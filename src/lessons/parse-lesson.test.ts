@@ -4,9 +4,10 @@ import { expect, test } from 'vitest';
 import { highWatermark } from './course/commits/high-watermark.ts';
 import { ALL_LESSONS } from './course/course.ts';
 import { decodeLessonLink, encodeLessonLink } from './lesson-link.ts';
-import { lessonSchema, parseLesson } from './parse-lesson.ts';
+import { parseLesson } from './parse-lesson.ts';
+import { lessonSchema } from './lesson-schema.ts';
 
-const fitsSchema = new Ajv().compile(lessonSchema());
+const fitsSchema = new Ajv().compile({ ...lessonSchema() } as object);
 
 test('the schema that is served is the parser’s; `npm run lessons` writes it', () => {
   expect(JSON.parse(readFileSync(new URL('../../public/lesson.schema.json', import.meta.url), 'utf8'))).toEqual(

@@ -4,7 +4,6 @@ import { commandParser, instantMs } from '../scenario/format/parse-command.ts';
 import { clusterParser, MOST_COMMANDS, MOST_SCENARIO_CHARS, timedCommand } from '../scenario/format/parse-scenario.ts';
 import {
   demanding,
-  described,
   fieldPath,
   flag,
   integer,
@@ -13,18 +12,27 @@ import {
   object,
   oneOf,
   optional,
-  refuse,
-  schemaOf,
   real,
   text,
-  type JsonSchema,
   type Optional,
   type Parser,
+  parseWith,
 } from '../scenario/format/schema.ts';
 import { LINK_LIMITS } from '../scenario/links/shared-run.ts';
 import { lookParser } from '../scenario/links/look-parser.ts';
 import type { LessonProblem } from './check-lesson.ts';
-import type { Anchor, Answer, Goal, Lesson, LessonRun, Move, Prediction, Statement, Task, Words } from './lesson.ts';
+import type {
+  Anchor,
+  Answer,
+  Goal,
+  Lesson,
+  LessonRun,
+  Move,
+  Prediction,
+  Statement,
+  Task,
+  Words,
+} from './format/lesson.ts';
 import { parseExpression } from '../runtime/expressions/expression.ts';
 import { patternIn } from '../runtime/expressions/pattern.ts';
 import { textProblem } from '../runtime/expressions/words.ts';
@@ -69,31 +77,23 @@ const run: Parser<LessonRun> = object({
   openMs: real({ least: 0, most: LINK_LIMITS.momentUs / 1000 }),
   speed: optional<Speed>(oneOf(...SPEEDS)),
 });
-const prediction: Parser<Prediction> = object({ question: words, answers: atLeast(2, list(answer, 5)) });
-const twoHints: Parser<readonly [Words, Words]> = described(
-  { ...schemaOf(list(words, 2)), minItems: 2 },
-  (value, path) => {
-    const parsed = list(words, 2)(value, path);
-    if (!parsed.ok) return parsed;
-    const [first, second] = parsed.value;
-    return first === undefined || second === undefined
-      ? refuse(path, 'has fewer than two; the third hint is the next move of the solution')
-      : { ok: true, value: [first, second] };
-  },
-);
+const prediction: Parser<Prediction> = object({ question: words, answers: list(answer, 5, 2) });
+/** The third hint is the next move of the solution, so a lesson provides exactly two. */
+const twoHints = list(words, 2, 2) as Parser<readonly [Words, Words]>;
+
 const task: Parser<Task> = object({
   ...inBoth,
-  goals: atLeast(1, list(goal, 4)),
+  goals: list(goal, 4, 1),
   inOrder: optional(flag),
   hints: twoHints,
 });
 const anchor: Parser<Anchor> = object({
   real: text({ least: 1, most: 60 }),
-  here: atLeast(1, list(event, 5)),
+  here: list(event, 5, 1),
   sinceMs: optional(instantMs),
 });
 
-const FIELDS: {
+export const LESSON_FIELDS: {
   readonly [Name in keyof Lesson]-?: Parser<NonNullable<Lesson[Name]>> | Optional<NonNullable<Lesson[Name]>>;
 } = {
   format: oneOf(1),
@@ -106,11 +106,11 @@ const FIELDS: {
   question: plainWords,
   run,
   look: optional(lookParser),
-  situation: atLeast(1, list(statement, 5)),
+  situation: list(statement, 5, 1),
   prediction,
   task,
   solution: list(move, 50),
-  explanation: atLeast(1, list(statement, 8)),
+  explanation: list(statement, 8, 1),
   remember: plainWords,
   simplified: optional(plainWords),
   documentation: list(text({ least: 1, most: 200 }), 20),
@@ -119,21 +119,6 @@ const FIELDS: {
   alsoRecorded: optional(object({ title: plainWords, recorded: oneOf(...RECORDED_NAMES), anchor })),
 };
 
-/** The format as JSON Schema, for a teacher's editor (R12). Expressions, and what one field demands of another, are the parser's alone. */
-export function lessonSchema(): JsonSchema {
-  const command = schemaOf(commandParser);
-  const whole = schemaOf(object({ $schema: optional(text({ most: MOST_CHARS })), ...FIELDS }));
-  const referring = JSON.parse(
-    JSON.stringify(whole, (_, part: unknown) => (part === command ? { $ref: '#/definitions/command' } : part)),
-  ) as JsonSchema;
-  return {
-    $schema: 'http://json-schema.org/draft-07/schema#',
-    title: 'A Highwater lesson',
-    ...referring,
-    definitions: { command },
-  };
-}
-
 export type ParsedLesson =
   { readonly ok: true; readonly lesson: Lesson } | { readonly ok: false; readonly problems: readonly LessonProblem[] };
 
@@ -141,16 +126,16 @@ export type ParsedLesson =
 export function parseLesson(value: unknown): ParsedLesson {
   if (!isObject(value)) return { ok: false, problems: [{ place: '', reason: 'a lesson is an object' }] };
   const problems: LessonProblem[] = Object.keys(value)
-    .filter((name) => name !== '$schema' && !Object.hasOwn(FIELDS, name))
+    .filter((name) => name !== '$schema' && !Object.hasOwn(LESSON_FIELDS, name))
     .map((name) => ({ place: fieldPath('', name), reason: 'is no field of a lesson' }));
   const entries: [string, unknown][] = [];
-  for (const [name, field] of Object.entries(FIELDS) as [string, Parser<unknown> | Optional<unknown>][]) {
-    const isOptional = 'optional' in field;
+  for (const [name, field] of Object.entries(LESSON_FIELDS) as [string, Parser<unknown>][]) {
+    const isOptional = field.type === 'exact_optional';
     if (!Object.hasOwn(value, name)) {
       if (!isOptional) problems.push({ place: name, reason: 'is missing' });
       continue;
     }
-    const parsed = (isOptional ? field.optional : field)(value[name], name);
+    const parsed = parseWith(field, value[name], name);
     if (parsed.ok) entries.push([name, parsed.value]);
     else problems.push({ place: parsed.path, reason: parsed.reason });
   }
@@ -175,13 +160,6 @@ export function parseLessonText(source: string): ParsedLesson {
       ],
     };
   return parseLesson(JSON.parse(source));
-}
-
-function atLeast<T>(count: number, parser: Parser<readonly T[]>): Parser<readonly T[]> {
-  const enough = demanding(parser, (items) =>
-    items.length >= count ? null : { path: '', reason: `has ${items.length} items, at least ${count} are needed` },
-  );
-  return described({ ...schemaOf(parser), minItems: count }, enough);
 }
 
 function problemAt(reason: string | null): { readonly path: string; readonly reason: string } | null {

@@ -1,5 +1,5 @@
 import { COURSE } from './course/course.ts';
-import type { Lesson } from './lesson.ts';
+import type { Lesson } from './format/lesson.ts';
 
 const IN_ORDER = COURSE.flatMap(({ lessons }) => lessons);
 

@@ -9,7 +9,7 @@ import { SAMPLE_US } from '../projection/metrics/recorder.ts';
 import type { View } from '../projection/view.ts';
 import { RecordedRun } from '../runtime/history/recorded-run.ts';
 import { ShownLine } from '../runtime/history/shown-line.ts';
-import type { Lesson } from './lesson.ts';
+import type { Lesson } from './format/lesson.ts';
 import { openedUsOf, scenarioOf } from './lesson-run.ts';
 import { RunReader } from '../runtime/expressions/run-reader.ts';
 import type { Value } from '../runtime/expressions/value.ts';

@@ -1,6 +1,6 @@
 import type { InstantUs } from '../engine/kernel/units.ts';
 import type { Command } from '../engine/world/command.ts';
-import type { Lesson, Move } from './lesson.ts';
+import type { Lesson, Move } from './format/lesson.ts';
 import { expressionsIn, fillIn } from '../runtime/expressions/words.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 

@@ -1,4 +1,4 @@
-import type { Lesson } from './lesson.ts';
+import type { Lesson } from './format/lesson.ts';
 import { textsOf, type LessonText } from './texts.ts';
 
 /** One thing at a time, as a teacher steps through it with the arrow keys. */

@@ -1,5 +1,5 @@
 import type { Language } from '../projection/narration/sentence.ts';
-import type { Lesson, Statement, Words } from './lesson.ts';
+import type { Lesson, Statement, Words } from './format/lesson.ts';
 import { expressionsIn, fillIn } from '../runtime/expressions/words.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 

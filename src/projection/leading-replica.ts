@@ -1,4 +1,4 @@
-import type { ConsumerView } from './clients/machines-view.ts';
+import type { ConsumerView } from './machines-view.ts';
 import { partitionsByKey, replicaOn } from './look-up.ts';
 import type { BrokerOutline, BrokerView, PartitionKey, PartitionView, ReplicaView, View } from './view.ts';
 

@@ -3,7 +3,7 @@ import { newPlayer, playUntil, type Player } from '../runtime/in-process/player.
 import { killTheLeader } from '../scenario/built-in/kill-the-leader.ts';
 import { applyDelta } from './apply-delta.ts';
 import { diffViews } from './diff-view.ts';
-import { projectView } from './project.ts';
+import { projectView } from './cluster/project.ts';
 import { divergence } from './replica-rows.ts';
 import { remember } from './remember.ts';
 import { EMPTY_VIEW, type ReplicaView, type View } from './view.ts';

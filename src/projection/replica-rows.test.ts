@@ -3,7 +3,7 @@ import { emptyTree, listPaths } from '../engine/kernel/files.ts';
 import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
 import { oneDiskOfTwo } from '../scenario/built-in/one-disk-of-two.ts';
 import { firstLook } from '../scenario/built-in/first-look.ts';
-import { projectView } from './project.ts';
+import { projectView } from './cluster/project.ts';
 
 const KILLED_MS = 30_000;
 

@@ -9,7 +9,7 @@ import { fixtureView } from '../testing/fixtures/fixture-view.ts';
 import { askedRun } from '../testing/asked-run.ts';
 import { applyDelta } from './apply-delta.ts';
 import { diffViews } from './diff-view.ts';
-import { projectView } from './project.ts';
+import { projectView } from './cluster/project.ts';
 import { standingOf } from './standing.ts';
 import { EMPTY_VIEW, type PartitionView, type ProcessView, type View } from './view.ts';
 

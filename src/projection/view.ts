@@ -5,8 +5,8 @@ import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset, Zxid } from '.
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import type { DiskCounters, MachineTrace } from '../engine/machine/contract.ts';
 import type { ProcessTrace } from '../engine/machine/process-kinds.ts';
-import type { ConsumerView, ProducerView } from './clients/machines-view.ts';
-import type { GroupView } from './groups/groups-view.ts';
+import type { ConsumerView, ProducerView } from './machines-view.ts';
+import type { GroupView } from './groups-view.ts';
 import type { Patch } from './patch.ts';
 import type { ClusterImage, TopicImage, DeletionImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
 import type { Servers } from '../engine/metadata/hosts.ts';

@@ -1,12 +1,13 @@
 import { isCut } from '../engine/world/commands.ts';
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
-import type { Command, ConsumerSpec, ProducerSpec } from '../engine/world/command.ts';
+import type { Command } from '../engine/world/command.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { groupOf } from './members.ts';
 import { FLEETING, LASTING, type Dice } from './operator.ts';
 import { PAYER } from './producers.ts';
 import { rolesOf } from '../engine/machine/runner.ts';
+import type { ConsumerSpec, ProducerSpec } from '../engine/world/command-fields.ts';
 
 /** Trouble by chance: a small cluster, and what happens to it, both functions of the seed. */
 export const TROUBLE_STARTS_MS = 22_000;

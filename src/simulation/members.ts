@@ -1,10 +1,11 @@
 import { mapValues } from '../engine/kernel/persistent-map.ts';
 import { isCut } from '../engine/world/commands.ts';
-import type { Command, ConsumerSpec } from '../engine/world/command.ts';
+import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { LASTING, type Dice } from './operator.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
+import type { ConsumerSpec } from '../engine/world/command-fields.ts';
 
 /** A consumer group in the midst of trouble: who is in it, and what happens to its members. All functions of the seed. */
 export const GROUP = 'billing';

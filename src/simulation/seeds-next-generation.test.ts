@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { playSeed } from './play-seed.ts';
+import { sampleOfTier } from '../testing/tiers.ts';
 
-test.each([1, 2, 3, 4, 6, 7])(
+test.each(sampleOfTier([1, 2, 3, 4, 6, 7], 2))(
   'seed %i with a group whose coordinator assigns: trouble heals, and reading goes on',
   (seed) => {
     let reconciled = 0;

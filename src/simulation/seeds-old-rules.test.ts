@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import { playSeed } from './play-seed.ts';
+import { sampleOfTier } from '../testing/tiers.ts';
 
 const BEFORE_KIP_497: FeatureSwitches = { isrWriter: 'leader', truncation: 'commonEpoch', holdsBelowMinIsr: false };
 const BEFORE_KIP_320: FeatureSwitches = { ...BEFORE_KIP_497, fencesLeaderEpochs: false, fencesBrokerEpochs: false };
@@ -14,6 +15,9 @@ const RULES: readonly (readonly [string, FeatureSwitches])[] = [
 /** By the older rules logs may part and acknowledged records be lost: that is their lesson, and the checker explains it. */
 const TAUGHT = /differ after healing|lacks the acknowledged record|hold other newest records/;
 
-test.each(RULES)('by the rules of %s trouble heals, and whatever breaks is explained', (_, features) => {
-  expect(playSeed(8, { features }).problems.filter((problem) => !TAUGHT.test(problem))).toEqual([]);
-});
+test.each(sampleOfTier(RULES, 2))(
+  'by the rules of %s trouble heals, and whatever breaks is explained',
+  (_, features) => {
+    expect(playSeed(8, { features }).problems.filter((problem) => !TAUGHT.test(problem))).toEqual([]);
+  },
+);

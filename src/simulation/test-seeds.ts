@@ -7,18 +7,7 @@ import { STORIES } from './regression-seeds.ts';
 /** The tests of some seeds. They are in several files because a file is played by one thread. */
 export function demandSeeds(from: number, to: number): void {
   const reports: SeedReport[] = [];
-  test.each(Array.from({ length: to - from + 1 }, (_, i) => from + i))(
-    'seed %i: trouble heals, and nothing that was promised is lost without a named fault',
-    (seed) => {
-      const lastOfKind = new Map<string, TraceRecord>();
-      const report = playSeed(seed, { onTrace: (record) => lastOfKind.set(record.event.type, record) });
-      reports.push(report);
-      expect(complaintOf(report)).toBe('');
-      // The history packs records as JSON, and a trace is saved so.
-      const records = [...lastOfKind.values()];
-      expect(JSON.parse(JSON.stringify(records))).toEqual(records);
-    },
-  );
+  testEachSeed(seedRange(from, to), (report) => reports.push(report));
 
   test(`seeds ${from} to ${to} make every kind of trouble, and at most one in ten ends in what Kafka cannot heal`, () => {
     const kinds = new Set(reports.flatMap((report) => report.commands.map((command) => command.type)));
@@ -56,11 +45,6 @@ export function demandSeeds(from: number, to: number): void {
   });
 }
 
-/** One seed beyond those that are always played, for its story. */
-export function demandSeed(seed: number): void {
-  test(`seed ${seed}: ${STORIES[seed]}`, () => expect(complaintOf(playSeed(seed))).toBe(''));
-}
-
 /** Nothing when all is well; else what is wrong, how to play it again, and the last lines of the trace. */
 export function complaintOf(report: SeedReport): string {
   if (report.problems.length === 0) return '';
@@ -71,4 +55,21 @@ export function complaintOf(report: SeedReport): string {
     `play it again: npm run -s highwater -- seed ${report.seed}`,
     ...report.lastLines,
   ].join('\n');
+}
+
+export function seedRange(from: number, to: number): readonly number[] {
+  return Array.from({ length: to - from + 1 }, (_, i) => from + i);
+}
+
+/** Defines one test for each seed, and passes each report to `onReport`. */
+export function testEachSeed(seeds: readonly number[], onReport: (report: SeedReport) => void): void {
+  test.each(seeds)('seed %i: trouble heals, and nothing that was promised is lost without a named fault', (seed) => {
+    const lastOfKind = new Map<string, TraceRecord>();
+    const report = playSeed(seed, { onTrace: (record) => lastOfKind.set(record.event.type, record) });
+    onReport(report);
+    expect(complaintOf(report)).toBe('');
+    // The history packs records as JSON, and a trace is saved so.
+    const records = [...lastOfKind.values()];
+    expect(JSON.parse(JSON.stringify(records))).toEqual(records);
+  });
 }

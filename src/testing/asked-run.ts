@@ -7,7 +7,7 @@ import { keepIfDue } from '../runtime/history/moments.ts';
 import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
 import { withTold } from '../projection/narration/told-events.ts';
 import { newToldOnce } from '../projection/narration/told-once.ts';
-import { projectView } from '../projection/project.ts';
+import { projectView } from '../projection/cluster/project.ts';
 import type { EventView, View } from '../projection/view.ts';
 import { explain } from '../projection/why/explain.ts';
 import { newInquiry } from '../projection/why/inquiry.ts';

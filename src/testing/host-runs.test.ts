@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { differenceOfHosts, HOST_SEEDS, hostRunOf, playHostRun, type HostReport } from './host-runs.ts';
+import { sampleOfTier } from './tiers.ts';
 
 const runs = HOST_SEEDS.map(hostRunOf);
 
@@ -26,7 +27,7 @@ describe('one scenario, one trace hash', () => {
       ).toBeGreaterThan(0);
   });
 
-  for (const run of runs) {
+  for (const run of sampleOfTier(runs, 5)) {
     test(`seed ${run.seed}: windows cut anywhere, gone on from a checkpoint, or one event at a time: equal hashes and equal states`, () => {
       const reference = playHostRun(run, { digests: true });
       expect(reference.taken).toBe(run.commands.length);

@@ -10,20 +10,40 @@ const ISOLATED = [
   'src/**/*.test.tsx',
 ];
 
-/** Those that play hours of virtual time, and the modules through which they do. */
-const LONG = ['src/simulation/seeds-*.test.ts', 'src/testing/host-runs.test.ts', 'src/lessons/course/*/*.test.ts'];
+/** The suites whose cases are split into tiers. The `.long.` files belong to the long tier alone. */
+const TIERED = ['src/simulation/seeds-*.test.ts', 'src/testing/host-runs.test.ts', 'src/lessons/course/*/*.test.ts'];
+
+/** The suites that simulate hours of virtual time. They run against a bundle of `PLAYERS`. */
+const SIMULATIONS = [...TIERED, 'src/simulation/regression-seeds.test.ts'];
+
 const PLAYERS = /\/(play-seed|check-lesson|host-runs)\.ts$/;
 
-/** The unit tests, by how they are run. Loading the engine takes longer than most of them do, so they share it where they can. A project does not inherit `--mode`. */
+/**
+ * Groups the unit tests by how they run. Loading the engine takes longer than most tests do, so files share a module
+ * cache where they can. A project does not inherit `--mode`.
+ */
 export function testProjects(mode: string): TestProjectConfiguration[] {
+  const tier = process.env['HIGHWATER_TIER'];
+  const simulations: TestProjectConfiguration = {
+    extends: true,
+    mode,
+    test: {
+      name: 'simulations',
+      include: tier === 'long' ? TIERED : SIMULATIONS,
+      exclude: tier === 'quick' ? ['**/*.long.test.ts'] : [],
+      isolate: false,
+    },
+    plugins: [bundled(PLAYERS)],
+  };
+  if (tier === 'long') return [simulations];
   return [
     {
       extends: true,
       mode,
-      test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: [...ISOLATED, ...LONG], isolate: false },
+      test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: [...ISOLATED, ...SIMULATIONS], isolate: false },
     },
     { extends: true, mode, test: { name: 'isolated', include: ISOLATED } },
-    { extends: true, mode, test: { name: 'long', include: LONG, isolate: false }, plugins: [bundled(PLAYERS)] },
+    simulations,
   ];
 }
 

@@ -1,5 +1,5 @@
 import type { Playground } from '../playground.ts';
-import { isObject } from '../../scenario/format/schema.ts';
+import { isObject, parseWith } from '../../scenario/format/schema.ts';
 import { embedCommandParser, type FromEmbedded, type ToEmbedded } from './embed-messages.ts';
 
 const LEAST_MS_BETWEEN_STATES = 250;
@@ -57,7 +57,7 @@ export function serveEmbedding(playground: Playground, window: EmbeddedWindow, o
     const data: unknown = event.data;
     // Other programs speak by such messages, too.
     if (!isObject(data) || !('highwater' in data)) return;
-    const parsed = embedCommandParser(data, '');
+    const parsed = parseWith(embedCommandParser, data);
     if (parsed.ok) obey(parsed.value);
     else tell({ highwater: 1, type: 'refused', reason: `${parsed.path} ${parsed.reason}`.trim() });
   });

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Playground } from '../playground.ts';
 import { changeLook, type StageMark } from '../store/playground-store.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
 import { openedUsOf, runOfLesson } from '../../lessons/lesson-run.ts';
 import {
   atPrediction,

@@ -1,5 +1,5 @@
 import { describeGroup } from '../../projection/groups/describe-group.ts';
-import type { GroupMemberView, GroupOffsetView, GroupView } from '../../projection/groups/groups-view.ts';
+import type { GroupMemberView, GroupOffsetView, GroupView } from '../../projection/groups-view.ts';
 import { EMPTY_VIEW, type PartitionView } from '../../projection/view.ts';
 import { runTool } from '../../kafka-tools/commands/run-tool.ts';
 import { BadInput, checkPlace, type Checker } from '../checker.ts';

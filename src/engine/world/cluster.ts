@@ -3,11 +3,12 @@ import type { InstantUs, MachineRank } from '../kernel/units.ts';
 import type { MachineRole, MachineSpec, MachineRoles } from '../machine/contract.ts';
 import type { ProcessSpec } from '../machine/process-kinds.ts';
 import { resolveFeatures, type Features } from '../protocol/features.ts';
-import type { Command, ConsumerSpec, ProducerSpec } from './command.ts';
+import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
 import { timingProfile, type TimingProfile } from './timing-profile.ts';
 import { runnerOf, type World } from './world-state.ts';
 import { zooKeeperHost, brokerHost } from '../metadata/hosts.ts';
+import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 
 /** The machine from which topics are created and described. */
 export const ADMIN_HOST = 'admin';

@@ -1,251 +1,302 @@
-import type { Workload } from '../client/producer/producer-state.ts';
+import { field, type ObjectOf, type Check, type FieldSpecs } from './fields.ts';
+import {
+  MACHINE,
+  TOPIC,
+  ANY_PARTITION,
+  PARTITION,
+  LIMITS,
+  BROKER_ID,
+  PRODUCER_SPEC,
+  CONSUMER_SPEC,
+  PARTITION_COUNT,
+  REPLICATION_FACTOR,
+  ASSIGNMENT,
+  CONFIGS,
+  GROUP,
+  POSITION,
+  REPLICAS,
+  WORKLOAD_CHANGE,
+  CONFIG_CHANGES,
+  TEXT,
+} from './command-fields.ts';
 
-/**
- * One vocabulary for all that comes from outside: a click, a key, a scenario step, a link, a fault generator.
- * Machines are named by host (`b1`, `zk2`, `producer-1`). Times are given by the conductor or scenario, never here.
- */
-export type Command =
-  | SiteCommand
-  | ProcessCommand
-  | DiskCommand
-  | LinkCommand
-  | TopologyCommand
-  | ClientCommand
-  | ConsumerCommand
-  | ProducerCommand;
+const { text, integer, number, boolean, choice, numberOr, list, table, nullable, optional, object } = field;
 
-/**
- * The page was reloaded: every machine loses power at once, keeps exactly what its device held after the given flush (by
- * host; absent: what it holds now), and starts again.
- */
-export type SiteCommand = { readonly type: 'siteReload'; readonly flushSequences: Readonly<Record<string, number>> };
+const machine = MACHINE;
+const client = MACHINE;
+const topic = TOPIC;
+const partition = ANY_PARTITION;
+const flag = optional(boolean());
+const topicPartitions = optional(list(object({ topic, partition: PARTITION }), LIMITS.partitions));
+const configResource = { topic: optional(TOPIC), broker: optional(numberOr(BROKER_ID, 'default')) };
 
-/** On the one main process of a machine, or on its power. */
-export type ProcessCommand =
-  /** SIGTERM: a broker does its controlled shutdown. */
-  | { readonly type: 'stopProcess'; readonly machine: string }
-  /** SIGKILL: sockets are closed by the system, the page cache stays. */
-  | { readonly type: 'killProcess'; readonly machine: string }
-  | { readonly type: 'pauseProcess'; readonly machine: string }
-  | { readonly type: 'resumeProcess'; readonly machine: string }
-  /**
-   * The machine is off at once: peers hear nothing, what was not flushed may be gone. Chance may leave the last page of a file torn;
-   * with `tornPages` write-back was at every dirty file and in the middle of a page.
-   */
-  | { readonly type: 'powerOff'; readonly machine: string; readonly tornPages?: boolean }
-  /** Power on if off, and start the process if it does not run. */
-  | { readonly type: 'start'; readonly machine: string };
+const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
+  (resource.topic === undefined) === (resource.broker === undefined)
+    ? { path: '', reason: 'names whose configs: either a "topic" or a "broker" (its id, or "default" for all)' }
+    : null;
 
-/** On the disk of a machine. */
-export type DiskCommand =
-  /** So much may still be written (absent: nothing); what needs more gets ENOSPC. */
-  | { readonly type: 'fillDisk'; readonly machine: string; readonly freeBytes?: number }
-  | { readonly type: 'freeDisk'; readonly machine: string }
-  /** From now on the device answers with EIO: the one under a log dir (`data1`), or the whole disk. */
-  | { readonly type: 'failDisk'; readonly machine: string; readonly dir?: string }
-  | { readonly type: 'healDisk'; readonly machine: string; readonly dir?: string }
-  /** A bit flips in a page of a file that is on the device: in the byte of that page, or wherever chance has it. */
-  | {
-      readonly type: 'corruptPage';
-      readonly machine: string;
-      readonly path: string;
-      readonly page: number;
-      readonly byte?: number;
-    }
-  /** Everything takes so many times as long; 1 is as before. */
-  | { readonly type: 'slowDisk'; readonly machine: string; readonly factor: number };
+/** What a command acts on. `commands.ts` checks and delivers commands by their target. */
+type Target = 'site' | 'process' | 'disk' | 'link' | 'topology' | 'admin' | 'producer' | 'consumer';
 
-export type LinkCommand =
-  | { readonly type: 'cutLink'; readonly from: string; readonly to: string; readonly oneWay?: boolean }
-  | { readonly type: 'healLink'; readonly from: string; readonly to: string; readonly oneWay?: boolean }
-  /** Replaces latency, jitter, loss or bandwidth of the link in both directions. */
-  | {
-      readonly type: 'slowLink';
-      readonly from: string;
-      readonly to: string;
-      readonly latencyMs: number;
-      readonly jitterMs?: number;
-      readonly lossPercent?: number;
-      readonly bytesPerSecond?: number;
-    };
-
-export type TopologyCommand =
-  | { readonly type: 'addBroker'; readonly brokerId: number; readonly rack?: string }
-  | { readonly type: 'addProducer'; readonly name: string; readonly config: ProducerSpec }
-  | { readonly type: 'addConsumer'; readonly name: string; readonly config: ConsumerSpec }
-  /**
-   * A producer or consumer goes for good: its application closes it (what it holds is sent, its group is told), and then its machine is gone, too. One that cannot
-   * answer is killed. The name is free again afterwards.
-   */
-  | { readonly type: 'removeClient'; readonly client: string };
-
-/** For a client process: the admin client's machine, or the producer that `client` names. */
-export type ClientCommand =
-  | {
-      readonly type: 'createTopic';
-      readonly topic: string;
-      readonly partitionCount?: number;
-      readonly replicationFactor?: number;
-      readonly assignment?: Readonly<Record<string, readonly number[]>>;
-      readonly configs?: Readonly<Record<string, string>>;
-    }
-  | { readonly type: 'createPartitions'; readonly topic: string; readonly totalCount: number }
-  /** IncrementalAlterConfigs of one topic, one broker or (`default`) the whole cluster: what is set, and what goes back to the value below. */
-  | {
-      readonly type: 'alterConfig';
-      readonly topic?: string;
-      readonly broker?: number | 'default';
-      readonly set?: Readonly<Record<string, string>>;
-      readonly remove?: readonly string[];
-      /** Elements of a list, parted by commas. */
-      readonly append?: Readonly<Record<string, string>>;
-      readonly subtract?: Readonly<Record<string, string>>;
-      /** Only asks whether it would be done. */
-      readonly validateOnly?: boolean;
-    }
-  /** What was set for it while the cluster runs; with `all`, everything that it goes by. */
-  | {
-      readonly type: 'describeConfigs';
-      readonly topic?: string;
-      readonly broker?: number | 'default';
-      readonly all?: boolean;
-    }
-  /** Everything below `beforeOffset` goes (-1: all that is committed). */
-  | {
-      readonly type: 'deleteRecords';
-      readonly topic: string;
-      readonly partition: number;
-      readonly beforeOffset: number;
-    }
-  /** Goes when all its replicas can be reached. */
-  | { readonly type: 'deleteTopic'; readonly topic: string }
-  /** Moves the replicas of a partition to these brokers, the first of which is the preferred leader; null takes back the move under way. */
-  | {
-      readonly type: 'alterPartitionReassignments';
-      readonly topic: string;
-      readonly partition: number;
-      readonly replicas: readonly number[] | null;
-    }
-  | { readonly type: 'listPartitionReassignments' }
-  /** Where a group without members reads on in one partition; an offset is kept within the log. */
-  | {
-      readonly type: 'resetOffsets';
-      readonly group: string;
-      readonly topic: string;
-      readonly partition: number;
-      readonly to: number | 'earliest' | 'latest';
-    }
-  | { readonly type: 'listTopics' }
-  /** Where the committed records of a partition end. */
-  | { readonly type: 'listOffsets'; readonly topic: string; readonly partition: number }
-  /** With `report` only partitions of which that is true. */
-  | {
-      readonly type: 'describeTopics';
-      readonly topics: readonly string[];
-      readonly report?: 'underReplicated' | 'unavailable' | 'underMinIsr' | 'atMinIsr';
-    }
-  | {
-      readonly type: 'electLeaders';
-      readonly electionType: 'PREFERRED' | 'UNCLEAN';
-      readonly topic: string;
-      readonly partition: number;
-    }
-  /** One record sent by hand by a producer machine; `partition` null lets the partitioner choose. */
-  | {
-      readonly type: 'produce';
-      readonly client: string;
-      readonly topic: string;
-      readonly partition: number | null;
-      readonly key: string | null;
-      /** Null: a tombstone, which deletes the key where a topic is compacted. */
-      readonly value: string | null;
-      readonly headers?: readonly { readonly key: string; readonly value: string }[];
-    };
-
-/** For the application of the producer that `client` names. */
-export type ProducerCommand =
-  /**
-   * What is given replaces what was, the rest stays. A workload changes at once; a KafkaProducer keeps its configs, so for others the application closes it
-   * and makes a new one. A config that is null goes back to its default.
-   */
-  | {
-      readonly type: 'alterProducer';
-      readonly client: string;
-      readonly workload?: Partial<Workload>;
-      readonly configs?: Readonly<Record<string, string | null>>;
-    }
-  /** With a `transactional.id`. What Kafka refuses at the moment is told, and changes nothing. */
-  | { readonly type: 'beginTransaction'; readonly client: string }
-  | { readonly type: 'commitTransaction'; readonly client: string }
-  | { readonly type: 'abortTransaction'; readonly client: string }
-  /**
-   * Where the group reads on, committed with the transaction or not at all: what was read and what was made of it count together. `consumer` is the member that has read
-   * so far: its groupMetadata() goes along, and the offsets are refused once it is out of its group (KIP-447).
-   */
-  | {
-      readonly type: 'sendOffsetsToTransaction';
-      readonly client: string;
-      readonly group: string;
-      readonly consumer?: string;
-      readonly offsets: readonly { readonly topic: string; readonly partition: number; readonly offset: number }[];
-    };
-
-/** For the application of the consumer that `client` names. */
-export type ConsumerCommand =
-  /** KafkaConsumer.pause and resume, of all partitions or of those named: it stays in its group and its lag grows. */
-  | {
-      readonly type: 'pauseConsumer';
-      readonly client: string;
-      readonly partitions?: readonly { readonly topic: string; readonly partition: number }[];
-    }
-  | {
-      readonly type: 'resumeConsumer';
-      readonly client: string;
-      readonly partitions?: readonly { readonly topic: string; readonly partition: number }[];
-    }
-  /**
-   * What its program goes by from now on: configs by Kafka's names, null as if one had not been given, and what the application does. A KafkaConsumer reads its
-   * configs once, so the process ends in order and starts again.
-   */
-  | {
-      readonly type: 'alterConsumer';
-      readonly client: string;
-      readonly configs?: Readonly<Record<string, string | null>>;
-      readonly processingMs?: number;
-      /** One in so many records fails; 0: none. */
-      readonly failEvery?: number;
-      /** `never`: somebody else does, as a producer with its transaction. */
-      readonly commit?: 'auto' | 'beforeProcessing' | 'afterProcessing' | 'never';
-    }
-  /** Where the next poll() reads on. */
-  | {
-      readonly type: 'seek';
-      readonly client: string;
-      readonly topic: string;
-      readonly partition: number;
-      readonly to: number | 'earliest' | 'latest';
-    };
-
-/** A producer machine. Kafka config names; the rest is what its application does. */
-export interface ProducerSpec extends Workload {
-  readonly configs: Readonly<Record<string, string>>;
+export interface CommandSpec {
+  readonly target: Target;
+  /** The description in the command reference. */
+  readonly summary: string;
+  readonly fields: FieldSpecs;
+  readonly check?: Check<never>;
 }
 
-/** A consumer machine and the program around it. */
-export interface ConsumerSpec {
-  /** Kafka config names; `group.id` comes from `group`. */
-  readonly configs: Readonly<Record<string, string>>;
-  readonly topic: string;
-  /** Topics that it reads besides. */
-  readonly moreTopics?: readonly string[];
-  /** The consumer group it subscribes in; absent: it assigns partitions to itself, and commits nothing. */
-  readonly group?: string;
-  /** Without a group; absent: all partitions of its topics. */
-  readonly partitions?: readonly number[];
-  /** How long the application takes for each record, one after another; absent: no time. */
-  readonly processingMs?: number;
-  /** On average one in so many records fails, by chance, and is read again; absent: none. */
-  readonly failEvery?: number;
-  /** The application commits by itself, before or after it processes what a poll returned; absent: as `enable.auto.commit` says. */
-  readonly commit?: 'beforeProcessing' | 'afterProcessing';
+/**
+ * Every command, declared once. Clicks, the terminal, scenarios, links, lessons and the fault generator all use these.
+ * The `Command` type, validation, the link syntax and the reference in `docs/scenarios.md` are derived from this table.
+ */
+export const COMMANDS = {
+  siteReload: {
+    target: 'site',
+    summary: 'Cuts the power of every machine and starts it again. Each disk keeps what it held after the given flush.',
+    fields: { flushSequences: table(integer(0), 200) },
+  },
+  stopProcess: {
+    target: 'process',
+    summary: 'Sends SIGTERM. A broker performs a controlled shutdown.',
+    fields: { machine },
+  },
+  killProcess: {
+    target: 'process',
+    summary: 'Sends SIGKILL. Sockets close and the page cache survives.',
+    fields: { machine },
+  },
+  pauseProcess: { target: 'process', summary: 'Sends SIGSTOP. Sockets stay open.', fields: { machine } },
+  resumeProcess: { target: 'process', summary: 'Sends SIGCONT.', fields: { machine } },
+  powerOff: {
+    target: 'process',
+    summary: 'Cuts the power. Unflushed data may be lost, and `tornPages` tears a page of every dirty file.',
+    fields: { machine, tornPages: flag },
+  },
+  start: { target: 'process', summary: 'Powers the machine on and starts its process.', fields: { machine } },
+  fillDisk: {
+    target: 'disk',
+    summary: 'Leaves `freeBytes` (default 0) of space. Larger writes fail with ENOSPC.',
+    fields: { machine, freeBytes: optional(integer(0)) },
+  },
+  freeDisk: { target: 'disk', summary: 'Removes the space limit.', fields: { machine } },
+  failDisk: {
+    target: 'disk',
+    summary: 'Makes one log directory, or the whole disk, fail with EIO.',
+    fields: { machine, dir: optional(text(1, 60)) },
+  },
+  healDisk: {
+    target: 'disk',
+    summary: 'Repairs one log directory, or the whole disk.',
+    fields: { machine, dir: optional(text(1, 60)) },
+  },
+  corruptPage: {
+    target: 'disk',
+    summary: 'Flips a bit in a stored page of a file, in the given byte or a random one.',
+    fields: {
+      machine,
+      path: text(1, LIMITS.nameChars),
+      page: integer(0, LIMITS.pages),
+      byte: optional(integer(0, 4095)),
+    },
+  },
+  slowDisk: {
+    target: 'disk',
+    summary: 'Multiplies the time of every disk operation. A factor of 1 restores it.',
+    fields: { machine, factor: integer(1, 1000) },
+  },
+  cutLink: {
+    target: 'link',
+    summary: 'Cuts a network link, in both directions unless `oneWay` is set.',
+    fields: { from: MACHINE, to: MACHINE, oneWay: flag },
+  },
+  healLink: {
+    target: 'link',
+    summary: 'Restores a network link.',
+    fields: { from: MACHINE, to: MACHINE, oneWay: flag },
+  },
+  slowLink: {
+    target: 'link',
+    summary: 'Sets the latency, jitter, loss or bandwidth of a link in both directions.',
+    fields: {
+      from: MACHINE,
+      to: MACHINE,
+      latencyMs: number(0.001, LIMITS.latencyMs),
+      jitterMs: optional(number(0, LIMITS.latencyMs)),
+      lossPercent: optional(number(0, 100)),
+      bytesPerSecond: optional(integer(1)),
+    },
+  },
+  addBroker: {
+    target: 'topology',
+    summary: 'Adds a broker and starts it.',
+    fields: { brokerId: BROKER_ID, rack: optional(text(1, 60)) },
+  },
+  addProducer: {
+    target: 'topology',
+    summary: 'Adds a producer on a machine of its own.',
+    fields: { name: MACHINE, config: PRODUCER_SPEC },
+  },
+  addConsumer: {
+    target: 'topology',
+    summary: 'Adds a consumer on a machine of its own.',
+    fields: { name: MACHINE, config: CONSUMER_SPEC },
+  },
+  removeClient: {
+    target: 'topology',
+    summary: 'Closes a producer or consumer and removes its machine. An unresponsive client is killed.',
+    fields: { client },
+  },
+  createTopic: {
+    target: 'admin',
+    summary: 'Creates a topic.',
+    fields: {
+      topic,
+      partitionCount: optional(PARTITION_COUNT),
+      replicationFactor: optional(REPLICATION_FACTOR),
+      assignment: optional(ASSIGNMENT),
+      configs: optional(CONFIGS),
+    },
+  },
+  createPartitions: {
+    target: 'admin',
+    summary: 'Raises the partition count of a topic.',
+    fields: { topic, totalCount: PARTITION_COUNT },
+  },
+  alterConfig: {
+    target: 'admin',
+    summary: 'Changes the configs of a topic, a broker or all brokers (`default`) with IncrementalAlterConfigs.',
+    fields: {
+      ...configResource,
+      set: optional(CONFIGS),
+      remove: optional(list(text(0, LIMITS.nameChars), LIMITS.configEntries)),
+      append: optional(CONFIGS),
+      subtract: optional(CONFIGS),
+      validateOnly: flag,
+    },
+    check: namesOneResource,
+  },
+  describeConfigs: {
+    target: 'admin',
+    summary: 'Shows the dynamic configs of a topic or broker, or every config with `all`.',
+    fields: { ...configResource, all: flag },
+    check: namesOneResource,
+  },
+  resetOffsets: {
+    target: 'admin',
+    summary: 'Sets the committed offset of a group that has no members.',
+    fields: { group: GROUP, topic, partition, to: POSITION },
+  },
+  listTopics: { target: 'admin', summary: 'Lists the topics.', fields: {} },
+  listOffsets: {
+    target: 'admin',
+    summary: 'Shows where the committed records of a partition end.',
+    fields: { topic, partition },
+  },
+  deleteRecords: {
+    target: 'admin',
+    summary: 'Deletes the records before an offset. -1 means the high watermark.',
+    fields: { topic, partition, beforeOffset: integer(-1) },
+  },
+  deleteTopic: { target: 'admin', summary: 'Deletes a topic once all its replicas are reachable.', fields: { topic } },
+  alterPartitionReassignments: {
+    target: 'admin',
+    summary: 'Moves a partition to other replicas, the first being the preferred leader. Null cancels the move.',
+    fields: { topic, partition, replicas: nullable(REPLICAS) },
+  },
+  listPartitionReassignments: { target: 'admin', summary: 'Lists the reassignments in progress.', fields: {} },
+  describeTopics: {
+    target: 'admin',
+    summary: 'Describes topics, or only the partitions that match `report`.',
+    fields: {
+      topics: list(TOPIC, LIMITS.partitions),
+      report: optional(choice('underReplicated', 'unavailable', 'underMinIsr', 'atMinIsr')),
+    },
+  },
+  electLeaders: {
+    target: 'admin',
+    summary: 'Requests a preferred or unclean leader election.',
+    fields: { electionType: choice('PREFERRED', 'UNCLEAN'), topic, partition },
+  },
+  alterProducer: {
+    target: 'producer',
+    summary: 'Changes the workload at once. Changing configs closes the producer and creates a new one.',
+    fields: { client, workload: optional(WORKLOAD_CHANGE), configs: optional(CONFIG_CHANGES) },
+  },
+  beginTransaction: {
+    target: 'producer',
+    summary: 'Begins a transaction. The producer needs a `transactional.id`.',
+    fields: { client },
+  },
+  commitTransaction: { target: 'producer', summary: 'Commits the open transaction.', fields: { client } },
+  abortTransaction: { target: 'producer', summary: 'Aborts the open transaction.', fields: { client } },
+  sendOffsetsToTransaction: {
+    target: 'producer',
+    summary: 'Adds the offsets of a group to the transaction. With `consumer`, that member can be fenced (KIP-447).',
+    fields: {
+      client,
+      group: GROUP,
+      consumer: optional(MACHINE),
+      offsets: list(object({ topic, partition: PARTITION, offset: integer(0) }), LIMITS.partitions),
+    },
+  },
+  produce: {
+    target: 'producer',
+    summary:
+      'Sends one record. A null partition leaves the choice to the partitioner, and a null value is a tombstone.',
+    fields: {
+      client,
+      topic,
+      partition: nullable(partition),
+      key: nullable(TEXT),
+      value: nullable(TEXT),
+      headers: optional(list(object({ key: text(0, LIMITS.nameChars), value: TEXT }), LIMITS.configEntries)),
+    },
+  },
+  pauseConsumer: {
+    target: 'consumer',
+    summary: 'Pauses all partitions or the given ones. The consumer stays in its group.',
+    fields: { client, partitions: topicPartitions },
+  },
+  resumeConsumer: {
+    target: 'consumer',
+    summary: 'Resumes all partitions or the given ones.',
+    fields: { client, partitions: topicPartitions },
+  },
+  alterConsumer: {
+    target: 'consumer',
+    summary: 'Changes the configs or the behaviour of a consumer, which restarts it.',
+    fields: {
+      client,
+      configs: optional(CONFIG_CHANGES),
+      processingMs: optional(integer(0, 3_600_000)),
+      failEvery: optional(integer(0, 1_000_000)),
+      commit: optional(choice('auto', 'beforeProcessing', 'afterProcessing', 'never')),
+    },
+  },
+  seek: {
+    target: 'consumer',
+    summary: 'Sets the position from which the next poll reads.',
+    fields: { client, topic, partition: PARTITION, to: POSITION },
+  },
+} as const satisfies Readonly<Record<string, CommandSpec>>;
+
+type Commands = typeof COMMANDS;
+
+/** The commands that have one of the given targets. */
+export type CommandFor<T extends Target> = {
+  [Type in keyof Commands]: Commands[Type]['target'] extends T
+    ? ObjectOf<Commands[Type]['fields'], { readonly type: Type }>
+    : never;
+}[keyof Commands];
+
+export type Command = CommandFor<Target>;
+export type ProcessCommand = CommandFor<'process'>;
+export type DiskCommand = CommandFor<'disk'>;
+export type LinkCommand = CommandFor<'link'>;
+export type ProducerCommand = Exclude<CommandFor<'producer'>, { type: 'produce' }>;
+export type ConsumerCommand = CommandFor<'consumer'>;
+
+export function hasTarget<T extends Target>(command: Command, target: T): command is Command & CommandFor<T> {
+  return COMMANDS[command.type].target === target;
 }

@@ -6,7 +6,14 @@ import type { LinkSettings, MachineCommand, MachineEvent, ProcessStatus } from '
 import { defaultLink } from '../machine/network.ts';
 import type { ProcessState } from '../machine/process-kinds.ts';
 import type { Runner } from '../machine/runner.ts';
-import type { Command, LinkCommand, ProcessCommand } from './command.ts';
+import {
+  type Command,
+  type LinkCommand,
+  type ProcessCommand,
+  hasTarget,
+  type CommandFor,
+  type ConsumerCommand,
+} from './command.ts';
 import { ADMIN_HOST } from './cluster.ts';
 import { checkDiskCommand, diskCommandOf } from './disk-commands.ts';
 import { checkAddition, checkRemoval, isGone, moveIn } from './client-machines.ts';
@@ -15,73 +22,33 @@ import { checkProducerCommand, producerInputs } from './producer-commands.ts';
 import { commandSequence, runnerOf, type IssuedCommand, type World } from './world-state.ts';
 import { brokerHost } from '../metadata/hosts.ts';
 
-/** Why a command makes no sense at this moment, in a plain sentence; null when it does. */
+/** Returns why a command cannot be applied now, as a sentence, or null if it can. */
 export function checkCommand(world: World, command: Command): string | null {
-  switch (command.type) {
-    case 'siteReload':
-      return null;
-    case 'stopProcess':
-    case 'killProcess':
-    case 'pauseProcess':
-    case 'resumeProcess':
-    case 'powerOff':
-    case 'start':
-      return checkProcessCommand(world, command);
-    case 'fillDisk':
-    case 'freeDisk':
-    case 'failDisk':
-    case 'healDisk':
-    case 'corruptPage':
-    case 'slowDisk':
-      return checkDiskCommand(world, command);
-    case 'cutLink':
-    case 'healLink':
-    case 'slowLink':
-      return checkLinkCommand(world, command);
-    case 'addBroker':
-      return runnerOf(world, brokerHost(command.brokerId)) === undefined
-        ? checkBrokerId(command.brokerId)
-        : `Broker ${command.brokerId} exists already.`;
-    case 'addProducer':
-    case 'addConsumer':
-      return checkAddition(world, command);
-    case 'removeClient':
-      return checkRemoval(world, command.client);
-    case 'produce':
-    case 'alterProducer':
-    case 'beginTransaction':
-    case 'commitTransaction':
-    case 'abortTransaction':
-    case 'sendOffsetsToTransaction':
-      return checkProducerCommand(world, command);
-    case 'alterConsumer':
-      return alterationProblem(world, command);
-    case 'pauseConsumer':
-    case 'resumeConsumer':
-    case 'seek':
-      return runningProcess(world, command.client)?.kind === 'consumer'
-        ? null
-        : `There is no consumer named ${command.client} that runs.`;
-    case 'alterConfig':
-    case 'describeConfigs':
-      return (command.topic === undefined) === (command.broker === undefined)
-        ? 'Configs are those of one topic or of one broker.'
-        : null;
-    case 'createTopic':
-    case 'createPartitions':
-    case 'deleteRecords':
-    case 'resetOffsets':
-    case 'listTopics':
-    case 'listOffsets':
-    case 'describeTopics':
-    case 'electLeaders':
-    case 'deleteTopic':
-    case 'alterPartitionReassignments':
-    case 'listPartitionReassignments':
-      return null;
-    default:
-      return unreachable(command);
-  }
+  if (hasTarget(command, 'process')) return checkProcessCommand(world, command);
+  if (hasTarget(command, 'disk')) return checkDiskCommand(world, command);
+  if (hasTarget(command, 'link')) return checkLinkCommand(world, command);
+  if (hasTarget(command, 'producer')) return checkProducerCommand(world, command);
+  if (hasTarget(command, 'consumer')) return checkConsumerCommand(world, command);
+  if (hasTarget(command, 'topology')) return checkTopologyCommand(world, command);
+  const isAboutConfigs = command.type === 'alterConfig' || command.type === 'describeConfigs';
+  return isAboutConfigs && (command.topic === undefined) === (command.broker === undefined)
+    ? 'Configs are those of one topic or of one broker.'
+    : null;
+}
+
+function checkTopologyCommand(world: World, command: CommandFor<'topology'>): string | null {
+  if (command.type === 'removeClient') return checkRemoval(world, command.client);
+  if (command.type !== 'addBroker') return checkAddition(world, command);
+  return runnerOf(world, brokerHost(command.brokerId)) === undefined
+    ? checkBrokerId(command.brokerId)
+    : `Broker ${command.brokerId} exists already.`;
+}
+
+function checkConsumerCommand(world: World, command: ConsumerCommand): string | null {
+  if (command.type === 'alterConsumer') return alterationProblem(world, command);
+  return runningProcess(world, command.client)?.kind === 'consumer'
+    ? null
+    : `There is no consumer named ${command.client} that runs.`;
 }
 
 function runningProcess(world: World, host: string): ProcessState | null {
@@ -174,6 +141,14 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     });
   };
   const { command } = issued;
+  if (hasTarget(command, 'admin')) {
+    add(rankOf(world, ADMIN_HOST), { type: 'client', command: { ...command, commandId: issued.id } });
+    return events;
+  }
+  if (hasTarget(command, 'disk')) {
+    add(rankOf(world, command.machine), diskCommandOf(command));
+    return events;
+  }
   switch (command.type) {
     case 'siteReload':
       for (const runner of world.runners)
@@ -196,14 +171,6 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     case 'powerOff':
       add(rankOf(world, command.machine), { type: 'powerOff', exactDevice: null, torn: command.tornPages === true });
       break;
-    case 'fillDisk':
-    case 'freeDisk':
-    case 'failDisk':
-    case 'healDisk':
-    case 'corruptPage':
-    case 'slowDisk':
-      add(rankOf(world, command.machine), diskCommandOf(command));
-      break;
     case 'start':
       add(rankOf(world, command.machine), { type: 'start' });
       break;
@@ -224,21 +191,6 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
       break;
     case 'removeClient':
       add(rankOf(world, command.client), { type: 'retire' });
-      break;
-    case 'createTopic':
-    case 'createPartitions':
-    case 'alterConfig':
-    case 'deleteRecords':
-    case 'describeConfigs':
-    case 'resetOffsets':
-    case 'listTopics':
-    case 'listOffsets':
-    case 'describeTopics':
-    case 'electLeaders':
-    case 'deleteTopic':
-    case 'alterPartitionReassignments':
-    case 'listPartitionReassignments':
-      add(rankOf(world, ADMIN_HOST), { type: 'client', command: { ...command, commandId: issued.id } });
       break;
     case 'alterProducer':
     case 'beginTransaction':

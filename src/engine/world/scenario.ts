@@ -1,6 +1,7 @@
 import type { FeatureSwitches } from '../protocol/features.ts';
 import type { Claim } from './claim.ts';
-import type { Command, ConsumerSpec, ProducerSpec } from './command.ts';
+import type { Command } from './command.ts';
+import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 
 /** Scenario format, version 1: data, with claims that a test checks. */
 export interface Scenario {

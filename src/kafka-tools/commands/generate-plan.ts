@@ -9,7 +9,7 @@ import {
 } from '../../engine/protocol/replica-placement.ts';
 import { hashOrderBy } from '../../engine/protocol/znode-texts.ts';
 import { jsonProblem } from '../../scenario/format/json-problem.ts';
-import { integer, list, object, optional, text } from '../../scenario/format/schema.ts';
+import { integer, list, object, optional, text, parseWith } from '../../scenario/format/schema.ts';
 import { existingOf, expectInline, knownFieldsOf, planAsJson, type ReassignmentPlan } from './reassignment-plan.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { duplicatesOf, ToolError, type ToolRun, type ToolSite } from './tool.ts';
@@ -70,7 +70,7 @@ function brokersIn(listed: string): readonly number[] {
 function topicsIn(source: string): readonly string[] {
   if (jsonProblem(source) !== null)
     throw new ToolError('AdminOperationException', 'The input string is not a valid JSON');
-  const parsed = topicsParser(knownFieldsOf(source, 'topics', ['topic']), '');
+  const parsed = parseWith(topicsParser, knownFieldsOf(source, 'topics', ['topic']));
   if (!parsed.ok) throw new UsageError(`Failed to parse the topics JSON: ${parsed.path} ${parsed.reason}`);
   const { version = 1, topics = [] } = parsed.value;
   if (version !== 1) throw new ToolError('AdminOperationException', `Not supported version field value ${version}`);

@@ -1,5 +1,5 @@
 import { describeGroup, inPrintedOrder, type GroupReport } from '../../projection/groups/describe-group.ts';
-import type { GroupView } from '../../projection/groups/groups-view.ts';
+import type { GroupView } from '../../projection/groups-view.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import type { ReplicaView } from '../../projection/view.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { give, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
-import { projectView } from '../../projection/project.ts';
+import { projectView } from '../../projection/cluster/project.ts';
 import { threeBrokers } from '../../scenario/format/building-blocks.ts';
 import { readMoves } from '../import/read-plan.ts';
 import { runTool } from './run-tool.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import type { GroupView } from '../../projection/groups/groups-view.ts';
+import type { GroupView } from '../../projection/groups-view.ts';
 import { EMPTY_VIEW } from '../../projection/view.ts';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import { runTool } from './run-tool.ts';

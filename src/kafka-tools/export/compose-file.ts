@@ -1,6 +1,7 @@
+import { Document, Scalar } from 'yaml';
 import { configsCommand, consumerCommand, producerCommand, topicCommand, type ToolCommand } from './tool-commands.ts';
 import type { RealCluster } from './real-cluster.ts';
-import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { brokerHost, zooKeeperHost } from '../../engine/metadata/hosts.ts';
 
 const KAFKA_IMAGE = 'apache/kafka:3.9.1';
 const ZOOKEEPER_IMAGE = 'zookeeper:3.8.4';
@@ -25,7 +26,7 @@ const DECIDED_HERE = new Set([
  */
 export function composeFile(cluster: RealCluster): string {
   const { brokers } = cluster;
-  const servers = Array.from({ length: cluster.zookeeperServers }, (_, i) => `zk${i + 1}`);
+  const servers = Array.from({ length: cluster.zookeeperServers }, (_, i) => zooKeeperHost(i + 1));
   const bootstrap = brokers.map(({ brokerId }) => `b${brokerId}:9092`).join(',');
   const altered = cluster.dynamicConfigs.map(({ broker, configs }) => ({ broker, configs: withoutDecided(configs) }));
   const commands = [
@@ -45,37 +46,39 @@ export function composeFile(cluster: RealCluster): string {
     ...(commands.length === 0 ? [] : [topics(commands, brokers)]),
     ...clients.map(({ name, command }) => client(freeName(name, taken), command, commands.length > 0)),
   ];
-  return [
-    `# ${oneLine(cluster.title)}: Apache Kafka 3.9 with ZooKeeper, as it stood in Highwater.`,
-    '#',
-    '#   docker compose up -d         starts it, makes the topics, then starts the clients',
-    '#   docker compose logs -f topics',
-    '#   docker compose kill b1       what "Kill" does there; "docker compose start b1" brings it back',
-    '#   docker compose down -v       ends it and deletes its disks',
-    '#',
-    `# From this computer the brokers are at ${brokers.map(({ brokerId }) => `localhost:${FIRST_HOST_PORT + brokerId}`).join(', ')}.`,
-    '# Times are Kafka’s own, not those of a classroom. Records are not taken along.',
+  const header = [
+    `${oneLine(cluster.title)}: Apache Kafka 3.9 with ZooKeeper, as it stood in Highwater.`,
+    '',
+    '  docker compose up -d         starts it, makes the topics, then starts the clients',
+    '  docker compose logs -f topics',
+    '  docker compose kill b1       what "Kill" does there; "docker compose start b1" brings it back',
+    '  docker compose down -v       ends it and deletes its disks',
+    '',
+    `From this computer the brokers are at ${brokers.map(({ brokerId }) => `localhost:${FIRST_HOST_PORT + brokerId}`).join(', ')}.`,
+    'Times are Kafka’s own, not those of a classroom. Records are not taken along.',
     ...cluster.dynamicConfigs.flatMap(({ broker, configs }) =>
       Object.keys(configs)
         .filter((name) => DECIDED_HERE.has(name))
-        .map((name) => `# Left out, as the containers decide it: ${name} of broker ${broker}.`),
+        .map((name) => `Left out, as the containers decide it: ${name} of broker ${broker}.`),
     ),
-    'name: highwater',
-    'services:',
-    ...services.flat(),
-    '',
-  ].join('\n');
+  ];
+  const document = new Document(
+    { name: 'highwater', services: Object.fromEntries(services) },
+    { aliasDuplicateObjects: false, compat: 'yaml-1.1' },
+  );
+  document.commentBefore = comment(header);
+  return document.toString({ lineWidth: 0 });
 }
 
-function zookeeper(name: string, myid: number, servers: readonly string[]): string[] {
+/** A service's name and its definition. */
+type Service = readonly [name: string, definition: Readonly<Record<string, unknown>>];
+
+function zookeeper(name: string, myid: number, servers: readonly string[]): Service {
   const ensemble = servers.map((server, i) => `server.${i + 1}=${server}:2888:3888;2181`).join(' ');
-  return service(name, [
-    `image: ${ZOOKEEPER_IMAGE}`,
-    `hostname: ${name}`,
-    'environment:',
-    `  ZOO_MY_ID: ${quoted(String(myid))}`,
-    `  ZOO_SERVERS: ${quoted(ensemble)}`,
-  ]);
+  return [
+    name,
+    { image: ZOOKEEPER_IMAGE, hostname: name, environment: { ZOO_MY_ID: String(myid), ZOO_SERVERS: ensemble } },
+  ];
 }
 
 interface BrokerService {
@@ -119,29 +122,31 @@ function withoutDecided(configs: Readonly<Record<string, string>>): Readonly<Rec
   return Object.fromEntries(Object.entries(configs).filter(([name]) => !DECIDED_HERE.has(name)));
 }
 
-/** The image's own start knows KRaft alone, so the broker is started as in every Kafka. */
-function kafka(broker: BrokerService): string[] {
-  const { brokerId, servers } = broker;
-  const port = FIRST_HOST_PORT + brokerId;
-  return service(brokerHost(brokerId), [
-    `image: ${KAFKA_IMAGE}`,
-    `hostname: b${brokerId}`,
-    `depends_on: [${servers.join(', ')}]`,
-    'restart: on-failure',
-    `ports: [${quoted(`${port}:${port}`)}]`,
-    'command:',
-    `  - ${BIN}/kafka-server-start.sh`,
-    '  - /opt/kafka/config/server.properties',
-    ...Object.entries(brokerProperties(broker)).flatMap(([name, value]) => [
-      '  - --override',
-      `  - ${quoted(`${name}=${value}`)}`,
-    ]),
-    'healthcheck:',
-    `  test: [CMD, ${BIN}/kafka-broker-api-versions.sh, --bootstrap-server, ${quoted(`b${brokerId}:9092`)}]`,
-    '  interval: 10s',
-    '  timeout: 20s',
-    '  retries: 30',
+/** The image's own entry point supports only KRaft, so the broker is started with Kafka's start script. */
+function kafka(broker: BrokerService): Service {
+  const host = brokerHost(broker.brokerId);
+  const port = FIRST_HOST_PORT + broker.brokerId;
+  const overrides = Object.entries(brokerProperties(broker)).flatMap(([name, value]) => [
+    '--override',
+    escapeDollars(`${name}=${value}`),
   ]);
+  return [
+    host,
+    {
+      image: KAFKA_IMAGE,
+      hostname: host,
+      depends_on: broker.servers,
+      restart: 'on-failure',
+      ports: [`${port}:${port}`],
+      command: [`${BIN}/kafka-server-start.sh`, '/opt/kafka/config/server.properties', ...overrides],
+      healthcheck: {
+        test: ['CMD', `${BIN}/kafka-broker-api-versions.sh`, '--bootstrap-server', `${host}:9092`],
+        interval: '10s',
+        timeout: '20s',
+        retries: 30,
+      },
+    },
+  ];
 }
 
 function logDirs(configs: Readonly<Record<string, string>>): string {
@@ -149,23 +154,28 @@ function logDirs(configs: Readonly<Record<string, string>>): string {
   return dirs.length < 2 ? DATA : dirs.map((dir) => `${DATA}/${dir.replace(/^.*\//, '')}`).join(',');
 }
 
-function topics(commands: readonly ToolCommand[], brokers: RealCluster['brokers']): string[] {
-  return service('topics', [
-    `image: ${KAFKA_IMAGE}`,
-    'depends_on:',
-    ...brokers.map(({ brokerId }) => `  b${brokerId}: { condition: service_healthy }`),
-    ...script(['set -e', ...commands.map(lineOf)]),
-  ]);
+function topics(commands: readonly ToolCommand[], brokers: RealCluster['brokers']): Service {
+  const healthy = brokers.map(({ brokerId }) => [brokerHost(brokerId), { condition: 'service_healthy' }] as const);
+  return [
+    'topics',
+    {
+      image: KAFKA_IMAGE,
+      depends_on: Object.fromEntries(healthy),
+      command: script(['set -e', ...commands.map(lineOf)], []),
+    },
+  ];
 }
 
-function client(name: string, command: ToolCommand, afterTopics: boolean): string[] {
-  return service(name, [
-    `image: ${KAFKA_IMAGE}`,
-    ...(afterTopics ? ['depends_on:', '  topics: { condition: service_completed_successfully }'] : []),
-    'restart: on-failure',
-    ...command.notes.map((note) => `# ${note}`),
-    ...script([lineOf(command)]),
-  ]);
+function client(name: string, command: ToolCommand, afterTopics: boolean): Service {
+  return [
+    name,
+    {
+      image: KAFKA_IMAGE,
+      ...(afterTopics ? { depends_on: { topics: { condition: 'service_completed_successfully' } } } : {}),
+      restart: 'on-failure',
+      command: script([lineOf(command)], command.notes),
+    },
+  ];
 }
 
 /** Services have plain names in small letters. */
@@ -177,15 +187,12 @@ function freeName(wanted: string, taken: Set<string>): string {
   return name;
 }
 
-/** Compose replaces `$NAME`, so a dollar for the shell stands there twice. */
-function script(lines: readonly string[]): string[] {
-  return [
-    'command:',
-    '  - bash',
-    '  - -c',
-    '  - |',
-    ...lines.flatMap((line) => line.split('\n')).map((line) => `    ${line.replaceAll('$', '$$$$')}`),
-  ];
+/** Returns the arguments that run the lines in bash, with the notes as a comment above them. */
+function script(lines: readonly string[], notes: readonly string[]): readonly unknown[] {
+  const text = new Scalar(`${escapeDollars(lines.join('\n'))}\n`);
+  text.type = Scalar.BLOCK_LITERAL;
+  if (notes.length > 0) text.commentBefore = comment(notes);
+  return ['bash', '-c', text];
 }
 
 /** A command for the shell, the tool with its path. */
@@ -197,13 +204,13 @@ function shellWord(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 
-function service(name: string, lines: readonly string[]): string[] {
-  return [`  ${name}:`, ...lines.map((line) => `    ${line}`)];
+/** Compose substitutes `$NAME` in every value, so a literal dollar sign is doubled. */
+function escapeDollars(text: string): string {
+  return text.replaceAll('$', '$$$$');
 }
 
-/** JSON's strings are YAML's, too. A dollar is compose's own sign. */
-function quoted(text: string): string {
-  return JSON.stringify(text.replaceAll('$', '$$$$'));
+function comment(lines: readonly string[]): string {
+  return lines.map((line) => ` ${line}`).join('\n');
 }
 
 function oneLine(text: string): string {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 import { hashOf, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
-import { projectView } from '../../projection/project.ts';
+import { projectView } from '../../projection/cluster/project.ts';
 import { parseScenarioText } from '../../scenario/format/parse-scenario.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';

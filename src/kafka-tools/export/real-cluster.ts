@@ -1,8 +1,8 @@
-import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import type { View } from '../../projection/view.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
+import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fields.ts';
 
 /** What somebody needs to know to build a cluster elsewhere. */
 export interface RealCluster {

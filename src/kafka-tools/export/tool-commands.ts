@@ -1,5 +1,5 @@
-import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command.ts';
 import type { DynamicConfigs, RealTopic } from './real-cluster.ts';
+import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fields.ts';
 
 /** A call of one of Kafka's command-line tools. */
 export interface ToolCommand {

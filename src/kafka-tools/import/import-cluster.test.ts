@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
-import { projectView } from '../../projection/project.ts';
+import { projectView } from '../../projection/cluster/project.ts';
 import type { PartitionView } from '../../projection/view.ts';
 import { composeFile } from '../export/compose-file.ts';
 import { realClusterOf } from '../export/real-cluster.ts';

@@ -1,5 +1,5 @@
 import { jsonProblem } from '../../scenario/format/json-problem.ts';
-import { integer, list, object, oneOf, optional, text } from '../../scenario/format/schema.ts';
+import { integer, list, object, oneOf, optional, text, parseWith } from '../../scenario/format/schema.ts';
 import { DescriptionProblem, type Move } from './described-cluster.ts';
 
 const planParser = object({
@@ -37,7 +37,7 @@ export function readMoves(source: string, line: number): readonly Move[] {
       line + problem.line - 1,
       `column ${problem.column}: this is no JSON: ${problem.reason}`,
     );
-  const parsed = planParser(JSON.parse(source), '');
+  const parsed = parseWith(planParser, JSON.parse(source));
   if (!parsed.ok)
     throw new DescriptionProblem(line, `${parsed.path === '' ? 'the plan' : parsed.path} ${parsed.reason}`);
   return parsed.value.partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas }));

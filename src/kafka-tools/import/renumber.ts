@@ -1,6 +1,6 @@
-import { LIMITS } from '../../scenario/format/parse-command.ts';
 import type { DescribedCluster } from './described-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
+import { LIMITS } from '../../engine/world/command-fields.ts';
 
 /** Brokers that got their ids from ZooKeeper begin at 1001 (`reserved.broker.max.id`); here ids end before that, so such a cluster is counted from 1. */
 export function withKnownBrokers(described: DescribedCluster, note: (one: ImportNote) => void): DescribedCluster {

@@ -1,4 +1,4 @@
-import type { Chapter, Lesson } from '../lesson.ts';
+import type { Chapter, Lesson } from '../format/lesson.ts';
 import { atWork } from './at-work/chapter.ts';
 import { commits } from './commits/chapter.ts';
 import { crashes } from './crashes/chapter.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { assert } from '../../engine/kernel/assert.ts';
 import { solve, trueAnswers } from '../check-lesson.ts';
 import { isAllReached } from '../goals.ts';
-import type { Lesson, Move } from '../lesson.ts';
+import type { Lesson, Move } from '../format/lesson.ts';
 import { expressionsOf } from '../open-lesson.ts';
 import { LessonPlayer } from '../play-lesson.ts';
 import { onOneClock } from '../recorded/one-clock.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Chapter } from '../lesson.ts';
+import type { Chapter } from '../format/lesson.ts';
 import { checkLesson, seedsOf } from '../check-lesson.ts';
 import { parseLesson } from '../parse-lesson.ts';
+import { sampleOfTier } from '../../testing/tiers.ts';
 
 /** Every lesson of a chapter, held against its own run. */
 export function playChapter({ id, lessons }: Chapter): void {
@@ -12,8 +13,8 @@ export function playChapter({ id, lessons }: Chapter): void {
       );
     });
     for (const lesson of lessons) {
-      test.each(seedsOf(lesson, 5))(
-        `[R2, R3] ${lesson.id}: what it says is true, its solution reaches its goals, and doing nothing reaches none, on seed %i`,
+      test.each(sampleOfTier(seedsOf(lesson, 5), 1))(
+        `${lesson.id}: what it says is true, its solution reaches its goals, and doing nothing reaches none, on seed %i`,
         (seed) => {
           expect(checkLesson(lesson, seed).problems).toEqual([]);
         },

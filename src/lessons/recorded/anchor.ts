@@ -1,6 +1,6 @@
 import type { EventView } from '../../projection/view.ts';
 import { matches } from '../../scenario/claims/values.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson } from '../format/lesson.ts';
 import { patternIn } from '../../runtime/expressions/pattern.ts';
 import { isRecorded, recordedEvents, type RecordedEvent } from './recorded.ts';
 

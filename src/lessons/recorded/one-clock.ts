@@ -1,7 +1,7 @@
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Language } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson } from '../format/lesson.ts';
 import { anchorIn, eventsShown, realAnchorOf } from './anchor.ts';
 import { isRecorded, recordedEvents } from './recorded.ts';
 

@@ -1,4 +1,4 @@
-import type { Words } from '../lesson.ts';
+import type { Words } from '../format/lesson.ts';
 import timelines from './timelines.json' with { type: 'json' };
 
 /** Something that happened to a real cluster, so long after the first thing that was done to it. */

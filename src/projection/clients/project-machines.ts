@@ -20,7 +20,7 @@ import type {
   MemberView,
   PositionView,
   ProducerView,
-} from './machines-view.ts';
+} from '../machines-view.ts';
 import type { ProcessView } from '../view.ts';
 
 /** Returns the view of a producer machine, or an empty array for any other machine. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { GroupView } from './groups-view.ts';
+import type { GroupView } from '../groups-view.ts';
 import { compareAssignors } from './compare-assignors.ts';
 
 function group(memberCount: number, partitionCount: number): GroupView {

@@ -1,6 +1,6 @@
 import type { Assignment, AssignorName, Subscription } from '../../engine/client/assignors/assignor.ts';
 import { ASSIGNORS } from '../../engine/client/assignors/assignors.ts';
-import type { GroupView } from './groups-view.ts';
+import type { GroupView } from '../groups-view.ts';
 import type { TopicView } from '../view.ts';
 
 /** How an assignor would distribute a group's partitions, and how many it would move when membership changes. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { describeGroup, type GroupReport } from './describe-group.ts';
-import type { GroupMemberView, GroupOffsetView, GroupView } from './groups-view.ts';
+import type { GroupMemberView, GroupOffsetView, GroupView } from '../groups-view.ts';
 
 const RECORDED = readFileSync(new URL('../../testing/goldens/cli/groups.txt', import.meta.url), 'utf8');
 const UUIDS = ['11111111-1111-4111-8111-111111111111', '22222222-2222-4222-8222-222222222222'];

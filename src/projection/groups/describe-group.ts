@@ -1,7 +1,7 @@
 import type { PartitionId } from '../../engine/kernel/units.ts';
 import { javaHashCode } from '../../engine/protocol/murmur2.ts';
 import { hashOrderBy } from '../../engine/protocol/znode-texts.ts';
-import type { GroupMemberView, GroupOffsetView, GroupView } from './groups-view.ts';
+import type { GroupMemberView, GroupOffsetView, GroupView } from '../groups-view.ts';
 
 /** The reports of `kafka-consumer-groups --describe`. The default is offsets. */
 export type GroupReport = 'offsets' | 'members' | 'state';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { give, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
-import type { GroupView } from './groups-view.ts';
+import type { GroupView } from '../groups-view.ts';
 import { groupsOf } from './project-groups.ts';
 
 const READERS = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'readers' };

@@ -13,7 +13,7 @@ import { batchesBetween } from '../../engine/log/read.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { leaderOf, runningBrokers } from '../leaders.ts';
 import type { PartitionKey } from '../view.ts';
-import type { GroupMemberView, GroupOffsetView, GroupView } from './groups-view.ts';
+import type { GroupMemberView, GroupOffsetView, GroupView } from '../groups-view.ts';
 
 /**
  * The groups in one `__consumer_offsets` partition. Consumer protocol groups store their offsets in a classic group

@@ -4,7 +4,7 @@ import type { Command } from '../../engine/world/command.ts';
 import { isTold } from '../../engine/world/markers.ts';
 import { newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import { withTold } from '../narration/told-events.ts';
-import { projectView } from '../project.ts';
+import { projectView } from '../cluster/project.ts';
 import type { EventView, PartitionView, View } from '../view.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { electionOutlook } from './elections.ts';

@@ -1,8 +1,8 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { CausedStep } from '../../engine/world/causes.ts';
-import type { ClientCommand, Command } from '../../engine/world/command.ts';
-import { projectView } from '../project.ts';
+import type { CommandFor, Command } from '../../engine/world/command.ts';
+import { projectView } from '../cluster/project.ts';
 import type { MessageView, PartitionView } from '../view.ts';
 import { partitionOf } from './evidence.ts';
 import {
@@ -22,7 +22,7 @@ import { epochSteps, leaderless, quorumSteps } from './leader-rules.ts';
 import { absenceStory, brokerConfig, silenceStory, storyOf } from './story.ts';
 import type { AdminFact, WhyStep } from './why-view.ts';
 
-type AdminCommand = Exclude<ClientCommand, { readonly client: string }>;
+type AdminCommand = Exclude<CommandFor<'admin'>, { readonly client: string }>;
 
 /** A rejected admin command, with the cluster state at the time of the rejection. */
 interface Refusal {

@@ -1,7 +1,7 @@
 import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
 import { mapEntries, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { runnerOf } from '../../engine/world/world-state.ts';
-import type { ProducerView } from '../clients/machines-view.ts';
+import type { ProducerView } from '../machines-view.ts';
 import type { PartitionKey } from '../view.ts';
 import { eventStep, factStep, hostOfBroker, keyOf, lastTold, rankOf, type Inquiry, type RecordOf } from './inquiry.ts';
 import { isRequest, lastStepOf, lastWordOn, partitionOf, replicaOn } from './evidence.ts';

@@ -1,6 +1,6 @@
 import { runnerOf } from '../../engine/world/world-state.ts';
-import type { ConsumerView, PositionView } from '../clients/machines-view.ts';
-import type { GroupView } from '../groups/groups-view.ts';
+import type { ConsumerView, PositionView } from '../machines-view.ts';
+import type { GroupView } from '../groups-view.ts';
 import type { PartitionKey } from '../view.ts';
 import { lastStepOf, partitionOf, replicaOn } from './evidence.ts';
 import { eventStep, factStep, hostOfBroker, keyOf, lastTold, type Inquiry } from './inquiry.ts';

@@ -1,5 +1,5 @@
-import type { CompressionView, ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
-import type { GroupView } from '../../projection/groups/groups-view.ts';
+import type { CompressionView, ConsumerView, ProducerView } from '../../projection/machines-view.ts';
+import type { GroupView } from '../../projection/groups-view.ts';
 import { valuesOf } from '../../projection/metrics/history.ts';
 import { committedSeries, offsetSeries, seriesOf } from '../../projection/metrics/jmx.ts';
 import { countBelow } from '../../projection/packed-list.ts';

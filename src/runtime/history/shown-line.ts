@@ -3,7 +3,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { Line } from './line.ts';
 import { diffViews } from '../../projection/diff-view.ts';
-import { projectView } from '../../projection/project.ts';
+import { projectView } from '../../projection/cluster/project.ts';
 import { EMPTY_VIEW, type View, type ViewDelta } from '../../projection/view.ts';
 import type { SentMessage } from '../../projection/flow/recording.ts';
 import { explain } from '../../projection/why/explain.ts';

@@ -4,7 +4,7 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { hashOf, newPlayer, playUntil, type Player } from './player.ts';
-import { projectView } from '../../projection/project.ts';
+import { projectView } from '../../projection/cluster/project.ts';
 import type { View } from '../../projection/view.ts';
 import { eventsOf, momentsOf, type Evidence } from '../../scenario/claims/evidence.ts';
 import { judge } from '../../scenario/claims/judge.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { ConsumerSpec } from '../../engine/world/command.ts';
 import { scenarioAsChosen } from './chosen-scenario.ts';
 import { firstLook } from './first-look.ts';
+import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 
 test('groups of a scenario may be played by the next generation protocol, those who join later included', () => {
   const config: ConsumerSpec = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'billing' };

@@ -1,5 +1,6 @@
-import type { Command, ConsumerSpec } from '../../engine/world/command.ts';
+import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
+import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 
 /** What a reader may choose otherwise than the scenario has it, before a run begins. */
 export interface ClusterChoice {

@@ -1,7 +1,7 @@
 import type { Claim } from '../../engine/world/claim.ts';
-import type { ConsumerSpec } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 
 const FOURTH_JOINS_MS = 32_000;
 const KILL_MS = 54_000;

@@ -1,7 +1,7 @@
 import type { Claim } from '../../engine/world/claim.ts';
-import type { ConsumerSpec } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 
 const JOIN_MS = 44_000;
 const END_MS = 100_000;

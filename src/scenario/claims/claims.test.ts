@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
-import { projectView } from '../../projection/project.ts';
+import { projectView } from '../../projection/cluster/project.ts';
 import { acks1LosesData } from '../built-in/acks1-loses-data.ts';
 import { minIsrRefusal } from '../built-in/min-isr-refusal.ts';
 import { claimWords } from './claim-words.ts';

@@ -1,5 +1,5 @@
-import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
+import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fields.ts';
 
 /** 14 November 2023, 22:13:20 UTC: virtual zero of the built-in scenarios, as in the recorded timelines. */
 /** When virtual time begins, by the clock on the wall. */

@@ -1,6 +1,7 @@
+import * as v from 'valibot';
 import type { Claim, ClaimOf, EventPattern, PatternValue } from '../../engine/world/claim.ts';
 import { traceFieldsOf, type TraceField } from '../../projection/trace-fields.ts';
-import { COMMAND_PARSERS, instantMs, LIMITS, machineName } from './parse-command.ts';
+import { instantMs, machineName } from './parse-command.ts';
 import {
   demanding,
   flag,
@@ -10,11 +11,12 @@ import {
   oneOf,
   optional,
   record,
-  refuse,
   tagged,
   text,
   type Parser,
 } from './schema.ts';
+import { COMMANDS } from '../../engine/world/command.ts';
+import { LIMITS } from '../../engine/world/command-fields.ts';
 
 const MOST_RECORDS = 100_000;
 const MOST_EVENTS = 100;
@@ -34,17 +36,19 @@ const span = { atMs, sinceMs: optional(instantMs) } as const;
 const errorName = text({ least: 1, most: LIMITS.nameChars });
 const event = text({ least: 1, most: 100 });
 
-const always: Parser<true> = (value, path) =>
-  value === true ? { ok: true, value } : refuse(path, 'expected true, or nothing');
+const always: Parser<true> = v.literal(true, 'expected true, or nothing');
 
-const patternValue: Parser<PatternValue> = (value, path) => {
-  if (typeof value === 'string' || typeof value === 'boolean' || (typeof value === 'number' && Number.isFinite(value)))
-    return { ok: true, value };
-  const items = Array.isArray(value) && value.length <= MOST_RECORDS ? (value as readonly unknown[]) : null;
-  if (items?.every((item) => typeof item === 'string') === true) return { ok: true, value: items };
-  if (items?.every((item) => typeof item === 'number') === true) return { ok: true, value: items };
-  return refuse(path, 'expected text, a number, true, false, or a list of texts or of numbers');
-};
+const patternValue: Parser<PatternValue> = v.union(
+  [
+    v.string(),
+    v.pipe(v.number(), v.finite()),
+    v.boolean(),
+    list(v.string(), MOST_RECORDS),
+    list(v.number(), MOST_RECORDS),
+  ],
+  'expected text, a number, true, false, or a list of texts or of numbers',
+);
+
 const where = optional(record(patternValue, MOST_FIELDS));
 const pattern: Parser<EventPattern> = demanding(object({ event, where }), patternProblem);
 
@@ -139,7 +143,7 @@ const CLAIM_PARSERS = {
       because: optional(recordValue),
     }),
     (claim) =>
-      Object.hasOwn(COMMAND_PARSERS, claim.command)
+      Object.hasOwn(COMMANDS, claim.command)
         ? null
         : { path: 'command', reason: `there is no command named ${JSON.stringify(claim.command)}` },
   ),

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
-import type { Command } from '../../engine/world/command.ts';
+import { type Command, COMMANDS } from '../../engine/world/command.ts';
 import { builtInScenario, builtInScenarios } from '../built-in/built-in-scenarios.ts';
 import { firstLook } from '../built-in/first-look.ts';
-import { parseCommand, COMMAND_PARSERS } from './parse-command.ts';
+import { parseCommand } from './parse-command.ts';
 import { parseScenario, parseScenarioText } from './parse-scenario.ts';
 
 describe('a command from outside', () => {
@@ -83,7 +83,7 @@ describe('a command from outside', () => {
   });
 
   test('any JSON is refused or taken whole, never half', () => {
-    const types = Object.keys(COMMAND_PARSERS);
+    const types = Object.keys(COMMANDS);
     const near = fc
       .tuple(
         fc.constantFrom(...types),

@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { configProblem } from '../../engine/world/config-problem.ts';
 import type { ClusterSpec, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { timingProfile } from '../../engine/world/timing-profile.ts';
@@ -5,20 +6,30 @@ import { claimProblem } from './claim-problem.ts';
 import { jsonProblem } from './json-problem.ts';
 import { featuresParser } from './parse-features.ts';
 import { claimParser } from './parse-claim.ts';
+import { commandParser, instantMs, machineName, parserOf } from './parse-command.ts';
 import {
-  assignment,
-  commandParser,
-  configs,
-  consumerSpec,
-  instantMs,
+  demanding,
+  integer,
+  list,
+  object,
+  oneOf,
+  optional,
+  refuse,
+  text,
+  type Parsed,
+  type Parser,
+  parseWith,
+} from './schema.ts';
+import { brokerHost, zooKeeperHost } from '../../engine/metadata/hosts.ts';
+import {
   LIMITS,
-  machineName,
-  partitionCount,
-  producerSpec,
-  replicationFactor,
-} from './parse-command.ts';
-import { demanding, integer, list, object, oneOf, optional, refuse, text, type Parsed, type Parser } from './schema.ts';
-import { brokerHost } from '../../engine/metadata/hosts.ts';
+  PARTITION_COUNT,
+  REPLICATION_FACTOR,
+  CONFIGS,
+  ASSIGNMENT,
+  PRODUCER_SPEC,
+  CONSUMER_SPEC,
+} from '../../engine/world/command-fields.ts';
 
 const MOST_MACHINES = 50;
 export const MOST_COMMANDS = 10_000;
@@ -31,10 +42,10 @@ export const timedCommand: Parser<TimedCommand> = object({ atMs: instantMs, comm
 
 const topicSpec = object({
   topic: text({ least: 1, most: LIMITS.nameChars }),
-  partitionCount,
-  replicationFactor,
-  configs: optional(configs),
-  assignment: optional(assignment),
+  partitionCount: parserOf(PARTITION_COUNT),
+  replicationFactor: parserOf(REPLICATION_FACTOR),
+  configs: optional(parserOf(CONFIGS)),
+  assignment: optional(parserOf(ASSIGNMENT)),
 });
 
 export const clusterParser: Parser<ClusterSpec> = demanding(
@@ -49,13 +60,13 @@ export const clusterParser: Parser<ClusterSpec> = demanding(
       }),
       MOST_MACHINES,
     ),
-    brokerConfigs: configs,
+    brokerConfigs: parserOf(CONFIGS),
     features: optional(featuresParser),
     timing: oneOf('classroom', 'kafka'),
     epochMs: integer({ least: 0, most: 8_640_000_000_000_000 }),
     topics: list(topicSpec, 200),
-    producers: list(object({ name: machineName, config: producerSpec }), MOST_MACHINES),
-    consumers: list(object({ name: machineName, config: consumerSpec }), MOST_MACHINES),
+    producers: list(object({ name: machineName, config: parserOf(PRODUCER_SPEC) }), MOST_MACHINES),
+    consumers: list(object({ name: machineName, config: parserOf(CONSUMER_SPEC) }), MOST_MACHINES),
   }),
   (cluster) =>
     cluster.brokers.length === 0
@@ -66,7 +77,7 @@ export const clusterParser: Parser<ClusterSpec> = demanding(
 /** Machines are named by host, so no two may share a name, and clients may not take the names of servers. */
 function machineProblem(cluster: ClusterSpec): { path: string; reason: string } | null {
   const taken = new Set(['admin']);
-  for (let myid = 1; myid <= cluster.zookeeperServers; myid++) taken.add(`zk${myid}`);
+  for (let myid = 1; myid <= cluster.zookeeperServers; myid++) taken.add(zooKeeperHost(myid));
   for (const [i, broker] of cluster.brokers.entries()) {
     if (taken.has(brokerHost(broker.brokerId)))
       return { path: `brokers[${i}].brokerId`, reason: `there are two brokers ${broker.brokerId}` };
@@ -100,14 +111,12 @@ function configsProblem(cluster: ClusterSpec): { path: string; reason: string } 
   return null;
 }
 
-/** Formats rise by one; old ones keep being read. */
-const format: Parser<1> = (value, path) =>
-  typeof value === 'number' && Number.isInteger(value) && value > 1
-    ? refuse(
-        path,
-        `this scenario is of format ${value}, which a newer version of Highwater wrote; this one knows format 1`,
-      )
-    : oneOf(1)(value, path);
+/** A new format gets the next number, and every older format stays readable. */
+const format: Parser<1> = v.literal(1, ({ input, received }) =>
+  typeof input === 'number' && Number.isInteger(input) && input > 1
+    ? `this scenario is of format ${input}, which a newer version of Highwater wrote; this one knows format 1`
+    : `expected 1, got ${received}`,
+);
 
 export const scenarioParser: Parser<Scenario> = demanding(
   object({
@@ -130,7 +139,7 @@ export const scenarioParser: Parser<Scenario> = demanding(
 
 /** A scenario from outside, checked whole. Whether the cluster can be built so is Kafka's to say, when it runs. */
 export function parseScenario(value: unknown): Parsed<Scenario> {
-  return scenarioParser(value, '');
+  return parseWith(scenarioParser, value);
 }
 
 /** A scenario as a file holds it. */

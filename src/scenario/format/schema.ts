@@ -1,221 +1,182 @@
+import * as v from 'valibot';
+
 /**
- * Small typed parsers for data from outside. Each takes any value and gives it back as what it should be, or says where and why
- * it is not. Nothing is coerced, and a field that nobody knows is an error, so nothing is dropped in silence.
+ * Valibot schemas with the error messages that users read. Nothing is coerced and an unknown field is an error, so no
+ * input is silently dropped.
  */
+export type Parser<T> = v.GenericSchema<unknown, T>;
+export type ParsedBy<P> = P extends Parser<infer T> ? T : never;
+
 export type Parsed<T> = { readonly ok: true; readonly value: T } | Refused;
 
 export interface Refused {
   readonly ok: false;
-  /** Where in the value: `commands[2].command.machine`; empty for the whole. */
+  /** The location of the error, such as `commands[2].command.machine`. It is empty for the whole value. */
   readonly path: string;
   readonly reason: string;
-}
-
-export type Parser<T> = (value: unknown, path: string) => Parsed<T>;
-
-export type ParsedBy<P> = P extends Parser<infer T> ? T : never;
-
-export type JsonSchema = Readonly<Record<string, unknown>>;
-
-const SCHEMAS = new WeakMap<Parser<unknown>, JsonSchema>();
-
-/** The parser, with what JSON Schema can say of it. A schema may take more than its parser, never less. */
-export function described<T>(schema: JsonSchema, parser: Parser<T>): Parser<T> {
-  SCHEMAS.set(parser, schema);
-  return parser;
-}
-
-/** Anything, for a parser that is not described. */
-export function schemaOf(parser: Parser<unknown>): JsonSchema {
-  return SCHEMAS.get(parser) ?? {};
 }
 
 export function refuse(path: string, reason: string): Refused {
   return { ok: false, path, reason };
 }
 
-function accept<T>(value: T): Parsed<T> {
-  return { ok: true, value };
+/** Validates a value and returns it, or its first error. `root` is the path of the value itself. */
+export function parseWith<T>(parser: Parser<T>, value: unknown, root = ''): Parsed<T> {
+  const result = v.safeParse(parser, value, { abortEarly: true });
+  if (result.success) return { ok: true, value: result.output };
+  const [{ path = [], message }] = result.issues;
+  return refuse(path.reduce(appendStep, root), message);
 }
 
-export interface TextLimits {
-  readonly least?: number;
-  readonly most: number;
+function appendStep(path: string, { type, key }: v.IssuePathItem): string {
+  if (type === 'array') return `${path}[${key}]`;
+  if (type !== 'unknown') return fieldPath(path, String(key));
+  // A step of type `unknown` is the relative path that a check of `demanding` returned.
+  return path === '' || String(key).startsWith('[') ? `${path}${String(key)}` : `${path}.${String(key)}`;
 }
 
-export function text(limits: TextLimits): Parser<string> {
-  return described({ type: 'string', minLength: limits.least ?? 0, maxLength: limits.most }, (value, path) => {
-    if (typeof value !== 'string') return refuse(path, `expected text, got ${kindOf(value)}`);
-    if (value.length < (limits.least ?? 0)) return refuse(path, 'is empty');
-    return value.length <= limits.most
-      ? accept(value)
-      : refuse(path, `is ${value.length} characters long, at most ${limits.most} are allowed`);
-  });
+function expected(what: string): (issue: { readonly input: unknown }) => string {
+  return ({ input }) => `expected ${what}, got ${kindOf(input)}`;
 }
 
-export interface NumberLimits {
+export function text({ least = 0, most }: { readonly least?: number; readonly most: number }): Parser<string> {
+  return v.pipe(
+    v.string(expected('text')),
+    v.minLength(least, 'is empty'),
+    v.maxLength(most, ({ input }) => `is ${input.length} characters long, at most ${most} are allowed`),
+  );
+}
+
+interface NumberLimits {
   readonly least: number;
   readonly most: number;
 }
 
-export function integer(limits: NumberLimits): Parser<number> {
-  return described({ type: 'integer', minimum: limits.least, maximum: limits.most }, (value, path) => {
-    if (typeof value !== 'number' || !Number.isSafeInteger(value))
-      return refuse(path, `expected a whole number, got ${kindOf(value)}`);
-    return within(value, path, limits);
-  });
+export function integer({ least, most }: NumberLimits): Parser<number> {
+  const [notInteger, outOfRange] = [expected('a whole number'), expected(`${least} to ${most}`)];
+  return v.pipe(
+    v.number(notInteger),
+    v.integer(notInteger),
+    v.minValue(least, outOfRange),
+    v.maxValue(most, outOfRange),
+  );
 }
 
-export function real(limits: NumberLimits): Parser<number> {
-  return described({ type: 'number', minimum: limits.least, maximum: limits.most }, (value, path) => {
-    if (typeof value !== 'number' || !Number.isFinite(value))
-      return refuse(path, `expected a number, got ${kindOf(value)}`);
-    return within(value, path, limits);
-  });
+export function real({ least, most }: NumberLimits): Parser<number> {
+  const outOfRange = expected(`${least} to ${most}`);
+  return v.pipe(v.number(expected('a number')), v.minValue(least, outOfRange), v.maxValue(most, outOfRange));
 }
 
-function within(value: number, path: string, limits: NumberLimits): Parsed<number> {
-  return value >= limits.least && value <= limits.most
-    ? accept(value)
-    : refuse(path, `expected ${limits.least} to ${limits.most}, got ${value}`);
-}
+export const flag: Parser<boolean> = v.boolean(expected('true or false'));
 
-export const flag: Parser<boolean> = described({ type: 'boolean' }, (value, path) =>
-  typeof value === 'boolean' ? accept(value) : refuse(path, `expected true or false, got ${kindOf(value)}`),
-);
-
-/** One of several texts or numbers. */
 export function oneOf<const T extends readonly (string | number)[]>(...allowed: T): Parser<T[number]> {
-  return described({ enum: allowed }, (value, path) => {
-    const found = allowed.find((one) => one === value);
-    return found === undefined
-      ? refuse(path, `expected ${allowed.map((one) => JSON.stringify(one)).join(' or ')}, got ${kindOf(value)}`)
-      : accept(found);
-  });
+  return v.picklist(allowed, expected(allowed.map((one) => JSON.stringify(one)).join(' or ')));
 }
 
 export function nullable<T>(parser: Parser<T>): Parser<T | null> {
-  return described({ anyOf: [{ type: 'null' }, schemaOf(parser)] }, (value, path) =>
-    value === null ? accept(null) : parser(value, path),
-  );
+  return v.nullable(parser);
 }
 
-export function list<T>(parser: Parser<T>, mostItems: number): Parser<readonly T[]> {
-  return described({ type: 'array', items: schemaOf(parser), maxItems: mostItems }, (value, path) => {
-    if (!Array.isArray(value)) return refuse(path, `expected a list, got ${kindOf(value)}`);
-    if (value.length > mostItems) return refuse(path, `has ${value.length} items, at most ${mostItems} are allowed`);
-    const items: T[] = [];
-    for (let i = 0; i < value.length; i++) {
-      const item = parser(value[i], `${path}[${i}]`);
-      if (!item.ok) return item;
-      items.push(item.value);
-    }
-    return accept(items);
-  });
-}
-
-/** An object with names of one's own choice, such as a table of configs. */
-export function record<T>(parser: Parser<T>, mostEntries: number): Parser<Readonly<Record<string, T>>> {
-  return described(
-    { type: 'object', additionalProperties: schemaOf(parser), maxProperties: mostEntries },
-    (value, path) => {
-      if (!isObject(value)) return refuse(path, `expected an object, got ${kindOf(value)}`);
-      const names = Object.keys(value);
-      if (names.length > mostEntries)
-        return refuse(path, `has ${names.length} entries, at most ${mostEntries} are allowed`);
-      const entries: [string, T][] = [];
-      for (const name of names) {
-        if (name.length === 0 || name.length > 300)
-          return refuse(path, 'has a name that is empty or longer than 300 characters');
-        const entry = parser(value[name], fieldPath(path, name));
-        if (!entry.ok) return entry;
-        entries.push([name, entry.value]);
-      }
-      // `fromEntries` defines fields, so `__proto__` is a name like any other.
-      return accept(Object.fromEntries(entries));
-    },
-  );
-}
-
-export interface Optional<T> {
-  readonly optional: Parser<T>;
-}
+export type Optional<T> = v.ExactOptionalSchema<Parser<T>, undefined>;
 
 export function optional<T>(parser: Parser<T>): Optional<T> {
-  return { optional: parser };
+  return v.exactOptional(parser);
 }
 
-type Shape = Readonly<Record<string, Parser<unknown> | Optional<unknown>>>;
-type RequiredNames<S extends Shape> = { [K in keyof S]: S[K] extends Optional<unknown> ? never : K }[keyof S];
-type OptionalNames<S extends Shape> = { [K in keyof S]: S[K] extends Optional<unknown> ? K : never }[keyof S];
-export type ShapeOf<S extends Shape> = { readonly [K in RequiredNames<S>]: ParsedBy<S[K]> } & {
-  readonly [K in OptionalNames<S>]?: S[K] extends Optional<infer T> ? T : never;
-};
+export function list<T>(parser: Parser<T>, maxItems: number, minItems = 0): Parser<readonly T[]> {
+  return v.pipe(
+    v.array(parser, expected('a list')),
+    v.minLength(minItems, ({ input }) => `has ${input.length} items, at least ${minItems} are needed`),
+    v.maxLength(maxItems, ({ input }) => `has ${input.length} items, at most ${maxItems} are allowed`),
+  );
+}
 
-/** An object with exactly these fields. */
-export function object<S extends Shape>(shape: S): Parser<ShapeOf<S>> {
-  return described(schemaOfShape(shape), (value, path) => {
-    if (!isObject(value)) return refuse(path, `expected an object, got ${kindOf(value)}`);
-    for (const name of Object.keys(value))
-      if (!Object.hasOwn(shape, name))
-        return refuse(fieldPath(path, name), `is not a known field; known are ${Object.keys(shape).join(', ')}`);
-    const entries: [string, unknown][] = [];
-    for (const [name, field] of Object.entries(shape)) {
-      const isOptional = typeof field !== 'function';
-      if (!Object.hasOwn(value, name)) {
-        if (isOptional) continue;
-        return refuse(fieldPath(path, name), 'is missing');
-      }
-      const parsed = (isOptional ? field.optional : field)(value[name], fieldPath(path, name));
-      if (!parsed.ok) return parsed;
-      entries.push([name, parsed.value]);
-    }
-    return accept(Object.fromEntries(entries) as ShapeOf<S>);
+/** Unlike Valibot's object schemas, this one rejects arrays. */
+const anyObject = v.custom<Readonly<Record<string, unknown>>>(isObject, expected('an object'));
+
+/** An object with arbitrary keys. It is validated as a map, because `v.record` drops keys such as `constructor`. */
+export function record<T>(parser: Parser<T>, maxEntries: number): Parser<Readonly<Record<string, T>>> {
+  const isValidKey = (key: string): boolean => key.length > 0 && key.length <= 300;
+  return v.pipe(
+    anyObject,
+    v.maxEntries(maxEntries, ({ received }) => `has ${received} entries, at most ${maxEntries} are allowed`),
+    v.check((value) => Object.keys(value).every(isValidKey), 'has a name that is empty or longer than 300 characters'),
+    v.transform((value) => new Map(Object.entries(value))),
+    v.map(v.string(), parser),
+    v.transform((entries) => Object.fromEntries(entries)),
+  );
+}
+
+/** An object with exactly these fields. An unknown field is reported first, because it is usually a misspelled one. */
+export function object<Entries extends v.ObjectEntries>(
+  entries: Entries,
+): Parser<Readonly<v.InferOutput<v.StrictObjectSchema<Entries, string>>>> {
+  const withKnownFields = demanding(anyObject, (value) => {
+    const unknown = Object.keys(value).find((name) => !Object.hasOwn(entries, name));
+    if (unknown === undefined) return null;
+    return {
+      path: fieldPath('', unknown),
+      reason: `is not a known field; known are ${Object.keys(entries).join(', ')}`,
+    };
   });
+  return v.pipe(
+    withKnownFields as Parser<unknown>,
+    v.strictObject(entries, 'is missing') as Parser<v.InferOutput<v.StrictObjectSchema<Entries, string>>>,
+  );
 }
 
-function schemaOfShape(shape: Shape): JsonSchema {
-  const fields = Object.entries(shape);
-  return {
-    type: 'object',
-    properties: Object.fromEntries(
-      fields.map(([name, field]) => [name, schemaOf(typeof field === 'function' ? field : field.optional)]),
-    ),
-    required: fields.filter(([, field]) => typeof field === 'function').map(([name]) => name),
-    additionalProperties: false,
-  };
-}
-
-/** An object of which one field, `type` unless told otherwise, says which of several shapes it has. */
+/** An object whose `tag` field selects one of several schemas. `what` names it in error messages. */
 export function tagged<Parsers extends Readonly<Record<string, Parser<unknown>>>>(
   what: string,
   parsers: Parsers,
   tag: 'type' | 'kind' = 'type',
 ): Parser<ParsedBy<Parsers[keyof Parsers]>> {
-  return described({ anyOf: Object.values(parsers).map(schemaOf) }, (value, path) => {
-    if (!isObject(value)) return refuse(path, `expected ${what}, got ${kindOf(value)}`);
-    const type = value[tag];
-    if (typeof type !== 'string')
-      return refuse(fieldPath(path, tag), `expected the name of ${what}, got ${kindOf(type)}`);
-    const parser = Object.hasOwn(parsers, type) ? parsers[type] : undefined;
-    if (parser === undefined) return refuse(fieldPath(path, tag), `there is no ${what} named ${shown(type)}`);
-    return parser(value, path) as Parsed<ParsedBy<Parsers[keyof Parsers]>>;
-  });
+  const unknownTag = demanding(
+    v.custom<Readonly<Record<string, unknown>>>(isObject, expected(what)),
+    ({ [tag]: name }) => ({
+      path: tag,
+      reason:
+        typeof name === 'string'
+          ? `there is no ${what} named ${shown(name)}`
+          : expected(`the name of ${what}`)({ input: name }),
+    }),
+  );
+  return selected(Object.values(parsers), (value) => {
+    const name = isObject(value) ? value[tag] : undefined;
+    return (typeof name === 'string' && Object.hasOwn(parsers, name) ? parsers[name] : undefined) ?? unknownTag;
+  }) as Parser<ParsedBy<Parsers[keyof Parsers]>>;
 }
 
-/** A parser with a further demand on what it gives: a reason, or null when it holds. */
+/** A value that is validated by one schema if it is a string, and by another otherwise. */
+export function textOr<Text, Other>(forText: Parser<Text>, other: Parser<Other>): Parser<Text | Other> {
+  return selected<Text | Other>([forText, other], (value) => (typeof value === 'string' ? forText : other));
+}
+
+/** A union whose option is selected before validation, so that an error describes that option alone. */
+function selected<T>(options: readonly Parser<T>[], select: (value: unknown) => Parser<T>): Parser<T> {
+  return Object.assign(v.lazy(select), { options });
+}
+
+/** Adds a check to a schema. The check returns a path relative to the value and a reason, or null if it passes. */
 export function demanding<T>(
   parser: Parser<T>,
-  demand: (value: T) => { readonly path: string; readonly reason: string } | null,
+  check: (value: T) => { readonly path: string; readonly reason: string } | null,
 ): Parser<T> {
-  return described(schemaOf(parser), (value, path) => {
-    const parsed = parser(value, path);
-    if (!parsed.ok) return parsed;
-    const problem = demand(parsed.value);
-    return problem === null
-      ? parsed
-      : refuse([path, problem.path].filter((step) => step !== '').join('.'), problem.reason);
-  });
+  return v.pipe(
+    parser,
+    v.rawCheck(({ dataset, addIssue }) => {
+      const error = dataset.typed && dataset.issues === undefined ? check(dataset.value) : null;
+      if (error === null) return;
+      const step = {
+        type: 'unknown',
+        origin: 'value',
+        input: dataset.value,
+        key: error.path,
+        value: undefined,
+      } as const;
+      addIssue({ message: error.reason, path: error.path === '' ? undefined : [step] });
+    }),
+  );
 }
 
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { deflateSync, Inflate } from 'fflate';
 import { concatBytes, utf8Decode, utf8Encode } from '../../engine/kernel/bytes.ts';
 import { builtInScenario } from '../built-in/built-in-scenarios.ts';
@@ -11,9 +12,10 @@ import {
   object,
   oneOf,
   optional,
-  refuse,
   text,
   type Parser,
+  textOr,
+  parseWith,
 } from '../format/schema.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
@@ -26,14 +28,19 @@ const INFLATE_SLICE_BYTES = 1024;
 
 const instantUs = integer({ least: 0, most: LINK_LIMITS.instantUs });
 
-/** A built-in scenario by name, or a whole one. */
-const scenarioOrName: Parser<Scenario> = (value, path) => {
-  if (typeof value !== 'string') return scenarioParser(value, path);
-  const scenario = builtInScenario(value);
-  return scenario === undefined
-    ? refuse(path, `there is no scenario named ${JSON.stringify(value.slice(0, 60))}`)
-    : { ok: true, value: scenario };
-};
+/** The name of a built-in scenario, or a complete scenario. */
+const scenarioOrName: Parser<Scenario> = textOr(
+  v.pipe(
+    v.string(),
+    v.rawTransform(({ dataset: { value: name }, addIssue, NEVER }) => {
+      const scenario = builtInScenario(name);
+      if (scenario === undefined)
+        addIssue({ message: `there is no scenario named ${JSON.stringify(name.slice(0, 60))}` });
+      return scenario ?? NEVER;
+    }),
+  ),
+  scenarioParser,
+);
 
 const hash = demanding(text({ most: 16 }), (value) =>
   /^[0-9a-f]{16}$/.test(value) ? null : { path: '', reason: 'expected 16 hexadecimal digits' },
@@ -76,7 +83,7 @@ export function packJson(value: object): string {
 
 /** Reads what `writePacked` wrote; `start` is its position in the link. Throws `LinkProblem`. */
 export function readPacked(source: string, start: number): SharedRun {
-  const parsed = packedRun(unpackJson(source, start), '');
+  const parsed = parseWith(packedRun, unpackJson(source, start));
   if (!parsed.ok) throw new LinkProblem(start, `${parsed.path === '' ? 'the run' : parsed.path} ${parsed.reason}`);
   const { branch = null, look = {}, ...run } = parsed.value;
   return { ...run, branch, look };

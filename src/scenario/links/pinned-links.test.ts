@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { lessonOf } from '../../lessons/course/course.ts';
 import { decodeLessonLink } from '../../lessons/lesson-link.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
 import { builtInScenario } from '../built-in/built-in-scenarios.ts';
 import { decodeLink } from './link.ts';
 import type { SharedRun } from './shared-run.ts';

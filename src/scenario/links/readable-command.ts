@@ -1,7 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
-import { commandParser } from '../format/parse-command.ts';
+import { parseCommand } from '../format/parse-command.ts';
 import { LinkProblem } from './shared-run.ts';
-import { fieldsOf, ON_MACHINE, type FieldKind, type Fields, type OffsetAt } from './write-command.ts';
+import { fieldsOf, type Fields, type OffsetAt, takesOnlyMachine, type Syntax } from './write-command.ts';
 
 function readOffsets(written: string, position: number): readonly OffsetAt[] {
   return Object.entries(readTable(written, position)).map(([key, offset]) => {
@@ -25,9 +25,9 @@ export function readCommand(source: string, start: number): Command {
   if (fields === undefined)
     throw new LinkProblem(start, `there is no command named ${quoted(type)} that can be written in words`);
   const values = readArguments(fields, source.slice(open + 1, -1), start + open + 1);
-  for (const [name, kind] of Object.entries(fields))
-    if (!values.has(name) && kind.endsWith('or null')) values.set(name, null);
-  const parsed = commandParser({ ...Object.fromEntries(values), type }, '');
+  for (const [name, { isNullable }] of Object.entries(fields))
+    if (!values.has(name) && isNullable) values.set(name, null);
+  const parsed = parseCommand({ ...Object.fromEntries(values), type });
   if (!parsed.ok) throw new LinkProblem(start, `${type}: ${parsed.path} ${parsed.reason}`);
   return parsed.value;
 }
@@ -38,29 +38,24 @@ function readArguments(fields: Fields, source: string, start: number): Map<strin
   let at = start;
   for (const argument of source.split(';')) {
     const equals = argument.indexOf('=');
-    const name = equals < 0 && fields === ON_MACHINE ? 'machine' : argument.slice(0, Math.max(0, equals));
-    const kind = Object.hasOwn(fields, name) ? fields[name] : undefined;
-    if (kind === undefined)
+    const name = equals < 0 && takesOnlyMachine(fields) ? 'machine' : argument.slice(0, Math.max(0, equals));
+    const syntax = Object.hasOwn(fields, name) ? fields[name]?.syntax : undefined;
+    if (syntax === undefined)
       throw new LinkProblem(at, `${quoted(argument)} is none of ${Object.keys(fields).join(', ')}`);
     if (values.has(name)) throw new LinkProblem(at, `${name} is given twice`);
-    values.set(name, readValue(kind, argument.slice(equals + 1), at + equals + 1));
+    values.set(name, readValue(syntax, argument.slice(equals + 1), at + equals + 1));
     at += argument.length + 1;
   }
   return values;
 }
 
-function readValue(kind: FieldKind, written: string, position: number): unknown {
-  if (kind === 'names?') return written.split(',').map((name) => unescapeText(name, position));
-  if (kind === 'configs?') return readTable(written, position);
-  if (kind === 'offsets') return readOffsets(written, position);
+function readValue(syntax: Syntax, written: string, position: number): unknown {
+  if (syntax === 'names') return written.split(',').map((name) => unescapeText(name, position));
+  if (syntax === 'table') return readTable(written, position);
+  if (syntax === 'offsets') return readOffsets(written, position);
   const value = unescapeText(written, position);
-  if (
-    kind.startsWith('text') ||
-    (kind === 'broker?' && value === 'default') ||
-    (kind === 'place' && /^[a-z]+$/.test(value))
-  )
-    return value;
-  if (kind === 'flag?') {
+  if (syntax === 'text' || (syntax === 'numberOrWord' && /^[a-z]+$/.test(value))) return value;
+  if (syntax === 'boolean') {
     if (value === 'true' || value === 'false') return value === 'true';
     throw new LinkProblem(position, `expected true or false, got ${quoted(value)}`);
   }

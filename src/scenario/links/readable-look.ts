@@ -3,6 +3,7 @@ import { lookParser } from './look-parser.ts';
 import { quoted, unescapeText } from './readable-command.ts';
 import { escapeText } from './write-command.ts';
 import { LinkProblem, type SharedLook } from './shared-run.ts';
+import { parseWith } from '../format/schema.ts';
 
 /** A field of a readable link: `name=value`. */
 export interface Field {
@@ -84,7 +85,7 @@ export function readLook(fields: ReadonlyMap<string, Field>): SharedLook {
   for (const name of NAMES) {
     const field = fields.get(PARTS[name].field);
     if (field === undefined) continue;
-    const parsed = lookParser({ [name]: PARTS[name].read(field.value, field.position) }, '');
+    const parsed = parseWith(lookParser, { [name]: PARTS[name].read(field.value, field.position) });
     if (!parsed.ok) throw new LinkProblem(field.position, `${field.name} ${parsed.reason}`);
     Object.assign(look, parsed.value);
   }

@@ -1,85 +1,50 @@
-import type { Command } from '../../engine/world/command.ts';
+import { type Command, COMMANDS, type CommandSpec } from '../../engine/world/command.ts';
+import type { FieldSpec } from '../../engine/world/fields.ts';
 
-/**
- * How a field of a command is written in words. With `?` it may be left out; `null` fields are null when left out. A `place` is an offset, `earliest` or
- * `latest`.
- */
-export type FieldKind =
-  | 'text'
-  | 'number'
-  | 'place'
-  | 'offsets'
-  | 'number?'
-  | 'flag?'
-  | 'text?'
-  | 'text or null'
-  | 'number or null'
-  | 'broker?'
-  | 'configs?'
-  | 'names?';
-export type Fields = Readonly<Record<string, FieldKind>>;
+/** How the value of a field is written in a readable link. */
+export type Syntax = 'text' | 'number' | 'boolean' | 'numberOrWord' | 'names' | 'table' | 'offsets';
 
-export const ON_MACHINE: Fields = { machine: 'text' };
-const CONFIGURED: Fields = { topic: 'text?', broker: 'broker?' };
-const LINK: Fields = { from: 'text', to: 'text', oneWay: 'flag?' };
+/** The fields of a command that a readable link can contain. A nullable field that is left out is null. */
+export type Fields = Readonly<Record<string, { readonly syntax: Syntax; readonly isNullable: boolean }>>;
 
-/** Commands that fit in a readable link; others (tables of configs, lists) go compressed. */
-const READABLE: { readonly [Type in Command['type']]?: Fields } = {
-  stopProcess: ON_MACHINE,
-  killProcess: ON_MACHINE,
-  pauseProcess: ON_MACHINE,
-  resumeProcess: ON_MACHINE,
-  powerOff: { machine: 'text', tornPages: 'flag?' },
-  start: ON_MACHINE,
-  fillDisk: { machine: 'text', freeBytes: 'number?' },
-  freeDisk: ON_MACHINE,
-  failDisk: { machine: 'text', dir: 'text?' },
-  healDisk: { machine: 'text', dir: 'text?' },
-  corruptPage: { machine: 'text', path: 'text', page: 'number', byte: 'number?' },
-  slowDisk: { machine: 'text', factor: 'number' },
-  cutLink: LINK,
-  healLink: LINK,
-  slowLink: {
-    from: 'text',
-    to: 'text',
-    latencyMs: 'number',
-    jitterMs: 'number?',
-    lossPercent: 'number?',
-    bytesPerSecond: 'number?',
-  },
-  addBroker: { brokerId: 'number', rack: 'text?' },
-  createTopic: { topic: 'text', partitionCount: 'number?', replicationFactor: 'number?', configs: 'configs?' },
-  createPartitions: { topic: 'text', totalCount: 'number' },
-  alterConfig: {
-    ...CONFIGURED,
-    set: 'configs?',
-    remove: 'names?',
-    append: 'configs?',
-    subtract: 'configs?',
-    validateOnly: 'flag?',
-  },
-  describeConfigs: { ...CONFIGURED, all: 'flag?' },
-  listTopics: {},
-  listOffsets: { topic: 'text', partition: 'number' },
-  deleteRecords: { topic: 'text', partition: 'number', beforeOffset: 'number' },
-  electLeaders: { electionType: 'text', topic: 'text', partition: 'number' },
-  deleteTopic: { topic: 'text' },
-  listPartitionReassignments: {},
-  beginTransaction: { client: 'text' },
-  commitTransaction: { client: 'text' },
-  abortTransaction: { client: 'text' },
-  sendOffsetsToTransaction: { client: 'text', group: 'text', consumer: 'text?', offsets: 'offsets' },
-  removeClient: { client: 'text' },
-  pauseConsumer: { client: 'text' },
-  resumeConsumer: { client: 'text' },
-  seek: { client: 'text', topic: 'text', partition: 'number', to: 'place' },
-  resetOffsets: { group: 'text', topic: 'text', partition: 'number', to: 'place' },
-  produce: { client: 'text', topic: 'text', partition: 'number or null', key: 'text or null', value: 'text or null' },
-};
-
-/** How a command of that type is written in words; undefined when it cannot be. */
+/** Returns a command's link fields, or undefined if it is unknown or has a required field with no readable syntax. */
 export function fieldsOf(type: string): Fields | undefined {
-  return Object.hasOwn(READABLE, type) ? READABLE[type as Command['type']] : undefined;
+  if (!Object.hasOwn(COMMANDS, type)) return undefined;
+  const { fields }: CommandSpec = COMMANDS[type as Command['type']];
+  const readable: Record<string, Fields[string]> = {};
+  for (const [name, spec] of Object.entries(fields)) {
+    const syntax = syntaxOf(spec);
+    if (syntax !== null) readable[name] = { syntax, isNullable: spec.kind === 'nullable' };
+    else if (spec.kind !== 'optional') return undefined;
+  }
+  return readable;
+}
+
+function syntaxOf(spec: FieldSpec): Syntax | null {
+  switch (spec.kind) {
+    case 'optional':
+    case 'nullable':
+      return syntaxOf(spec.inner);
+    case 'integer':
+      return 'number';
+    case 'choice':
+      return spec.orNumber === null ? 'text' : 'numberOrWord';
+    case 'table':
+      return spec.item.kind === 'text' ? 'table' : null;
+    case 'list':
+      if (spec.item.kind === 'object') return 'offset' in spec.item.fields ? 'offsets' : null;
+      return spec.item.kind === 'text' ? 'names' : null;
+    case 'object':
+    case 'variant':
+      return null;
+    default:
+      return spec.kind;
+  }
+}
+
+/** Returns whether the command's only field is a machine, which is then written without its name: `killProcess(b1)`. */
+export function takesOnlyMachine(fields: Fields): boolean {
+  return Object.keys(fields).join() === 'machine';
 }
 
 /** `killProcess(b1)` or `cutLink(from=b1;to=b2)`; null when the command cannot be written so. */
@@ -91,9 +56,9 @@ export function writeCommand(command: Command): string | null {
   for (const [name, value] of Object.entries(values)) {
     if (!Object.hasOwn(fields, name)) return null;
     if (value === null) continue;
-    const written = writeValue(fields[name], value);
+    const written = writeValue(fields[name]?.syntax, value);
     if (written === null) return null;
-    args.push(fields === ON_MACHINE ? written : `${name}=${written}`);
+    args.push(takesOnlyMachine(fields) ? written : `${name}=${written}`);
   }
   return `${command.type}(${args.join(';')})`;
 }
@@ -104,9 +69,9 @@ export function commandText(command: Command): string {
 }
 
 /** Tables are written `name:value,name:value`, lists `name,name`, offsets `orders-0:12`; null for what has no place in such a link. */
-function writeValue(kind: FieldKind | undefined, value: unknown): string | null {
-  if (kind === 'offsets') return writeOffsets(value as readonly OffsetAt[]);
-  if (kind === 'configs?' || kind === 'names?') {
+function writeValue(syntax: Syntax | undefined, value: unknown): string | null {
+  if (syntax === 'offsets') return writeOffsets(value as readonly OffsetAt[]);
+  if (syntax === 'table' || syntax === 'names') {
     const parts = Array.isArray(value)
       ? value.map((name: unknown) => [name])
       : Object.entries(value as Readonly<Record<string, unknown>>);

@@ -6,14 +6,18 @@ import { runProgram } from './java-process.ts';
 export const KAFKA_VERSION = '3.9.1';
 
 /** ZooKeeper, DumpLogSegments and the broker all come with the first package, the other command-line tools with the second; the last lets them say what they do. */
+/** Kafka brings an SLF4J binding of its own. With two bindings, SLF4J prints warnings into the output that we compare. */
+const EXCLUSIONS =
+  '<exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-reload4j</artifactId></exclusion></exclusions>';
+
 const POM = `<project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>highwater</groupId>
   <artifactId>kafka-class-path</artifactId>
   <version>1</version>
   <dependencies>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${KAFKA_VERSION}</version></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${KAFKA_VERSION}</version></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${KAFKA_VERSION}</version>${EXCLUSIONS}</dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${KAFKA_VERSION}</version>${EXCLUSIONS}</dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></dependency>
   </dependencies>
 </project>
@@ -37,7 +41,7 @@ export function kafkaClassPath(): string {
   const folder = join(
     process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'),
     'highwater',
-    `kafka-${KAFKA_VERSION}-with-tools`,
+    `kafka-${KAFKA_VERSION}-slf4j-simple`,
   );
   const answer = join(folder, 'class-path.txt');
   const kept = existsSync(answer) ? readFileSync(answer, 'utf8').trim() : '';

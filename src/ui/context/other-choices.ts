@@ -1,6 +1,6 @@
 import type { ScenarioChoice } from '../../runtime/api/session.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import type { GroupView } from '../../projection/groups/groups-view.ts';
+import type { GroupView } from '../../projection/groups-view.ts';
 import { sameChoice } from './timing-choice.ts';
 
 /** The run that is open, with groups that speak the other protocol than this one. */

@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import type { ConsumerSpec } from '../../engine/world/command.ts';
 import { changeLook, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { leavesSomeWithoutRack, rackForNewBroker } from '../../projection/topics/rack-spread.ts';
 import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
@@ -7,6 +6,7 @@ import { nextName } from './next-name.ts';
 import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
+import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 
 const VALUE_BYTES = 24;
 

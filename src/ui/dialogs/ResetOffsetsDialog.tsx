@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
-import type { ConsumerView } from '../../projection/clients/machines-view.ts';
+import type { ConsumerView } from '../../projection/machines-view.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { usePanelWords } from '../context/use-panel-words.ts';
 import { Icon } from '../components/Icon.tsx';

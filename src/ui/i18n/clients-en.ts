@@ -1,4 +1,4 @@
-import type { ConsumerGroupState, GroupState } from '../../projection/groups/groups-view.ts';
+import type { ConsumerGroupState, GroupState } from '../../projection/groups-view.ts';
 import type { JourneyStep, RebalanceView } from '../../projection/clients/panel-view.ts';
 
 const GROUP_IS: Readonly<Record<GroupState | ConsumerGroupState, string>> = {

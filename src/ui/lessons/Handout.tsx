@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { CLASS_PLAN } from '../../lessons/class-plan.ts';
 import { COURSE, INCIDENTS, lessonOf } from '../../lessons/course/course.ts';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
-import type { Chapter, Lesson } from '../../lessons/lesson.ts';
+import type { Chapter, Lesson } from '../../lessons/format/lesson.ts';
 import { placeInCourse } from '../../lessons/place-in-course.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import type { Dictionary } from '../i18n/en.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { COURSE, INCIDENTS } from '../../lessons/course/course.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
 import { placeInCourse } from '../../lessons/place-in-course.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
 import { withSecondRecording } from '../../lessons/recorded/anchor.ts';
 import { onOneClock } from '../../lessons/recorded/one-clock.ts';
 import { usePlayground, useWords } from '../context/playground-context.tsx';

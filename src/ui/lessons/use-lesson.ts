@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import type { LessonGuide, LessonsState } from '../../app/lessons/lesson-guide.ts';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { valuesAt } from '../../lessons/open-lesson.ts';
-import type { Words } from '../../lessons/lesson.ts';
+import type { Words } from '../../lessons/format/lesson.ts';
 import { said, type LessonText } from '../../lessons/texts.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { guideOf } from './guide.ts';

@@ -2,7 +2,7 @@ import type { Playground } from '../../app/playground.ts';
 import { showClient, showPanel } from '../../app/store/panels.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
-import type { ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
+import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
 import { otherProtocolChoice } from '../context/other-choices.ts';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { sendCommands } from '../menus/use-send.ts';

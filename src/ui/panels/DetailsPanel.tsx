@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
+import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
 import { messageCountOf, type BrokerView, type MessageView, type ZooKeeperServerView } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/words.ts';
 import { brokerByHost, linkBetween } from '../../app/store/selectors.ts';

@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react';
-import type { ConsumerView, ProducerView } from '../../projection/clients/machines-view.ts';
+import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
 import { unreadOf } from '../../projection/leading-replica.ts';
 import { remember } from '../../projection/remember.ts';
 import type { PartitionView } from '../../projection/view.ts';

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { ConsumerView } from '../../projection/clients/machines-view.ts';
+import type { ConsumerView } from '../../projection/machines-view.ts';
 import type { BrokerView, LossView, PartitionView, ReplicaView } from '../../projection/view.ts';
 import { changeLook } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';

@@ -1,4 +1,4 @@
-import type { ConsumerView } from '../../projection/clients/machines-view.ts';
+import type { ConsumerView } from '../../projection/machines-view.ts';
 import type { BrokerView, PartitionView, ProcessView, ReplicaView, MetadataView, View } from '../../projection/view.ts';
 import { isAtWork } from '../../projection/standing.ts';
 import { brokerByHost, isCut } from '../../app/store/selectors.ts';

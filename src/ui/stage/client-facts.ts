@@ -1,4 +1,4 @@
-import type { PositionView } from '../../projection/clients/machines-view.ts';
+import type { PositionView } from '../../projection/machines-view.ts';
 import { idRanges } from '../../projection/narration/words.ts';
 import type { View } from '../../projection/view.ts';
 import { GREATEST_POSITIONS } from './client-sizes.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { oneDiskOfTwo } from '../../scenario/built-in/one-disk-of-two.ts';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
-import { projectView } from '../../projection/project.ts';
+import { projectView } from '../../projection/cluster/project.ts';
 import type { BrokerView, DiskView } from '../../projection/view.ts';
 import { en } from '../i18n/en.ts';
 import { ko } from '../i18n/ko.ts';

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import type { ReactNode } from 'react';
 import { expect, test } from 'vitest';
-import type { GroupView } from '../../projection/groups/groups-view.ts';
+import type { GroupView } from '../../projection/groups-view.ts';
 import type { BrokerView, View } from '../../projection/view.ts';
 import { fetchWords } from '../i18n/dictionary.ts';
 import { measure } from '../interactions/measure.ts';
@@ -380,23 +380,20 @@ test.each(['en', 'ko'] as const)(
   },
 );
 
-test.each([50, 84, 160])(
-  'a card among many, %i wide, counts the lost records of what its broker leads',
-  (width) => {
-    const { all } = draw(
-      DESK,
-      ({ cards, card }) =>
-        cards.map((placed) => (
-          <DenseCard key={placed.host} placed={placed} card={{ ...card, width }} focus={null} hasButton={false} />
-        )),
-      () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
-    );
-    expect(all('.lost-mark').map((mark) => mark.parentElement?.querySelector('text')?.textContent)).toEqual(['18']);
-    expect(
-      all('.lost-mark')[0]?.closest('.pressable')?.querySelector('[role=button]')?.getAttribute('aria-label'),
-    ).toMatch(/^Broker 2.*orders-0: 18 lost/);
-  },
-);
+test.each([50, 84, 160])('a card among many, %i wide, counts the lost records of what its broker leads', (width) => {
+  const { all } = draw(
+    DESK,
+    ({ cards, card }) =>
+      cards.map((placed) => (
+        <DenseCard key={placed.host} placed={placed} card={{ ...card, width }} focus={null} hasButton={false} />
+      )),
+    () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
+  );
+  expect(all('.lost-mark').map((mark) => mark.parentElement?.querySelector('text')?.textContent)).toEqual(['18']);
+  expect(
+    all('.lost-mark')[0]?.closest('.pressable')?.querySelector('[role=button]')?.getAttribute('aria-label'),
+  ).toMatch(/^Broker 2.*orders-0: 18 lost/);
+});
 
 test('a narrow tank has the block too, and the legend names it only once there is one', () => {
   expect(

@@ -1,5 +1,5 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const RATE = 'metric("producer-1", "record-send-rate")';
 const LINGER_MS = 'setting("producer-1", "linger.ms")';

@@ -1,4 +1,4 @@
-import type { Chapter } from '../../lesson.ts';
+import type { Chapter } from '../../format/lesson.ts';
 import { batches } from './batches.ts';
 import { codecs } from './codecs.ts';
 import { newBroker } from './new-broker.ts';

@@ -1,6 +1,6 @@
 import type { ClusterSpec } from '../../../engine/world/scenario.ts';
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson, Move, Statement } from '../../lesson.ts';
+import type { Lesson, Move, Statement } from '../../format/lesson.ts';
 
 const FOR_SIZE = ['gzip', 'zstd'] as const;
 const FOR_SPEED = ['lz4', 'snappy'] as const;

@@ -1,5 +1,5 @@
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson, Move } from '../../lesson.ts';
+import type { Lesson, Move } from '../../format/lesson.ts';
 
 const BROKERS = [1, 2, 3] as const;
 const ELECTED = 'LeaderElected topic=orders partition=0';

@@ -1,4 +1,4 @@
-import type { Chapter } from '../../lesson.ts';
+import type { Chapter } from '../../format/lesson.ts';
 import { highWatermark } from './high-watermark.ts';
 import { inSyncReplicas } from './in-sync-replicas.ts';
 import { nextFetchTells } from './next-fetch-tells.ts';

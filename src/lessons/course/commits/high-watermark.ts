@@ -5,7 +5,7 @@ import {
   steadyProducer,
   threeBrokers,
 } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 /** Broker 3 is out, and since then the consumer has read records that came after the opening. */
 const WITHOUT_B3 =

@@ -4,7 +4,7 @@ import {
   steadyProducer,
   threeBrokers,
 } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const IN_AND_UP_TO_DATE = 'has(isr("orders-0"), 2) && logEndOffset("orders-0", 2) >= highWatermark("orders-0")';
 

@@ -1,6 +1,6 @@
 import { controllerFirst, producerByHand, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Command } from '../../../engine/world/command.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const LEADER_RISES = 'HighWatermarkAdvanced topic=orders partition=0 role=leader';
 const FOLLOWER_RISES = 'HighWatermarkAdvanced topic=orders partition=0 role=follower';

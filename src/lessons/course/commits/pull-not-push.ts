@@ -1,5 +1,5 @@
 import { consumerOf, controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const END = 'logEndOffset("orders-0")';
 const WRITTEN = 'sum("RecordsAcknowledged client=producer-1", "recordCount")';

@@ -1,5 +1,5 @@
 import { controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 /** The first offset that broker 2 lacks when the lesson opens. */
 const MISSING = 'opening(logEndOffset("orders-0", 2))';

@@ -1,6 +1,6 @@
 import type { ClusterSpec } from '../../../engine/world/scenario.ts';
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 function topic(name: string): ClusterSpec['topics'][number] {
   return { topic: name, partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } };

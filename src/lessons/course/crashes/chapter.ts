@@ -1,4 +1,4 @@
-import type { Chapter } from '../../lesson.ts';
+import type { Chapter } from '../../format/lesson.ts';
 import { whatABrokerRemembers } from './what-a-broker-remembers.ts';
 import { acks } from './acks.ts';
 import { beforeLeaderEpochs, leaderEpochs } from './leader-epochs.ts';

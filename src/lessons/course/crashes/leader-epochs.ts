@@ -1,6 +1,6 @@
 import type { Features } from '../../../engine/protocol/features.ts';
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Answer, Lesson, LessonRun, Move, Statement, Task } from '../../lesson.ts';
+import type { Answer, Lesson, LessonRun, Move, Statement, Task } from '../../format/lesson.ts';
 
 const OPEN_MS = 31_500;
 

@@ -1,5 +1,5 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 /** Where the log ended when the broker led again for the first time: after the kill. */
 const AFTER_KILL = 'first("BecameLeader topic=orders", "logEndOffset")';

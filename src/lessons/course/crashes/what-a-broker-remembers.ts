@@ -1,5 +1,5 @@
 import { controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const WATER = 'checkpoint("orders-0", 2, "replication-offset-checkpoint")';
 const FETCHED_FROM = 'first("RecordsAppended topic=orders partition=0 brokerId=2 role=follower", "baseOffset")';

@@ -1,4 +1,4 @@
-import type { Chapter } from '../../lesson.ts';
+import type { Chapter } from '../../format/lesson.ts';
 import { controller } from './controller.ts';
 import { controllerFailover } from './controller-failover.ts';
 import { isrInZookeeper } from './isr-in-zookeeper.ts';

@@ -1,5 +1,5 @@
 import { controllerFirst, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const FEW = 10;
 const MANY = 2000;

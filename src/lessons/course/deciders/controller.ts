@@ -1,5 +1,5 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 import { ranOn } from '../ran-on.ts';
 
 /** Two records a second; a pause of four seconds would be seen. */

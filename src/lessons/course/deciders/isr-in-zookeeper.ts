@@ -1,5 +1,5 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 export const isrInZookeeper: Lesson = {
   format: 1,

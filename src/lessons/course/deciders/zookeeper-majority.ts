@@ -1,5 +1,5 @@
 import { consumerOf, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 /** How long the first record after the loss of the majority waited for its acknowledgement. */
 const NEXT_RECORD_S = 'seconds("ZooKeeperQuorumLost", "RecordsAcknowledged topic=orders")';

@@ -1,4 +1,4 @@
-import type { Chapter } from '../../lesson.ts';
+import type { Chapter } from '../../format/lesson.ts';
 import { diskFull } from './disk-full.ts';
 import { lagAfterDeploy } from './lag-after-deploy.ts';
 import { notEnoughReplicas } from './not-enough-replicas.ts';

@@ -1,5 +1,5 @@
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const FILLED_MS = 30_000;
 const STARTED = 'count("ProcessStarting host=b3") > 0';

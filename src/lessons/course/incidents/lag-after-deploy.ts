@@ -1,6 +1,6 @@
-import type { ConsumerSpec } from '../../../engine/world/command.ts';
 import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
+import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
 const DEPLOY_MS = 36_000;
 const MEMBER: ConsumerSpec = {

@@ -4,7 +4,7 @@ import {
   steadyProducer,
   threeBrokers,
 } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const REFUSED = 'ProduceRetried topic=orders error=NOT_ENOUGH_REPLICAS';
 const TIMEOUT_S = 'setting("producer-1", "delivery.timeout.ms") / 1000';

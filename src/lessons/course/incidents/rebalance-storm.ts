@@ -1,6 +1,6 @@
-import type { ConsumerSpec } from '../../../engine/world/command.ts';
 import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
+import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
 const MEMBER: ConsumerSpec = {
   configs: { 'auto.offset.reset': 'earliest', 'max.poll.records': '10', 'max.poll.interval.ms': '8000' },

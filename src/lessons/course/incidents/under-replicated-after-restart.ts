@@ -4,7 +4,7 @@ import {
   steadyProducer,
   threeBrokers,
 } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 /** Broker 3 could not fetch from the leader of orders-0, and still cannot. */
 const STILL_APART = 'isCut("b1", "b3") && leader("orders-0") == 1';

@@ -1,4 +1,4 @@
-import type { Chapter } from '../../lesson.ts';
+import type { Chapter } from '../../format/lesson.ts';
 import { growing } from './growing.ts';
 import { howMany } from './how-many.ts';
 import { idleConsumer } from './idle-consumer.ts';

@@ -1,5 +1,5 @@
 import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const NOW_IN = 'latest("RecordsAppended topic=orders role=leader", "partition")';
 const REFUSAL = 'CommandRefused error=InvalidPartitionsException';

@@ -1,6 +1,6 @@
-import type { ConsumerSpec } from '../../../engine/world/command.ts';
 import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
+import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
 /** New partitions are heard of within seconds, and a poll takes few records, so that members do not keep each other waiting. */
 const MEMBER: ConsumerSpec = {

@@ -1,6 +1,6 @@
-import type { ConsumerSpec } from '../../../engine/world/command.ts';
 import { consumerOf, oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
+import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
 const MEMBER: ConsumerSpec = { ...consumerOf('orders'), group: 'billing' };
 /** The coordinator knows the assignment first; the stage shows it once the members have heard. */

@@ -1,4 +1,4 @@
-import type { Chapter } from '../../lesson.ts';
+import type { Chapter } from '../../format/lesson.ts';
 import { oneRecord } from './one-record.ts';
 import { order } from './order.ts';
 import { segments } from './segments.ts';

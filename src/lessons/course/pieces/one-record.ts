@@ -1,5 +1,5 @@
 import { consumerOf, ordersTopic, producerByHand, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const APPENDED = 'RecordsAppended topic=orders baseOffset=0';
 const READ = 'RecordsConsumed topic=orders baseOffset=0';

@@ -1,6 +1,6 @@
 import type { TimedCommand } from '../../../engine/world/scenario.ts';
 import { consumerOf, producerByHand, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 /** The records A to F, each to its partition. Numbers would be taken for the offsets on the tanks. */
 const written: readonly TimedCommand[] = [0, 0, 1, 1, 0, 1].map((partition, i) => ({

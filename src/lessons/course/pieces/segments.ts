@@ -1,6 +1,6 @@
 import type { TimedCommand } from '../../../engine/world/scenario.ts';
 import { oneBroker, producerByHand } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const SEGMENT_BYTES = '400';
 const NEW_FILE = 'latest("SegmentRolled topic=orders", "baseOffset")';

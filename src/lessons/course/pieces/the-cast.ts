@@ -1,5 +1,5 @@
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const WRITTEN = 'logEndOffset("orders-0") - opening(logEndOffset("orders-0"))';
 

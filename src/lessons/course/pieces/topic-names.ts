@@ -1,5 +1,5 @@
 import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const REFUSED = 'count("CommandRefused error=TopicExistsException") > 0';
 const LAST_NEW = 'payments-{partitions("payments") - 1}';

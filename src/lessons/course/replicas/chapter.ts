@@ -1,4 +1,4 @@
-import type { Chapter } from '../../lesson.ts';
+import type { Chapter } from '../../format/lesson.ts';
 import { leaderServes } from './leader-serves.ts';
 import { oneReplica } from './one-replica.ts';
 import { threeReplicas } from './three-replicas.ts';

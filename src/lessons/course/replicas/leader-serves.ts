@@ -1,5 +1,5 @@
 import { consumerOf, controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const READ = 'quiet("RecordsConsumed client=consumer-1") < 2';
 const WRITTEN = 'quiet("RecordsAcknowledged client=producer-1") < 2';

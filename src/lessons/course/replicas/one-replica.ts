@@ -1,5 +1,5 @@
 import { consumerOf, controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const FIRST_IS_THERE = 'value("orders-0", 0) == opening(value("orders-0", 0))';
 const WENT_ON = `leader("orders-0") == 1 && ${FIRST_IS_THERE}`;

@@ -4,7 +4,7 @@ import {
   steadyProducer,
   threeBrokers,
 } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 const BYTES = 'bytes("orders-0", leader("orders-0"))';
 

@@ -1,5 +1,5 @@
 import { controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson } from '../../format/lesson.ts';
 
 export const twoReplicas: Lesson = {
   format: 1,

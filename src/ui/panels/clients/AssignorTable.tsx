@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { GroupView } from '../../../projection/groups/groups-view.ts';
+import type { GroupView } from '../../../projection/groups-view.ts';
 import { compareAssignors } from '../../../projection/groups/compare-assignors.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
 import { usePanelWords } from '../../context/use-panel-words.ts';

@@ -4,7 +4,7 @@ import {
   type ConsumerGroupState,
   type GroupState,
   type GroupView,
-} from '../../../projection/groups/groups-view.ts';
+} from '../../../projection/groups-view.ts';
 import { changeLook } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { usePanelWords } from '../../context/use-panel-words.ts';

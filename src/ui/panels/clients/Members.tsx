@@ -1,5 +1,5 @@
-import type { GroupMemberView, GroupView } from '../../../projection/groups/groups-view.ts';
-import type { ConsumerView } from '../../../projection/clients/machines-view.ts';
+import type { GroupMemberView, GroupView } from '../../../projection/groups-view.ts';
+import type { ConsumerView } from '../../../projection/machines-view.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
 import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';

@@ -1,4 +1,4 @@
-import type { GroupView } from '../../../projection/groups/groups-view.ts';
+import type { GroupView } from '../../../projection/groups-view.ts';
 import { otherProtocolChoice } from '../../context/other-choices.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { usePanelWords } from '../../context/use-panel-words.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Command } from '../../../engine/world/command.ts';
-import type { ConsumerView } from '../../../projection/clients/machines-view.ts';
+import type { ConsumerView } from '../../../projection/machines-view.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
 import { usePanelWords } from '../../context/use-panel-words.ts';
 import { useSend } from '../../menus/use-send.ts';

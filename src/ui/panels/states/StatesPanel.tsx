@@ -8,7 +8,7 @@ import {
   REPLICA_CHART,
   SESSION_CHART,
 } from '../../../projection/states/machine-charts.ts';
-import type { GroupView } from '../../../projection/groups/groups-view.ts';
+import type { GroupView } from '../../../projection/groups-view.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
 import { StateCard } from './StateCard.tsx';

@@ -1,26 +1,30 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { jsonProblem } from '../format/json-problem.ts';
+import { jsonProblem } from './json-problem.ts';
 
 describe('a text that should be JSON', () => {
   test.each([
     ['', 1, 1, 'expected a value, got the end'],
     ['{"format": 1,\n "name": }', 2, 10, 'expected a value, got "}"'],
     ['{"a": 1,}', 1, 9, 'expected a name in double quotes, got "}"'],
-    ['[1, 2', 1, 6, 'expected a comma or ], got the end'],
-    ['[1 2]', 1, 4, 'expected a comma or ], got "2"'],
+    ['[1, 2', 1, 6, 'expected ], got the end'],
+    ['[1 2]', 1, 4, 'expected a comma, got "2"'],
     ['[,]', 1, 2, 'expected a value, got ","'],
     ['{"a" 1}', 1, 6, 'expected a colon, got "1"'],
-    ["{'a': 1}", 1, 2, 'expected a name in double quotes, got "\'"'],
-    ['{"a": tru}', 1, 7, 'expected a value, got "tru"'],
-    ['[01]', 1, 2, 'expected a value, got "01"'],
-    ['{"a": "b\n"}', 1, 9, 'a text holds a line break or another control character'],
-    ['{"a": "b}', 1, 7, 'a text in double quotes does not end'],
-    ['["\\x"]', 1, 2, 'a text has a wrong escape in it'],
-    ['{} {}', 1, 4, 'something follows after the end'],
-    ['{"a": 1, "b": [{"a": 2}], "a": 3}', 1, 27, 'the name "a" stands twice in one object'],
+    ["{'a': 1}", 1, 2, `unexpected text, got "'a'"`],
+    ['{"a": tru}', 1, 7, 'unexpected text, got "tru"'],
+    ['[01]', 1, 3, 'expected a comma, got "1"'],
+    ['{"a": "b\n"}', 1, 7, 'a string is not closed on its line, got "\\"b"'],
+    ['{"a": "b}', 1, 7, 'a string is not closed on its line, got "\\"b}"'],
+    ['["\\x"]', 1, 2, `invalid escape in a string, got ${JSON.stringify('"\\x"')}`],
+    ['{} {}', 1, 4, 'expected the end, got "{"'],
+    ['{"a": 1, "b": [{"a": 2}], "a": 3}', 1, 27, 'the name "a" appears twice in one object'],
   ])('%j departs from it at line %i, column %i', (text, line, column, reason) => {
     expect(jsonProblem(text)).toEqual({ line, column, reason });
+  });
+
+  test('rejects deep nesting instead of overflowing the stack', () => {
+    expect(jsonProblem('['.repeat(100_000))).toEqual({ line: 1, column: 201, reason: 'nested deeper than 200 levels' });
   });
 
   test('whatever JSON.parse takes is taken, but for a name that stands twice', () => {
@@ -51,7 +55,7 @@ describe('a text that should be JSON', () => {
           expect(refused).not.toBeNull();
           return;
         }
-        if (refused !== null) expect(refused.reason).toContain('stands twice');
+        if (refused !== null) expect(refused.reason).toContain('appears twice');
       }),
       { numRuns: 600 },
     );

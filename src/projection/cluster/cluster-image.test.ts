@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
-import { scenarioAsChosen } from '../scenario/built-in/chosen-scenario.ts';
-import { zookeeperMajority } from '../scenario/built-in/zookeeper-majority.ts';
-import { firstLook } from '../scenario/built-in/first-look.ts';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { scenarioAsChosen } from '../../scenario/built-in/chosen-scenario.ts';
+import { zookeeperMajority } from '../../scenario/built-in/zookeeper-majority.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectView } from './project.ts';
-import { clusterImage } from '../engine/world/cluster-image.ts';
+import { clusterImage } from '../../engine/world/cluster-image.ts';
 
 test('without any ZooKeeper server topics and their tanks stay in view, records are still committed, and the truth is unknown', () => {
   const alone = scenarioAsChosen(firstLook, { zookeeperServers: 1 });

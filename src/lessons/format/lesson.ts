@@ -1,7 +1,7 @@
-import type { Command } from '../engine/world/command.ts';
-import type { ClusterSpec, TimedCommand } from '../engine/world/scenario.ts';
-import type { Speed } from '../runtime/api/session.ts';
-import type { SharedLook } from '../scenario/links/shared-run.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { ClusterSpec, TimedCommand } from '../../engine/world/scenario.ts';
+import type { Speed } from '../../runtime/api/session.ts';
+import type { SharedLook } from '../../scenario/links/shared-run.ts';
 
 /**
  * A lesson, format 1: a situation on a real cluster, a prediction, something to do, and what came of it. All of it is data. Whatever a text says of the run is

@@ -1,3 +1,3 @@
 import { demandSeeds } from './test-seeds.ts';
 
-demandSeeds(1, 50);
+demandSeeds(151, 200);

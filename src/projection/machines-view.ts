@@ -1,8 +1,8 @@
-import type { ConsumerSettings } from '../../engine/client/consumer/consumer-settings.ts';
-import type { MemberState } from '../../engine/client/consumer/group/group-member.ts';
-import type { TransactionManagerState } from '../../engine/client/producer/transaction-manager.ts';
-import type { BrokerId, HostName, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
-import type { PartitionKey, ProcessView } from '../view.ts';
+import type { ConsumerSettings } from '../engine/client/consumer/consumer-settings.ts';
+import type { MemberState } from '../engine/client/consumer/group/group-member.ts';
+import type { TransactionManagerState } from '../engine/client/producer/transaction-manager.ts';
+import type { BrokerId, HostName, LeaderEpoch, Offset } from '../engine/kernel/units.ts';
+import type { PartitionKey, ProcessView } from './view.ts';
 
 /** A producer as the page sees it. */
 export interface ProducerView {

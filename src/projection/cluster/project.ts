@@ -1,23 +1,23 @@
-import type { Codecs } from '../engine/kernel/codecs.ts';
-import { resolveLogDirs } from '../engine/broker/contract/log-dirs.ts';
-import type { Ghosts } from '../engine/invariants/invariant.ts';
-import { INVARIANT_IDS } from '../engine/invariants/invariant.ts';
-import type { MachineState } from '../engine/machine/contract.ts';
-import type { ProcessState } from '../engine/machine/process-kinds.ts';
-import type { Runner } from '../engine/machine/runner.ts';
-import { oldBehaviours, resolveFeatures } from '../engine/protocol/features.ts';
-import type { KafkaServerState } from '../engine/process/kafka-server-state.ts';
-import type { World } from '../engine/world/world-state.ts';
-import { configsOf } from './configs.ts';
-import { consumerOf, producerOf } from './clients/project-machines.ts';
-import { groupsOf } from './groups/project-groups.ts';
-import { linksOf } from './links.ts';
-import { partitionsByKey, replicaOn } from './look-up.ts';
-import { lossesOf } from './losses.ts';
-import { messagesOf } from './messages.ts';
-import { minIsrInForce, minIsrOf } from './min-isr.ts';
-import { remember } from './remember.ts';
-import { diskOf, divergence, replicasOfFiles, replicasOfRunning } from './replica-rows.ts';
+import type { Codecs } from '../../engine/kernel/codecs.ts';
+import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
+import type { Ghosts } from '../../engine/invariants/invariant.ts';
+import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
+import type { MachineState } from '../../engine/machine/contract.ts';
+import type { ProcessState } from '../../engine/machine/process-kinds.ts';
+import type { Runner } from '../../engine/machine/runner.ts';
+import { oldBehaviours, resolveFeatures } from '../../engine/protocol/features.ts';
+import type { KafkaServerState } from '../../engine/process/kafka-server-state.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { configsOf } from '../configs.ts';
+import { consumerOf, producerOf } from '../clients/project-machines.ts';
+import { groupsOf } from '../groups/project-groups.ts';
+import { linksOf } from '../links.ts';
+import { partitionsByKey, replicaOn } from '../look-up.ts';
+import { lossesOf } from '../losses.ts';
+import { messagesOf } from '../messages.ts';
+import { minIsrInForce, minIsrOf } from '../min-isr.ts';
+import { remember } from '../remember.ts';
+import { diskOf, divergence, replicasOfFiles, replicasOfRunning } from '../replica-rows.ts';
 import type {
   AdminView,
   BrokerView,
@@ -30,8 +30,8 @@ import type {
   RunView,
   View,
   ZooKeeperServerView,
-} from './view.ts';
-import { clusterImage, serversOf } from '../engine/world/cluster-image.ts';
+} from '../view.ts';
+import { clusterImage, serversOf } from '../../engine/world/cluster-image.ts';
 
 export interface ProjectionInput {
   readonly world: World;

@@ -1,0 +1,87 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { findBrowser } from './browser.mjs';
+import { freePort } from './ports.mjs';
+import { programs, root, runPackage } from './run-step.mjs';
+
+/**
+ * @typedef {object} SuiteResult
+ * @property {number} status The exit status of the test runner.
+ * @property {number} passed
+ * @property {number} failed
+ * @property {number} skipped
+ * @property {{ name: string, ms: number }[]} files
+ */
+
+/** @type {SuiteResult} */
+const NO_REPORT = { status: 1, passed: 0, failed: 0, skipped: 0, files: [] };
+
+/**
+ * Runs Vitest on every core. By default it leaves one free, which is half of a small machine.
+ * @param {'quick' | 'long'} tier
+ * @returns {Promise<SuiteResult>}
+ */
+export async function unitTests(tier) {
+  const { status, report } = await withReport((file) =>
+    runPackage(
+      programs.vitest,
+      ['run', '--maxWorkers=100%', '--reporter=dot', '--reporter=json', `--outputFile.json=${file}`],
+      { env: { HIGHWATER_TIER: tier } },
+    ),
+  );
+  if (report === null) return NO_REPORT;
+  return {
+    status,
+    passed: report.numPassedTests,
+    failed: report.numFailedTests,
+    skipped: report.numPendingTests + report.numTodoTests,
+    files: report.testResults.map(({ name, startTime, endTime }) => ({
+      name: relative(root, name),
+      ms: endTime - startTime,
+    })),
+  };
+}
+
+/**
+ * Runs Playwright: the tests tagged `@journey` in the quick tier, and all others in the long tier.
+ * @param {'quick' | 'long'} tier
+ * @returns {Promise<SuiteResult>}
+ */
+export async function browserTests(tier) {
+  const browser = await findBrowser();
+  if (browser === null) return NO_REPORT;
+  const env = { HIGHWATER_BROWSER: browser, HIGHWATER_PORT: String(await freePort()) };
+  const args = ['test', '--reporter=list,json', tier === 'quick' ? '--grep' : '--grep-invert', '@journey'];
+  const { status, report } = await withReport((file) =>
+    runPackage(programs.playwright, args, { env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: file } }),
+  );
+  if (report === null) return NO_REPORT;
+  const { expected, flaky, unexpected, skipped } = report.stats;
+  const files = report.suites.map((suite) => ({ name: `e2e/${suite.file}`, ms: durationOf(suite) }));
+  return { status, passed: expected, failed: unexpected + flaky, skipped, files };
+}
+
+/**
+ * @param {import('@playwright/test/reporter').JSONReportSuite} suite
+ * @returns {number}
+ */
+function durationOf({ specs, suites = [] }) {
+  const own = specs.flatMap(({ tests }) => tests.flatMap(({ results }) => results.map(({ duration }) => duration)));
+  return [...own, ...suites.map(durationOf)].reduce((sum, ms) => sum + ms, 0);
+}
+
+/**
+ * Runs a test runner that writes a JSON report to the given file. The report is null if the runner wrote none.
+ * @param {(file: string) => Promise<number>} runTests
+ */
+async function withReport(runTests) {
+  const folder = mkdtempSync(join(tmpdir(), 'highwater-'));
+  try {
+    const file = join(folder, 'report.json');
+    const status = await runTests(file);
+    return { status, report: existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : null };
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,144 @@
+import { Command, Option } from 'commander';
+import type { Language } from '../projection/narration/sentence.ts';
+import { type Io, type ExitStatus, printable } from '../kafka-tools/output.ts';
+import { builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
+import { parseDuration, parseSeed, parseName, parseSeedRange, parseSeedCount } from './arguments.ts';
+import { runScenario } from './run-scenario.ts';
+import { runDumpLog } from '../kafka-tools/dump-log/dump-log.ts';
+import { parseDumpOptions } from '../kafka-tools/dump-log/dump-options.ts';
+import { runConformance } from './conformance.ts';
+import { runSeed } from './seed.ts';
+import { runLessons } from './lessons.ts';
+import { codecs } from '../runtime/compression/loaded-codecs.ts';
+
+const DUMP_LOG_HELP = `
+Options, as in kafka-dump-log.sh:
+  --files <a,b>             the same as naming the files
+  --print-data-log          print keys and values (implies --deep-iteration)
+  --deep-iteration          print each record, not only each batch
+  --skip-record-metadata    leave out the metadata of each record
+  --verify-index-only       compare an index with its .log and print only mismatches
+  --index-sanity-check      run only the check that a broker runs at start-up
+  --max-bytes <n>           read at most this many bytes
+  --max-message-size <n>    the size of the largest batch`;
+
+interface RunOptions {
+  readonly until?: number;
+  readonly seed?: number;
+  readonly trace?: true;
+  readonly lang: Language;
+  readonly diskOut?: string;
+  readonly traceOut?: string;
+  readonly describeGroup?: string;
+}
+
+interface LessonsOptions {
+  readonly claims?: true;
+  readonly check?: true;
+  readonly seeds: number;
+  readonly lang: Language;
+}
+
+/** Declares the commands and options of `highwater`. The command that runs passes its exit status to `finish`. */
+export function createProgram(io: Io, finish: (status: ExitStatus) => void): Command {
+  const program = new Command('highwater')
+    .description('Runs a simulated Apache Kafka cluster in the terminal.')
+    .addHelpText(
+      'after',
+      '\nExit status: 0 if every check holds, 1 if one does not, 2 for an invalid command or scenario.',
+    )
+    .exitOverride()
+    .configureOutput({
+      writeOut: (text) => io.out(text.trimEnd()),
+      writeErr: (text) => io.err(text.trimEnd().split('\n').map(printable).join('\n')),
+      outputError: (text, write) => write(text.replace(/^error:/, 'highwater:')),
+    });
+
+  program
+    .command('run')
+    .description('play a scenario, and print its events, its claims and the trace hash')
+    .argument('<scenario>', `a file, or one of: ${builtInScenarios.map(({ name }) => name).join(', ')}`)
+    .option('--until <time>', 'stop at this virtual time, such as 60s; later claims count as failed', parseDuration)
+    .option('--seed <n>', "use another seed; the claims were written for the scenario's own", parseSeed)
+    .option('--trace', 'also print every trace event')
+    .addOption(languageOption())
+    .option(
+      '--disk-out <dir>',
+      "write each machine's files, unflushed data included, to a new or empty folder",
+      parseName,
+    )
+    .option('--trace-out <file>', 'write every trace event as JSON Lines', parseName)
+    .option(
+      '--describe-group <name>',
+      'describe a consumer group at the end, as kafka-consumer-groups.sh does',
+      parseName,
+    )
+    .action((scenario: string, options: RunOptions) => {
+      const {
+        until = null,
+        seed = null,
+        trace = false,
+        lang,
+        diskOut = null,
+        traceOut = null,
+        describeGroup = null,
+      } = options;
+      finish(
+        runScenario({ scenario, untilMs: until, seed, trace, language: lang, diskOut, traceOut, describeGroup }, io),
+      );
+    });
+
+  // The options are parsed by the emulation of Kafka's own tool.
+  program
+    .command('dump-log')
+    .description('print a .log, .index, .timeindex, .txnindex or .snapshot file')
+    .argument('[file...]')
+    .allowUnknownOption()
+    .addHelpText('after', DUMP_LOG_HELP)
+    .action((words: string[]) => finish(runDumpLog(parseDumpOptions(words), io, codecs)));
+
+  program
+    .command('conformance')
+    .description('compare the engine with recordings of real Kafka (see docs/cli.md for the formats)')
+    .argument('<folder>')
+    .action((folder: string) => finish(runConformance(folder, (line) => io.out(printable(line))).failed === 0 ? 0 : 1));
+
+  program
+    .command('seed')
+    .description('inject random faults, heal the cluster and check the invariants')
+    .argument('<seeds>', 'a seed such as 7, or a range such as 1..20', parseSeedRange)
+    .addOption(languageOption())
+    .action((seeds: ReturnType<typeof parseSeedRange>, { lang }: { readonly lang: Language }) =>
+      finish(runSeed({ ...seeds, language: lang }, io)),
+    );
+
+  program
+    .command('lessons')
+    .description('list the lessons, print their claims or check them')
+    .argument('[lesson...]', 'ids or files; the default is every built-in lesson')
+    .addOption(new Option('--claims', 'print what each lesson states, and the conditions behind it').conflicts('check'))
+    .option('--check', 'play the solutions and report every false statement')
+    .option('--seeds <n>', 'the number of seeds to check', parseSeedCount, 5)
+    .addOption(languageOption())
+    .action((lessons: string[], { claims, check, seeds, lang }: LessonsOptions) => {
+      const what = check ? 'check' : claims ? 'claims' : 'list';
+      finish(runLessons({ lessons, what, seedCount: seeds, language: lang }, io));
+    });
+
+  for (const command of program.commands) rejectRepeatedOptions(command);
+  return program;
+}
+
+function languageOption(): Option {
+  return new Option('--lang <language>', 'the language of the output').choices(['en', 'ko']).default('en');
+}
+
+/** Commander would keep the last value and silently drop the others. */
+function rejectRepeatedOptions(command: Command): void {
+  for (const option of command.options) {
+    let count = 0;
+    command.on(`option:${option.name()}`, () => {
+      if (++count > 1) command.error(`error: --${option.name()} is given twice`);
+    });
+  }
+}

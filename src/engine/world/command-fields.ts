@@ -1,0 +1,118 @@
+import { field, type Field } from './fields.ts';
+import type { Workload } from '../client/producer/producer-state.ts';
+
+const { text, integer, number, choice, numberOr, list, table, nullable, optional, object, variant } = field;
+
+/** Limits that keep the page responsive. What Kafka itself rejects, such as an invalid topic name, is left to Kafka. */
+export const LIMITS = {
+  nameChars: 300,
+  textChars: 20_000,
+  configEntries: 200,
+  partitions: 5000,
+  replicas: 50,
+  brokerId: 1000,
+  recordsPerSecond: 10_000,
+  valueBytes: 1_048_576,
+  latencyMs: 60_000,
+  pages: 1_000_000,
+  /** One day of virtual time. */
+  timeMs: 86_400_000,
+} as const;
+
+/** The fields that several commands and the scenario format share. */
+export const MACHINE = text(1, 60);
+export const TOPIC = text(0, LIMITS.nameChars);
+export const GROUP = text(1, LIMITS.nameChars);
+export const BROKER_ID = integer(0, LIMITS.brokerId);
+export const PARTITION = integer(0, 1_000_000);
+/** A partition number that may be -1, so that Kafka gets to reject it. */
+export const ANY_PARTITION = integer(-1, 1_000_000);
+export const POSITION = numberOr(integer(0), 'earliest', 'latest');
+export const TEXT = text(0, LIMITS.textChars);
+export const CONFIGS = table(TEXT, LIMITS.configEntries);
+/** Configs to change. Null restores the default. */
+export const CONFIG_CHANGES = table(nullable(TEXT), LIMITS.configEntries);
+export const REPLICAS = list(BROKER_ID, LIMITS.replicas);
+export const ASSIGNMENT = table(REPLICAS, LIMITS.partitions);
+export const PARTITION_COUNT = integer(-1, LIMITS.partitions);
+export const REPLICATION_FACTOR = integer(-1, LIMITS.replicas);
+
+const RATE = number(0, LIMITS.recordsPerSecond);
+const KEY_COUNT = integer(0, 1_000_000);
+const VALUE_BYTES = integer(0, LIMITS.valueBytes);
+const WORKLOAD_OPTIONS = {
+  recordCount: optional(integer(0, 1_000_000_000)),
+  arrivals: optional(
+    variant('an arrival pattern', {
+      constant: {},
+      bursty: { burstRecords: integer(1, 100_000) },
+      poisson: {},
+      ramp: { toRecordsPerSecond: number(0.01, LIMITS.recordsPerSecond), overMs: integer(1, LIMITS.timeMs) },
+    }),
+  ),
+  keySkew: optional(number(0, 5)),
+  maxValueBytes: optional(VALUE_BYTES),
+  lines: optional(list(text(0, LIMITS.valueBytes), 100_000)),
+  transaction: optional(object({ recordCount: integer(1, 1_000_000), abortEvery: optional(integer(1, 1_000_000)) })),
+};
+
+export const WORKLOAD_CHANGE: Field<Partial<Workload>> = object({
+  topic: optional(TOPIC),
+  recordsPerSecond: optional(RATE),
+  keyCount: optional(KEY_COUNT),
+  valueBytes: optional(VALUE_BYTES),
+  ...WORKLOAD_OPTIONS,
+});
+
+/** A producer machine. Kafka config names; the rest is what its application does. */
+export interface ProducerSpec extends Workload {
+  readonly configs: Readonly<Record<string, string>>;
+}
+
+/** A consumer machine and the program around it. */
+export interface ConsumerSpec {
+  /** Kafka config names; `group.id` comes from `group`. */
+  readonly configs: Readonly<Record<string, string>>;
+  readonly topic: string;
+  /** Topics that it reads besides. */
+  readonly moreTopics?: readonly string[];
+  /** The consumer group it subscribes in; absent: it assigns partitions to itself, and commits nothing. */
+  readonly group?: string;
+  /** Without a group; absent: all partitions of its topics. */
+  readonly partitions?: readonly number[];
+  /** How long the application takes for each record, one after another; absent: no time. */
+  readonly processingMs?: number;
+  /** On average one in so many records fails, by chance, and is read again; absent: none. */
+  readonly failEvery?: number;
+  /** The application commits by itself, before or after it processes what a poll returned; absent: as `enable.auto.commit` says. */
+  readonly commit?: 'beforeProcessing' | 'afterProcessing';
+}
+
+export const PRODUCER_SPEC: Field<ProducerSpec> = object({
+  configs: CONFIGS,
+  topic: TOPIC,
+  recordsPerSecond: RATE,
+  keyCount: KEY_COUNT,
+  valueBytes: VALUE_BYTES,
+  ...WORKLOAD_OPTIONS,
+});
+
+export const CONSUMER_SPEC: Field<ConsumerSpec> = object(
+  {
+    configs: CONFIGS,
+    topic: TOPIC,
+    moreTopics: optional(list(TOPIC, LIMITS.partitions)),
+    group: optional(GROUP),
+    partitions: optional(list(ANY_PARTITION, LIMITS.partitions)),
+    processingMs: optional(integer(0, LIMITS.timeMs)),
+    failEvery: optional(integer(1, 1_000_000)),
+    commit: optional(choice('beforeProcessing', 'afterProcessing')),
+  },
+  ({ group, partitions, commit }) => {
+    if (group !== undefined && partitions !== undefined)
+      return { path: 'partitions', reason: 'are given out by the group: leave out one of the two' };
+    return commit !== undefined && group === undefined
+      ? { path: 'commit', reason: 'needs a "group" to commit for' }
+      : null;
+  },
+);

@@ -1,0 +1,4 @@
+import { sampleOfTier } from '../testing/tiers.ts';
+import { seedRange, testEachSeed } from './test-seeds.ts';
+
+testEachSeed(sampleOfTier(seedRange(1, 50), 26), () => undefined);
