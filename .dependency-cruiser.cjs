@@ -68,7 +68,11 @@ module.exports = {
       name: 'ui-imports-engine-and-runtime-as-types',
       severity: 'error',
       from: { path: '^src/ui/', pathNot: TEST },
-      to: { path: '^src/(engine|runtime)/', pathNot: '^src/engine/metadata/hosts', dependencyTypesNot: ['type-only'] },
+      to: {
+        path: '^src/(engine|runtime)/',
+        pathNot: '^src/(engine/metadata/hosts|runtime/api/)',
+        dependencyTypesNot: ['type-only'],
+      },
     },
     {
       name: 'react-in-ui-only',

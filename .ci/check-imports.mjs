@@ -35,7 +35,11 @@ function folderImports() {
   for (const { source, dependencies } of modules) {
     for (const { resolved } of dependencies) {
       if (EXEMPT.test(source) || EXEMPT.test(resolved)) continue;
-      const [from, to] = [source, resolved].map((path) => [...path.split('/').slice(0, -1), '.']);
+      // Generated code counts as part of the folder that it is generated for.
+      const [from, to] = [source, resolved].map((path) => [
+        ...path.replace('/generated/', '/').split('/').slice(0, -1),
+        '.',
+      ]);
       const depth = from.findIndex((name, i) => name !== to[i]);
       if (depth < 0) continue;
       const [importer, imported] = [from, to].map((names) => names.slice(0, depth + 1).join('/'));

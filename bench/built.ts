@@ -12,8 +12,6 @@ export const IN_NODE = [
   'watched-classroom',
   'kafka',
   'watched-kafka',
-  'hash-classroom',
-  'hash-kafka',
   'memory',
   'scale',
   'rebalance',

@@ -8,7 +8,6 @@ import { measureOpenLink } from './open-link.ts';
 import { measureRebalance } from './rebalance.ts';
 import { measureScale } from './scale.ts';
 import { measureSeek } from './seek.ts';
-import { measureTraceHash } from './trace-hash.ts';
 
 /** One measurement in this process, named on the command line: what it says goes to stdout, and its lines, as JSON, in the last one. */
 const MEASUREMENTS: Readonly<
@@ -18,8 +17,6 @@ const MEASUREMENTS: Readonly<
   kafka: (say) => measureEngine('kafka', say),
   'watched-classroom': (say) => [measureWatched('classroom', say)],
   'watched-kafka': (say) => [measureWatched('kafka', say)],
-  'hash-classroom': (say) => [measureTraceHash('classroom', say)],
-  'hash-kafka': (say) => [measureTraceHash('kafka', say)],
   memory: measureMemory,
   clients: measureClients,
   'open-link': measureOpenLink,

@@ -14,13 +14,13 @@ export async function lens(page: Page): Promise<{ leader: number; epoch: number;
           .map((element) => element.getAttribute('aria-label') ?? element.textContent)
           .join('\n') + (group.textContent ?? ''),
     );
-  const truth = /leader (\d+), epoch (\d+), ISR ([\d,]*\d)/.exec(stage);
+  const metadata = /leader (\d+), epoch (\d+), ISR ([\d,]*\d)/.exec(stage);
   const panel = (await page.getByRole('tabpanel').innerText()).replace(/\s+/g, ' ');
   const highWatermark = /HW \/ end (\d+) \//.exec(panel);
   return {
-    leader: Number(truth?.[1] ?? -1),
-    epoch: Number(truth?.[2] ?? -1),
-    isr: truth?.[3]?.replaceAll(',', ' ') ?? '',
+    leader: Number(metadata?.[1] ?? -1),
+    epoch: Number(metadata?.[2] ?? -1),
+    isr: metadata?.[3]?.replaceAll(',', ' ') ?? '',
     highWatermark: Number(highWatermark?.[1] ?? -1),
   };
 }

@@ -4,6 +4,8 @@ import { importanceOf, narrate } from '../projection/narration/narrate.ts';
 import { plainText, type Language } from '../projection/narration/sentence.ts';
 import { newToldOnce } from '../projection/narration/told-once.ts';
 import { instant, printable, type Io } from '../kafka-tools/output.ts';
+import type { World } from '../engine/world/world-state.ts';
+import { serversOf } from '../engine/world/cluster-image.ts';
 
 export interface NarratorOptions {
   readonly language: Language;
@@ -14,21 +16,21 @@ export interface NarratorOptions {
 }
 
 /** Tells each event worth a line, and what becomes of the records that a scenario sends by hand. */
-export function newNarrator(options: NarratorOptions, io: Io): (record: TraceRecord) => void {
+export function newNarrator(options: NarratorOptions, io: Io): (record: TraceRecord, world: World) => void {
   const told = newToldOnce();
   const byHand = new Set(
     (options.scenario?.commands ?? []).flatMap(({ command }) =>
       command.type === 'produce' && command.value !== null ? [command.value] : [],
     ),
   );
-  return ({ id, host, event }) => {
+  return ({ id, host, event }, world) => {
     if (options.trace) io.out(`${instant(id.atUs)}  ${host} ${printable(JSON.stringify(event))}`);
     const values =
       event.type === 'RecordsAcknowledged' || event.type === 'RecordsConsumed' || event.type === 'RecordsFailed'
         ? event.values.filter((value) => byHand.has(value))
         : [];
     if ((importanceOf(event) === 'quiet' && values.length === 0) || !told.isNews(event)) return;
-    const sentence = plainText(narrate(options.language, { event, host }));
+    const sentence = plainText(narrate(serversOf(world), options.language, { event, host }));
     io.out(`${instant(id.atUs)}  ${printable(values.length === 0 ? sentence : `${sentence} (${values.join(', ')})`)}`);
   };
 }

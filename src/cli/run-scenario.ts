@@ -12,6 +12,7 @@ import { instant, printable, type ExitStatus, type Io } from '../kafka-tools/out
 import { RUN_WORDS } from './run-words.ts';
 import { findScenario } from './scenario-file.ts';
 import { newTraceFile } from './trace-out.ts';
+import type { World } from '../engine/world/world-state.ts';
 
 /** Plays a scenario in this thread and prints what happened, which claims hold, and the trace hash. 0 only when everything holds. */
 export function runScenario(given: RunArguments, io: Io): ExitStatus {
@@ -22,8 +23,8 @@ export function runScenario(given: RunArguments, io: Io): ExitStatus {
   printHead(scenario, { language, seed: given.seed ?? scenario.seed, untilMs }, io);
   const narrator = newNarrator({ language, trace: given.trace, scenario }, io);
   const traceFile = newTraceFile(given.traceOut);
-  const onTrace = (record: TraceRecord): void => {
-    narrator(record);
+  const onTrace = (record: TraceRecord, world: World): void => {
+    narrator(record, world);
     traceFile.take(record);
   };
   const run = playScenario(scenario, { ...(given.seed === null ? {} : { seed: given.seed }), untilMs, onTrace });

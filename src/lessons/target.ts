@@ -17,7 +17,7 @@ export function targetIn(target: string, view: View): PointedAt | null {
   }
   const machines: readonly { readonly host: string }[] = [
     ...view.brokers,
-    ...view.ensemble.servers,
+    ...view.quorum.servers,
     ...view.producers,
     ...view.consumers,
   ];

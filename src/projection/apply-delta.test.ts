@@ -45,10 +45,10 @@ describe('view deltas', () => {
     const next = applyDelta(TWO, {
       nowUs: 5,
       brokers: { whole: [structuredClone(broker(2))], patches: [] },
-      truth: structuredClone(TWO.truth),
+      metadata: structuredClone(TWO.metadata),
     });
     expect(next.brokers).toBe(TWO.brokers);
-    expect(next.truth).toBe(TWO.truth);
+    expect(next.metadata).toBe(TWO.metadata);
   });
 
   test('sends only the changed fields of an existing row', () => {

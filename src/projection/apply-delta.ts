@@ -11,8 +11,8 @@ export function applyDelta(view: View, delta: ViewDelta): View {
   return {
     nowUs: delta.nowUs,
     run: section(view.run, delta.run),
-    ensemble: section(view.ensemble, delta.ensemble),
-    truth: section(view.truth, delta.truth),
+    quorum: section(view.quorum, delta.quorum),
+    metadata: section(view.metadata, delta.metadata),
     topics: section(view.topics, delta.topics),
     partitions: rows(view.partitions, delta.partitions, ROW_KEYS.partitions),
     brokers: rows(view.brokers, delta.brokers, ROW_KEYS.machines),

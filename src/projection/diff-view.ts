@@ -8,8 +8,8 @@ export function diffViews(previous: View, next: View): ViewDelta {
   return {
     nowUs: next.nowUs,
     ...changed('run', previous, next),
-    ...changed('ensemble', previous, next),
-    ...changed('truth', previous, next),
+    ...changed('quorum', previous, next),
+    ...changed('metadata', previous, next),
     ...changed('topics', previous, next),
     ...changed('admins', previous, next),
     ...changed('links', previous, next),

@@ -11,7 +11,7 @@ import {
   readRecords,
 } from '../engine/protocol/record-batch.ts';
 import type { World } from '../engine/world/world-state.ts';
-import type { EnsembleView } from './view.ts';
+import type { QuorumView } from './view.ts';
 
 /** A record in a replica's log. */
 export interface StoredRecord {
@@ -78,10 +78,10 @@ function recordsOfBatch(batch: Uint8Array, codecs: Codecs): readonly StoredRecor
 }
 
 /** Returns the id of the ZooKeeper leader if a majority of servers is running in its epoch, or null otherwise. */
-export function quorumLeader(ensemble: EnsembleView): number | null {
-  const running = ensemble.servers.filter((server) => server.process === 'running');
-  const majority = Math.floor(ensemble.servers.length / 2) + 1;
-  if (ensemble.inQuorumCount < majority) return null;
+export function quorumLeader(quorum: QuorumView): number | null {
+  const running = quorum.servers.filter((server) => server.process === 'running');
+  const majority = Math.floor(quorum.servers.length / 2) + 1;
+  if (quorum.inQuorumCount < majority) return null;
   const leaders = running.filter((server) => server.role === 'leading').sort((a, b) => b.epoch - a.epoch);
   const leader = leaders[0];
   if (leader === undefined) return null;

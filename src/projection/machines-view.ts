@@ -1,5 +1,5 @@
-import type { ConsumerSettings } from '../engine/client/consumer/consumer-settings.ts';
-import type { MemberState } from '../engine/client/consumer/group/group-member.ts';
+import type { ConsumerSettings } from '../engine/client/consumer/state/consumer-settings.ts';
+import type { MemberState } from '../engine/client/consumer/state/group-member.ts';
 import type { TransactionManagerState } from '../engine/client/producer/transaction-manager.ts';
 import type { BrokerId, HostName, LeaderEpoch, Offset } from '../engine/kernel/units.ts';
 import type { PartitionKey, ProcessView } from './view.ts';

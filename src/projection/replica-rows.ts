@@ -45,16 +45,16 @@ export function replicasOfRunning(
 ): ReplicaView[] {
   const readFiles = readerOfFiles(source, broker.config.logDirs);
   const rows: ReplicaView[] = [];
-  for (const truth of mayBeOn(broker, order)) {
-    const partition = mapGet(broker.partitions, truth.key);
+  for (const committed of mayBeOn(broker, order)) {
+    const partition = mapGet(broker.partitions, committed.key);
     if (partition !== undefined) {
       rows.push(replicaOf(broker, partition, source));
       continue;
     }
-    const failed = isOffline(broker, truth.key);
-    const kept = readFiles(truth);
-    if (kept === null && !failed && !truth.replicas.includes(broker.identity.brokerId)) continue;
-    const shown = kept ?? emptyReplica(truth.key);
+    const failed = isOffline(broker, committed.key);
+    const kept = readFiles(committed);
+    if (kept === null && !failed && !committed.replicas.includes(broker.identity.brokerId)) continue;
+    const shown = kept ?? emptyReplica(committed.key);
     rows.push(failed ? { ...shown, role: 'failed' } : shown);
   }
   return rows;
@@ -71,7 +71,7 @@ function mayBeOn(broker: BrokerState, order: readonly PartitionView[]): readonly
 }
 
 const assignedTo = remember(({ brokerId }: BrokerState['identity'], order: readonly PartitionView[]) =>
-  order.filter((truth) => truth.replicas.includes(brokerId)),
+  order.filter((committed) => committed.replicas.includes(brokerId)),
 );
 
 function hostsNoOther(hosted: BrokerState['partitions'], assigned: readonly PartitionView[]): boolean {
@@ -184,7 +184,7 @@ export function replicasOfFiles(
   order: readonly PartitionView[],
 ): ReplicaView[] {
   const readFiles = readerOfFiles(source, logDirs);
-  return order.flatMap((truth) => readFiles(truth) ?? []);
+  return order.flatMap((committed) => readFiles(committed) ?? []);
 }
 
 /** A log directory with its checkpointed high watermarks by `topic-partition`, which are read on first use. */
@@ -196,14 +196,14 @@ interface ReadDir {
 function readerOfFiles(
   source: ReplicaSource,
   logDirs: readonly LogDir[],
-): (truth: PartitionView) => ReplicaView | null {
+): (committed: PartitionView) => ReplicaView | null {
   const dirs = logDirs.map(({ prefix }): ReadDir => {
     let highWatermarks: ReadonlyMap<string, Offset> | null = null;
     return { prefix, highWatermarks: () => (highWatermarks ??= readHighWatermarks(source.cache, prefix)) };
   });
-  return (truth) => {
+  return (committed) => {
     for (const dir of dirs) {
-      const replica = replicaOfFiles(source, dir, truth);
+      const replica = replicaOfFiles(source, dir, committed);
       if (replica !== null) return replica;
     }
     return null;
@@ -217,11 +217,11 @@ function readHighWatermarks(files: FileTree, prefix: string): ReadonlyMap<string
   );
 }
 
-function replicaOfFiles(source: ReplicaSource, dir: ReadDir, truth: PartitionView): ReplicaView | null {
+function replicaOfFiles(source: ReplicaSource, dir: ReadDir, committed: PartitionView): ReplicaView | null {
   const { cache: files, device } = source;
-  const folder = dir.prefix + truth.key;
+  const folder = dir.prefix + committed.key;
   const logs = namesInFolder(files, folder).flatMap((name) => (name.endsWith(LOG_SUFFIX) ? `${folder}/${name}` : []));
-  if (logs.length === 0 || parseLogDirName(truth.key) === null) return null;
+  if (logs.length === 0 || parseLogDirName(committed.key) === null) return null;
   const first = logs[0] ?? '';
   const logStartOffset = offsetOfFileName(first.slice(folder.length + 1)) ?? 0;
   const epochs = decodeEpochCheckpoint(
@@ -233,9 +233,9 @@ function replicaOfFiles(source: ReplicaSource, dir: ReadDir, truth: PartitionVie
     : [];
   const segments = logs.map((path) => readLog(files, path));
   const logEndOffset = endOf(segments, logStartOffset);
-  const checkpointed = dir.highWatermarks().get(truth.key) ?? 0;
+  const checkpointed = dir.highWatermarks().get(committed.key) ?? 0;
   return {
-    key: truth.key,
+    key: committed.key,
     role: 'none',
     leaderEpoch: spans[spans.length - 1]?.epoch ?? -1,
     leader: -1,

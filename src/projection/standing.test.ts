@@ -22,7 +22,7 @@ function cluster(given: {
   readonly partition?: Partial<PartitionView>;
   readonly servers?: number;
   readonly minIsr?: string;
-}): Pick<View, 'partitions' | 'brokers' | 'topics' | 'configs' | 'run' | 'ensemble' | 'links' | 'lostRecordCount'> {
+}): Pick<View, 'partitions' | 'brokers' | 'topics' | 'configs' | 'run' | 'quorum' | 'links' | 'lostRecordCount'> {
   const partition = {
     ...ORDERS,
     leader: 1,
@@ -36,7 +36,7 @@ function cluster(given: {
     partitions: [partition, { ...partition, key: 'orders-1', partition: 1 }],
     brokers: VIEW.brokers.map((broker) => ({ ...broker, process: given.down?.[broker.brokerId] ?? 'running' })),
     topics: VIEW.topics.map((topic) => ({ ...topic, configs: { 'min.insync.replicas': given.minIsr ?? '2' } })),
-    ensemble: { ...VIEW.ensemble, inQuorumCount: given.servers ?? 3 },
+    quorum: { ...VIEW.quorum, inQuorumCount: given.servers ?? 3 },
     configs: VIEW.configs,
     run: VIEW.run,
     links: [],

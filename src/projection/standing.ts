@@ -40,13 +40,13 @@ export function isAtWork(process: ProcessView): boolean {
 
 interface Cluster extends Pick<
   View,
-  'partitions' | 'topics' | 'configs' | 'run' | 'ensemble' | 'links' | 'lostRecordCount'
+  'partitions' | 'topics' | 'configs' | 'run' | 'quorum' | 'links' | 'lostRecordCount'
 > {
   readonly brokers: readonly BrokerOutline[];
 }
 
 export function standingOf(cluster: Cluster, focus: string | null): Standing {
-  const { partitions, brokers, run, ensemble, lostRecordCount } = cluster;
+  const { partitions, brokers, run, quorum: ensemble, lostRecordCount } = cluster;
   const known = partitions.filter(({ leader }) => leader !== null);
   if (known.length === 0) return { kind: 'empty' };
   const serving = new Set(brokers.filter(({ process }) => isAtWork(process)).map(({ brokerId }) => brokerId));

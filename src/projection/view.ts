@@ -8,7 +8,7 @@ import type { ProcessTrace } from '../engine/machine/process-kinds.ts';
 import type { ConsumerView, ProducerView } from './machines-view.ts';
 import type { GroupView } from './groups-view.ts';
 import type { Patch } from './patch.ts';
-import type { ClusterImage, TopicImage, DeletionImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
+import type { ClusterImage, TopicImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
 import type { Servers } from '../engine/metadata/hosts.ts';
 
 /**
@@ -19,9 +19,9 @@ import type { Servers } from '../engine/metadata/hosts.ts';
 export interface View {
   readonly nowUs: InstantUs;
   readonly run: RunView;
-  readonly ensemble: EnsembleView;
+  readonly quorum: QuorumView;
   /** The committed metadata in ZooKeeper, which is authoritative. Individual brokers may have a stale copy. */
-  readonly truth: MetadataView;
+  readonly metadata: MetadataView;
   readonly topics: readonly TopicView[];
   /** Each partition's committed metadata. */
   readonly partitions: readonly PartitionView[];
@@ -87,7 +87,7 @@ export type ProcessView =
   /** The machine is powered off. */
   | 'off';
 
-export interface EnsembleView {
+export interface QuorumView {
   readonly servers: readonly ZooKeeperServerView[];
   /** The number of servers in the current quorum, including the leader, or 0 if there is no leader. */
   readonly inQuorumCount: number;
@@ -104,7 +104,6 @@ export interface ZooKeeperServerView {
 
 export type MetadataView = Pick<ClusterImage, 'known' | 'controller' | 'controllerEpoch' | 'liveBrokers'>;
 export type TopicView = TopicImage;
-export type DeletionView = DeletionImage;
 export type PartitionView = PartitionImage;
 
 /** A topic and partition number, such as `orders-0`. */
@@ -347,8 +346,8 @@ export interface Rows<Row> {
 export interface ViewDelta {
   readonly nowUs: InstantUs;
   readonly run?: RunView;
-  readonly ensemble?: EnsembleView;
-  readonly truth?: MetadataView;
+  readonly quorum?: QuorumView;
+  readonly metadata?: MetadataView;
   readonly topics?: readonly TopicView[];
   readonly partitions?: Rows<PartitionView>;
   readonly brokers?: Rows<BrokerView>;
@@ -392,8 +391,8 @@ export const EMPTY_VIEW: View = {
     servers: [],
     text: { en: '', ko: '' },
   },
-  ensemble: { servers: [], inQuorumCount: 0 },
-  truth: { known: false, controller: null, controllerEpoch: 0, liveBrokers: [] },
+  quorum: { servers: [], inQuorumCount: 0 },
+  metadata: { known: false, controller: null, controllerEpoch: 0, liveBrokers: [] },
   topics: [],
   partitions: [],
   brokers: [],

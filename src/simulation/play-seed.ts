@@ -11,7 +11,7 @@ import type { TraceRecord } from '../engine/machine/contract.ts';
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import { baseOffset, lastOffset, partitionLeaderEpoch, storedCrc } from '../engine/protocol/record-batch.ts';
 import type { Command } from '../engine/world/command.ts';
-import { runnerOf } from '../engine/world/world-state.ts';
+import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { give, hashOf, newPlayer, playUntil, type Player, type PlayerOptions } from '../runtime/in-process/player.ts';
 import { recordsOfReplica } from '../projection/facts.ts';
 import type { PartitionView } from '../projection/view.ts';
@@ -63,10 +63,10 @@ export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
   const lines: TraceRecord[] = [];
   const copied: CopiedOffsets = { open: [], aborted: [], counted: [] };
   const last: Progress = { written: new Map(), read: new Map(), readInGroup: new Map(), committedUs: 0 };
-  const onTrace = (record: TraceRecord): void => {
+  const onTrace = (record: TraceRecord, world: World): void => {
     noteProgress(last, record);
     noteCopiedOffsets(copied, record);
-    options.onTrace?.(record);
+    options.onTrace?.(record, world);
     lines.push(record);
     if (lines.length > 4 * lineCount) lines.splice(0, lines.length - lineCount);
   };

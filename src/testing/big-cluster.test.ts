@@ -18,7 +18,7 @@ test(
       Array.from({ length: SIZE.brokers }, (_, i) => i + 1).filter((id) => !brokerIds.includes(id));
 
     const first = playFor(cluster, STANDS_MS);
-    expect(first.truth.liveBrokers).toEqual(others([]));
+    expect(first.metadata.liveBrokers).toEqual(others([]));
     expect(first.partitions).toHaveLength(PARTITIONS);
     expect(
       first.partitions.filter((part) => part.isr.length !== REPLICATION_FACTOR || part.leader !== part.replicas[0]),
@@ -27,7 +27,7 @@ test(
     expect(counts.acknowledged).toBeGreaterThan(50);
     expect(counts.consumed).toBeGreaterThan(0);
 
-    const controller = first.truth.controller ?? 0;
+    const controller = first.metadata.controller ?? 0;
     const victim = others([controller])[0] ?? 0;
     const led = first.partitions.filter((part) => part.leader === victim);
     give(player, { type: 'killProcess', machine: `b${victim}` });
@@ -39,7 +39,7 @@ test(
     });
     const second = playFor(cluster, MISSED_MS);
     expect(led.length).toBeGreaterThan(0);
-    expect(second.truth.liveBrokers).toEqual(others([victim]));
+    expect(second.metadata.liveBrokers).toEqual(others([victim]));
     expect(second.partitions).toHaveLength(PARTITIONS + SIZE.brokers);
     expect(
       second.partitions.filter((part) => part.leader === null || part.leader < 0 || part.isr.includes(victim)),
@@ -48,7 +48,7 @@ test(
     const before = counts.acknowledged;
     give(player, { type: 'killProcess', machine: `b${controller}` });
     const third = playFor(cluster, MISSED_MS);
-    expect(third.truth).toMatchObject({ controllerEpoch: 2, liveBrokers: others([victim, controller]) });
+    expect(third.metadata).toMatchObject({ controllerEpoch: 2, liveBrokers: others([victim, controller]) });
     expect(
       third.partitions.filter((part) => part.leader === null || part.leader < 0 || part.isr.includes(controller)),
     ).toEqual([]);

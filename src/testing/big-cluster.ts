@@ -86,12 +86,12 @@ export function newBigCluster(size: ClusterSize, options: PlayerOptions = {}): B
 export function playFor(
   cluster: BigCluster,
   ms: number,
-): { readonly truth: MetadataView; readonly partitions: readonly PartitionView[]; readonly breaches: number } {
+): { readonly metadata: MetadataView; readonly partitions: readonly PartitionView[]; readonly breaches: number } {
   const { player } = cluster;
   playUntil(player, player.world.nowUs / 1000 + ms);
   const { known, controller, controllerEpoch, liveBrokers, partitions } = clusterImage(player.world);
   return {
-    truth: { known, controller, controllerEpoch, liveBrokers },
+    metadata: { known, controller, controllerEpoch, liveBrokers },
     partitions,
     breaches: breachesOf(player.checker).length,
   };

@@ -5,6 +5,7 @@ import { plainText, type Language } from '../projection/narration/sentence.ts';
 import { tellFact } from '../projection/why/tell-why.ts';
 import type { WhyAnswer } from '../projection/why/why-view.ts';
 import { askedRun, type AskedRun } from './asked-run.ts';
+import { servers } from './servers.ts';
 
 /** Broker 3 is the controller and broker 1 leads, unless `parts` say otherwise; commands by their second. */
 export function played(
@@ -78,7 +79,7 @@ export function types({ steps }: WhyAnswer): readonly string[] {
 
 /** The sentences of an answer. */
 export function told({ steps }: WhyAnswer, language: Language = 'en'): readonly string[] {
-  return steps.map(({ fact }) => plainText(tellFact(language, fact)).replaceAll('\u00a0', ' '));
+  return steps.map(({ fact }) => plainText(tellFact(servers, language, fact)).replaceAll('\u00a0', ' '));
 }
 
 /** The APIs of the messages that an answer leads to. Throws unless each of its events happened, and each message was sent. */

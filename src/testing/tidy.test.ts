@@ -13,7 +13,7 @@ const NOT_OURS = [
   'src/engine/protocol/generated',
   'src/engine/configs/generated',
   'src/testing/goldens',
-  'src/testing/released',
+  'src/testing/released/c74dcc64',
   'src/engine/protocol/spec',
 ];
 

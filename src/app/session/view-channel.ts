@@ -1,7 +1,7 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { ClientsWatch } from '../../projection/clients/panel-view.ts';
 import type { ControllersWatch } from '../../projection/controller/controller-view.ts';
-import type { OpenedMessage } from '../../projection/flow/bytes/open-message.ts';
+import type { OpenedMessage } from '../../projection/flow/open-message.ts';
 import type { FlowWatch } from '../../projection/flow/flow-view.ts';
 import type { FileContent, FilesWatch } from '../../projection/disk/files-view.ts';
 import type { MessagesWatch } from '../../projection/view.ts';

@@ -47,7 +47,7 @@ const PORT = 9092;
 /** Its view is the present one: an answer may have taken a minute. */
 function siteOf(store: PlaygroundStore): ToolSite {
   const { view } = store.getState();
-  const brokerIds = view.truth.liveBrokers;
+  const brokerIds = view.metadata.liveBrokers;
   const time = new Date(EPOCH_MS + Math.floor(view.nowUs / 1000))
     .toISOString()
     .replace('T', ' ')
@@ -93,7 +93,7 @@ function when<Found>(store: PlaygroundStore, find: (state: PlaygroundState) => F
 /** Looks at the server's tree for as long as that takes, and then at the one that the Znodes panel shows. */
 async function runZookeeperShell(terminal: Terminal, words: readonly string[]): Promise<readonly string[]> {
   const { store } = terminal;
-  const { servers } = store.getState().view.ensemble;
+  const { servers } = store.getState().view.quorum;
   const name = words[0]?.split(':')[0] ?? '';
   const host =
     name === 'localhost' || name === '127.0.0.1'

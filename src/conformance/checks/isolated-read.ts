@@ -1,5 +1,5 @@
 import { consumerClient } from '../../engine/client/consumer/consumer-client.ts';
-import { copyConsumer, newPartition, type Work } from '../../engine/client/consumer/consumer-state.ts';
+import { copyConsumer, newPartition, type Work } from '../../engine/client/consumer/state/consumer-state.ts';
 import { takeRecords } from '../../engine/client/consumer/take-records.ts';
 import { emptyTree, replaceFile } from '../../engine/kernel/files.ts';
 import { SOUND_DISK, type StepContext } from '../../engine/kernel/machine-contract.ts';

@@ -29,8 +29,6 @@ export interface MachineEnvironment {
   readonly context: ReusedContext;
   /** Replaced by the world when a machine is added. */
   surroundings: Surroundings;
-  /** False only in a benchmark that asks what the trace hash costs: lanes then stay as they began, and nothing else differs. */
-  readonly folds: boolean;
   /** Keys of the chance streams already asked for; a cache of pure values. */
   readonly streamKeys: Record<string, number>;
   /** The same for the links of this machine, by rank of the peer. */

@@ -27,7 +27,7 @@ function foldedByRule(event: ProcessTrace): TraceLanes {
 }
 
 function folded(event: ProcessTrace): TraceLanes {
-  const draft = { environment: { folds: true }, laneA: INITIAL_LANES.a, laneB: INITIAL_LANES.b } as unknown as Draft;
+  const draft = { laneA: INITIAL_LANES.a, laneB: INITIAL_LANES.b } as unknown as Draft;
   foldEffect(draft, { type: 'trace', event });
   return { a: draft.laneA, b: draft.laneB };
 }

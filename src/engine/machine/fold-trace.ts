@@ -41,7 +41,6 @@ const CONSUMED = hashString('RecordsConsumed');
 
 /** Folds what came in: time, kind, peer and what identifies a message. */
 export function foldInput(draft: Draft, input: MachineInput): void {
-  if (!draft.environment.folds) return;
   fold(draft, draft.nowUs | 0);
   if (input.type === 'packet') return foldPacket(draft, input.packet);
   fold(draft, input.type === 'processTimer' ? PROCESS_TIMER : nameHash(input.type));
@@ -80,7 +79,6 @@ export function foldMessage(draft: Draft, message: WireMessage | null): void {
 
 /** Folds what a process did: kind, target and sizes; trace events field by field. */
 export function foldEffect(draft: Draft, effect: SystemEffect<WireMessage, ProcessTrace>): void {
-  if (!draft.environment.folds) return;
   switch (effect.type) {
     case 'send':
       fold(draft, SEND ^ effect.connection);
@@ -213,7 +211,6 @@ function foldValue(draft: Draft, value: unknown): void {
 
 /** Which input a backlog holds, for the hash of a resumed process. */
 export function foldSystemInput(draft: Draft, input: SystemInput<WireMessage, ProcessCommandInput>): void {
-  if (!draft.environment.folds) return;
   fold(draft, nameHash(input.type));
   if (input.type === 'received') foldMessage(draft, input.message);
 }

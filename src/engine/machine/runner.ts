@@ -55,8 +55,6 @@ export interface RunnerOptions {
   readonly seed: number;
   readonly epochMs: number;
   readonly surroundings: Surroundings;
-  /** As in the environment; true unless told otherwise. */
-  readonly folds?: boolean;
   /** None unless given: nothing can be compressed then. */
   readonly codecs?: Codecs;
 }
@@ -66,14 +64,13 @@ export function newRunner(options: RunnerOptions, files?: FileTree): Runner {
 }
 
 function newEnvironment(options: RunnerOptions): MachineEnvironment {
-  const { spec, programs, seed, epochMs, surroundings, folds = true, codecs = NO_CODECS } = options;
+  const { spec, programs, seed, epochMs, surroundings, codecs = NO_CODECS } = options;
   return {
     spec,
     programs,
     seed,
     epochMs,
     surroundings,
-    folds,
     context: newContext(newArena(), codecs),
     streamKeys: {},
     linkKeys: [],

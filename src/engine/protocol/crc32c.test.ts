@@ -30,7 +30,7 @@ describe('CRC-32C', () => {
     );
   });
 
-  test('handles input larger than the WebAssembly buffer', () => {
+  test('handles large input', () => {
     const bytes = Uint8Array.from({ length: 600_011 }, (_, i) => (i * 31 + (i >> 8)) & 255);
     expect(crc32c(bytes)).toBe(byDefinition(bytes));
     expect(crc32c(bytes, 7, 500_000)).toBe(byDefinition(bytes.subarray(7, 500_000)));

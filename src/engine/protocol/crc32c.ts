@@ -1,11 +1,9 @@
-import { crcOfRounds } from './crc32c-rounds.ts';
-
 /**
  * CRC-32C (Castagnoli, reflected 0x82F63B78), computed by slicing. Table k starts at index 256 k and holds the CRC of a
  * byte followed by k zero bytes.
  */
 const POLYNOMIAL = 0x82f63b78;
-const TABLES = 16;
+const TABLES = 8;
 const T = makeTables();
 
 function makeTables(): Int32Array {
@@ -22,21 +20,9 @@ function makeTables(): Int32Array {
   return tables;
 }
 
-const overRounds = crcOfRounds(T);
-const ROUND_BYTES = 16;
-/** For shorter inputs, calling into WebAssembly costs more than it saves. */
-const LEAST_FOR_ROUNDS = 192;
-
-/** Returns the CRC-32C of bytes [from, to) as a uint32. */
+/** Returns the CRC-32C of bytes [from, to) as a uint32. It reads eight bytes at a time, and then single bytes. */
 export function crc32c(bytes: Uint8Array, from = 0, to: number = bytes.length): number {
-  if (to - from < LEAST_FOR_ROUNDS) return ~overBytes(-1, bytes, from, to) >>> 0;
-  const end = to - ((to - from) % ROUND_BYTES);
-  return ~overBytes(overRounds(-1, bytes, from, end), bytes, end, to) >>> 0;
-}
-
-/** Updates the CRC in JavaScript, eight bytes at a time and then byte by byte. */
-function overBytes(start: number, bytes: Uint8Array, from: number, to: number): number {
-  let crc = start;
+  let crc = -1;
   let at = from;
   for (; at + 8 <= to; at += 8) {
     crc ^=
@@ -55,5 +41,5 @@ function overBytes(start: number, bytes: Uint8Array, from: number, to: number): 
       (T[bytes[at + 7] as number] as number);
   }
   for (; at < to; at++) crc = (crc >>> 8) ^ (T[(crc ^ (bytes[at] as number)) & 255] as number);
-  return crc;
+  return ~crc >>> 0;
 }

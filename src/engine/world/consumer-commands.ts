@@ -1,4 +1,4 @@
-import type { ConsumerConfig } from '../client/consumer/consumer-state.ts';
+import type { ConsumerConfig } from '../client/consumer/state/consumer-state.ts';
 import type { MachineCommand } from '../machine/contract.ts';
 import { alteredConfigs, alteredConfigsProblem } from './altered-configs.ts';
 import { programAt } from './client-machines.ts';

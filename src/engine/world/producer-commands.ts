@@ -1,4 +1,4 @@
-import type { GroupMember } from '../client/consumer/group/group-member.ts';
+import type { GroupMember } from '../client/consumer/state/group-member.ts';
 import type { ProducerConfig } from '../client/producer/producer-state.ts';
 import type { GroupMetadata } from '../client/producer/transaction-manager.ts';
 import type { MachineCommand } from '../machine/contract.ts';

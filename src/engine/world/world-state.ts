@@ -16,8 +16,6 @@ export interface World {
   readonly seed: number;
   readonly profile: TimingProfile;
   readonly runners: Runner[];
-  /** False only in a benchmark that asks what the trace hash costs. */
-  readonly folds: boolean;
   readonly codecs: Codecs;
   surroundings: Surroundings;
   nowUs: InstantUs;

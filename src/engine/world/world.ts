@@ -57,8 +57,6 @@ export interface WorldSink {
 }
 
 export interface WorldOptions {
-  /** True unless told otherwise; see `World`. */
-  readonly folds?: boolean;
   /** Compression; without it nothing can be compressed or opened. */
   readonly codecs?: Codecs;
 }
@@ -68,7 +66,6 @@ export function newWorld(scenario: Scenario, seed: number = scenario.seed, optio
   const cluster = buildCluster(scenario);
   const world = emptyWorld(scenario, cluster, {
     seed,
-    folds: options.folds ?? true,
     codecs: options.codecs ?? NO_CODECS,
   });
   for (const spec of cluster.machines) addMachine(world, spec.roles, spec.machine);
@@ -78,11 +75,7 @@ export function newWorld(scenario: Scenario, seed: number = scenario.seed, optio
   return world;
 }
 
-function emptyWorld(
-  scenario: Scenario,
-  cluster: BuiltCluster,
-  options: { seed: number; folds: boolean; codecs: Codecs },
-): World {
+function emptyWorld(scenario: Scenario, cluster: BuiltCluster, options: { seed: number; codecs: Codecs }): World {
   return {
     scenario,
     ...options,
@@ -124,7 +117,6 @@ function addMachine(world: World, roles: MachineRoles, spec: MachineSpec): Runne
     seed: world.seed,
     epochMs: world.scenario.cluster.epochMs,
     surroundings: world.surroundings,
-    folds: world.folds,
     codecs: world.codecs,
   });
   world.runners.push(runner);
@@ -276,13 +268,11 @@ export function restoreWorld(world: World, checkpoint: WorldCheckpoint): World {
     seed: world.seed,
     epochMs: world.scenario.cluster.epochMs,
     surroundings,
-    folds: world.folds,
     codecs: world.codecs,
   };
   return {
     scenario: world.scenario,
     seed: world.seed,
-    folds: world.folds,
     codecs: world.codecs,
     profile: world.profile,
     runners: checkpoint.runners.map((runner) =>

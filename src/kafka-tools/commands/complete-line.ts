@@ -2,7 +2,7 @@ import { CONFIG_TABLES } from '../../engine/configs/config-tables.ts';
 import type { View } from '../../projection/view.ts';
 import { optionsOf, readCommandLine, TOOL_NAMES, type OptionValue, type ToolName } from './tool-options.ts';
 
-type Known = Pick<View, 'topics' | 'groups' | 'brokers' | 'partitions' | 'ensemble'>;
+type Known = Pick<View, 'topics' | 'groups' | 'brokers' | 'partitions' | 'quorum'>;
 
 const SHELL = 'zookeeper-shell';
 /** May stand several times in a line. */
@@ -86,7 +86,7 @@ function valuesOf(value: OptionValue, words: readonly string[], view: Known): re
   }
 }
 
-function shellWords(words: readonly string[], { ensemble, topics }: Known): readonly string[] {
+function shellWords(words: readonly string[], { quorum: ensemble, topics }: Known): readonly string[] {
   if (words.length === 0) return ensemble.servers.map((server) => `${server.host}:2181`);
   if (words.length === 1) return ['get', 'ls', 'stat'];
   return [

@@ -70,7 +70,7 @@ function terminal(): { type(line: string): readonly string[]; wait(ms: number): 
       const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
       const run = runTool(line, {
         bootstrapServer: 'b1:9092',
-        brokerIds: view.truth.liveBrokers,
+        brokerIds: view.metadata.liveBrokers,
         time: String(view.nowUs),
         view,
       });

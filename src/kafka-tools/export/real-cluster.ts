@@ -48,8 +48,8 @@ export function realClusterOf(run: SharedRun, view: View): RealCluster {
 }
 
 /** The cluster's defaults are taken from a broker in session, as one that is paused or cut off may have missed a change. */
-function dynamicConfigsOf({ configs: { brokers }, truth }: View): readonly DynamicConfigs[] {
-  const informed = brokers.find(({ brokerId }) => truth.liveBrokers.includes(brokerId)) ?? brokers[0];
+function dynamicConfigsOf({ configs: { brokers }, metadata }: View): readonly DynamicConfigs[] {
+  const informed = brokers.find(({ brokerId }) => metadata.liveBrokers.includes(brokerId)) ?? brokers[0];
   return [
     { broker: 'default', configs: informed?.sources.dynamicDefaultConfigs ?? {} },
     ...brokers.map(({ brokerId, sources }) => ({ broker: brokerId, configs: sources.dynamicBrokerConfigs })),

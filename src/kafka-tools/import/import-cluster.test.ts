@@ -200,7 +200,7 @@ Consumer group 'audit' has no active members.`;
         'transaction.state.log.replication.factor',
         'transaction.state.log.min.isr',
       ])
-        expect(compose).toContain(`"${name}=${count}"`);
+        expect(compose).toContain(`- ${name}=${count}\n`);
     },
   );
 

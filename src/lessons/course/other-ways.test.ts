@@ -19,6 +19,7 @@ import { notEnoughReplicas } from './incidents/not-enough-replicas.ts';
 import { rebalanceStorm } from './incidents/rebalance-storm.ts';
 import { oneReplica } from './replicas/one-replica.ts';
 import { threeReplicas } from './replicas/three-replicas.ts';
+import { servers } from '../../testing/servers.ts';
 
 /** The lesson as somebody ends it who makes these moves. */
 function played(lesson: Lesson, solution: readonly Move[], lateS = 0) {
@@ -35,7 +36,7 @@ function played(lesson: Lesson, solution: readonly Move[], lateS = 0) {
     },
     told: texts.map((text) => said(text, 'en', values)).join('\n'),
     read: (expression: string) => Number(player.read([expression])[expression]),
-    clock: () => onOneClock(lesson, player.view().events, 'en'),
+    clock: () => onOneClock(servers, lesson, player.view().events, 'en'),
   };
 }
 

@@ -4,6 +4,7 @@ import type { EventView } from '../../projection/view.ts';
 import type { Lesson } from '../format/lesson.ts';
 import { anchorIn, eventsShown, realAnchorOf } from './anchor.ts';
 import { isRecorded, recordedEvents } from './recorded.ts';
+import type { Servers } from '../../engine/metadata/hosts.ts';
 
 export interface ClockRow {
   /** After the anchor; negative before it. */
@@ -16,8 +17,13 @@ export interface ClockRow {
 const MOST_ROWS = 40;
 
 /** What a real cluster did and what this one did, with zero at the same deed (R11). A run without that deed has no place on this clock. */
-export function onOneClock(lesson: Lesson, events: readonly EventView[], language: Language): readonly ClockRow[] {
-  return [...realRows(lesson, language), ...ourRows(lesson, events, language)].toSorted(
+export function onOneClock(
+  servers: Servers,
+  lesson: Lesson,
+  events: readonly EventView[],
+  language: Language,
+): readonly ClockRow[] {
+  return [...realRows(lesson, language), ...ourRows(servers, lesson, events, language)].toSorted(
     (a, b) => a.seconds - b.seconds,
   );
 }
@@ -35,7 +41,12 @@ function realRows(lesson: Lesson, language: Language): readonly ClockRow[] {
   }));
 }
 
-function ourRows(lesson: Lesson, events: readonly EventView[], language: Language): readonly ClockRow[] {
+function ourRows(
+  servers: Servers,
+  lesson: Lesson,
+  events: readonly EventView[],
+  language: Language,
+): readonly ClockRow[] {
   const told = eventsShown(lesson, events).filter(({ event }) => importanceOf(event) !== 'quiet');
   const zero = lesson.anchor === undefined ? told[0] : anchorIn(lesson, events);
   if (zero === undefined) return [];
@@ -44,7 +55,7 @@ function ourRows(lesson: Lesson, events: readonly EventView[], language: Languag
     .slice(-MOST_ROWS / 2);
   return [...before, ...told.filter(({ id }) => id >= zero.id).slice(0, MOST_ROWS)].map((one) => ({
     seconds: (one.atUs - zero.atUs) / 1_000_000,
-    text: plainText(narrate(language, one)),
+    text: plainText(narrate(servers, language, one)),
     isReal: false,
     isDeed: one === zero,
   }));

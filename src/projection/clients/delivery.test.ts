@@ -24,7 +24,7 @@ function afterACrash(commit: 'beforeProcessing' | 'afterProcessing'): DeliveryVi
   ];
   const player = newPlayer(
     { ...firstLook, commands },
-    { onTrace: (record) => rememberTrace(memory, record), unchecked: true, unhashed: true },
+    { onTrace: (record) => rememberTrace(memory, record), unchecked: true },
   );
   playUntil(player, 72_000);
   return projectClients(player.world, memory, { producer: null, group: 'readers', record: null }, null).view.delivery;
@@ -109,7 +109,7 @@ describe('delivery counts of a group', () => {
     ];
     const player = newPlayer(
       { ...firstLook, commands },
-      { onTrace: (record) => rememberTrace(memory, record), unchecked: true, unhashed: true },
+      { onTrace: (record) => rememberTrace(memory, record), unchecked: true },
     );
     playUntil(player, 44_000);
     const delivery = (): DeliveryView | null =>

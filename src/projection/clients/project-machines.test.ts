@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NOT_TOLD } from '../../engine/client/consumer/consumer-state.ts';
+import { NOT_TOLD } from '../../engine/client/consumer/state/consumer-state.ts';
 import { lagOf } from './project-machines.ts';
 
 test('excludes open transactions from the lag of a read_committed consumer', () => {

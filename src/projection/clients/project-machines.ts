@@ -1,13 +1,13 @@
 import { mapEntries, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
-import { NEW_APPLICATION } from '../../engine/client/consumer/application-state.ts';
-import type { ConsumerSettings } from '../../engine/client/consumer/consumer-settings.ts';
+import { NEW_APPLICATION } from '../../engine/client/consumer/state/application-state.ts';
+import type { ConsumerSettings } from '../../engine/client/consumer/state/consumer-settings.ts';
 import {
   NOT_TOLD,
   type ConsumedPartition,
   type ConsumerConfig,
   type ConsumerState,
-} from '../../engine/client/consumer/consumer-state.ts';
-import { coordinatorId } from '../../engine/client/consumer/group/coordinator-lookup.ts';
+} from '../../engine/client/consumer/state/consumer-state.ts';
+import { coordinatorId } from '../../engine/client/consumer/state/coordinator-lookup.ts';
 import type { ProducerState } from '../../engine/client/producer/producer-state.ts';
 import type { BrokerId } from '../../engine/kernel/units.ts';
 import { programOf, type Runner } from '../../engine/machine/runner.ts';

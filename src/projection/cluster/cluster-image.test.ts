@@ -18,8 +18,8 @@ test('without any ZooKeeper server topics and their tanks stay in view, records 
   };
   const before = viewAt(23_900);
   const after = viewAt(30_000);
-  expect(before.truth.known).toBe(true);
-  expect(after.truth.known).toBe(false);
+  expect(before.metadata.known).toBe(true);
+  expect(after.metadata.known).toBe(false);
   expect(after.partitions).toEqual(before.partitions);
   expect(after.topics).toEqual(before.topics);
   const committed = (view: typeof after): number =>

@@ -21,7 +21,7 @@ import { diskOf, divergence, replicasOfFiles, replicasOfRunning } from '../repli
 import type {
   AdminView,
   BrokerView,
-  EnsembleView,
+  QuorumView,
   EventView,
   InvariantView,
   PartitionView,
@@ -56,8 +56,8 @@ export function projectView(input: ProjectionInput): View {
   return {
     nowUs: world.nowUs,
     run: runOf(world, { topics, partitions, configs }),
-    ensemble: ensembleOf(world),
-    truth: { known, controller, controllerEpoch, liveBrokers },
+    quorum: ensembleOf(world),
+    metadata: { known, controller, controllerEpoch, liveBrokers },
     topics,
     partitions,
     brokers,
@@ -145,7 +145,7 @@ function isJoining(state: ProcessState | null): boolean {
   return state?.kind === 'kafka' && (state.state.phase.name === 'starting' || state.state.phase.name === 'registering');
 }
 
-function ensembleOf(world: World): EnsembleView {
+function ensembleOf(world: World): QuorumView {
   const servers: ZooKeeperServerView[] = [];
   let inQuorumCount = 0;
   for (const runner of world.runners) {

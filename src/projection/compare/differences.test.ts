@@ -17,7 +17,7 @@ describe('differences between two branches', () => {
     const there = {
       ...here,
       losses: [{ key: part.key, fromOffset: 16, recordCount: 1 }],
-      truth: { ...here.truth, controller: 9 },
+      metadata: { ...here.metadata, controller: 9 },
       partitions: here.partitions.map((one) => (one.key === part.key ? { ...one, leader: 3, isr: [3] } : one)),
       brokers: here.brokers.map((one) => ({
         ...one,

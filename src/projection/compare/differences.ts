@@ -59,7 +59,7 @@ export function hostsThatDiffer(differences: readonly Difference[]): ReadonlySet
 function processes(here: View, there: View): Difference[] {
   const machines = (view: View): readonly { readonly host: string; readonly process: ProcessView }[] => [
     ...view.brokers,
-    ...view.ensemble.servers,
+    ...view.quorum.servers,
     ...view.producers,
     ...view.consumers,
   ];
@@ -84,7 +84,7 @@ function lost({ losses: here }: View, { losses: there }: View): Difference[] {
   return [...only(here, there, 'here'), ...only(there, here, 'there')];
 }
 
-function controllers({ truth: here }: View, { truth: there }: View): Difference[] {
+function controllers({ metadata: here }: View, { metadata: there }: View): Difference[] {
   return here.controller === there.controller
     ? []
     : [{ type: 'controller', here: here.controller, there: there.controller }];

@@ -24,7 +24,7 @@ export function atFullSpeed(view: View, cable: Cable): Command {
   const { links } = timingProfile(view.run.timing);
   const endsAmong = (rows: readonly { readonly host: string }[]): number =>
     rows.filter(({ host }) => host === cable.from || host === cable.to).length;
-  const servers = endsAmong(view.ensemble.servers);
+  const servers = endsAmong(view.quorum.servers);
   const withoutServer = endsAmong(view.brokers) === 2 ? links.brokerToBroker : links.clientToBroker;
   const usual = servers === 2 ? links.zookeeperToZookeeper : servers === 1 ? links.brokerToZookeeper : withoutServer;
   return { type: 'slowLink', ...cable, latencyMs: usual.latencyUs / 1000 };

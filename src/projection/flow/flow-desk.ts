@@ -3,7 +3,7 @@ import type { FlowView, FlowWatch } from './flow-view.ts';
 import { FlowProjector, flowFromUs } from './project-flow.ts';
 import { FlowRecording, type RunAgain, type SentMessage } from './recording.ts';
 import { GRAIN } from './stretches.ts';
-import { openMessage, type OpenedMessage } from './bytes/open-message.ts';
+import { openMessage, type OpenedMessage } from './open-message.ts';
 import type { WhyStep } from '../why/why-view.ts';
 
 /** How far back to search for a message that is not in the current recording. */

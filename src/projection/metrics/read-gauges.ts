@@ -1,7 +1,7 @@
 import type { GroupState } from '../../engine/broker/groups/charts.ts';
 import type { Group } from '../../engine/broker/groups/group.ts';
 import { isUnderMinIsr, type Partition } from '../../engine/broker/partition/partition.ts';
-import type { ConsumerState } from '../../engine/client/consumer/consumer-state.ts';
+import type { ConsumerState } from '../../engine/client/consumer/state/consumer-state.ts';
 import type { ProducerState } from '../../engine/client/producer/producer-state.ts';
 import { mapEntries, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { lastStableOffset } from '../../engine/log/log-state.ts';

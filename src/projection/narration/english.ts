@@ -7,7 +7,6 @@ import { groupsInEnglish } from './groups-english.ts';
 import { say, span, type Span } from './sentence.ts';
 import {
   GREATEST_NAMED,
-  brokerIdOf,
   byteSize,
   idList,
   isrChange,
@@ -15,19 +14,19 @@ import {
   offsetRange,
   partitionName,
   registeredBroker,
-  zooKeeperIdOf,
   type Templates,
 } from './words.ts';
+import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
-function Machine(host: string): string {
-  const brokerId = brokerIdOf(host);
+function Machine(servers: Servers, host: string): string {
+  const brokerId = brokerIdOf(servers, host);
   if (brokerId !== null) return `Broker ${brokerId}`;
-  return zooKeeperIdOf(host) === null ? host : `ZooKeeper server ${host}`;
+  return quorumIdOf(servers, host) === null ? host : `ZooKeeper server ${host}`;
 }
 
-function machine(host: string): string {
-  const brokerId = brokerIdOf(host);
-  return brokerId === null ? Machine(host) : `broker ${brokerId}`;
+function machine(servers: Servers, host: string): string {
+  const brokerId = brokerIdOf(servers, host);
+  return brokerId === null ? Machine(servers, host) : `broker ${brokerId}`;
 }
 
 function leader(id: number): Span {
@@ -44,9 +43,9 @@ function brokers(ids: readonly number[]): string {
 }
 
 /** Formats hosts as `zk1, broker 2 and producer-1`, or as `7 machines` if there are many. */
-function peers(hosts: readonly string[]): string {
+function peers(servers: Servers, hosts: readonly string[]): string {
   if (hosts.length > GREATEST_NAMED) return `${hosts.length} machines`;
-  const names = hosts.map((host) => (zooKeeperIdOf(host) === null ? machine(host) : host));
+  const names = hosts.map((host) => (quorumIdOf(servers, host) === null ? machine(servers, host) : host));
   return `${names.slice(0, -1).join(', ')} and ${names[names.length - 1] ?? ''}`;
 }
 
@@ -78,52 +77,55 @@ const STRATEGIES = {
   newPartition: 'as the first replica that is alive',
 } as const;
 
-export const english: Templates = {
+export const english = (servers: Servers): Templates => ({
   SiteReloaded: (event) =>
     say`The tab was reloaded: ${span('out', 'a power cut of the whole site')}. ${event.lostBytes === 0 ? 'All that was written was on the disks' : span('out', `${byteSize(event.lostBytes)} that were only in page caches are gone`)}; every machine starts again from what IndexedDB held.`,
-  ProcessStarting: (_, host) => say`${Machine(host)} starts.`,
-  ProcessStarted: (_, host) => say`The process of ${machine(host)} runs.`,
+  ProcessStarting: (_, host) => say`${Machine(servers, host)} starts.`,
+  ProcessStarted: (_, host) => say`The process of ${machine(servers, host)} runs.`,
   ProcessKilled: (_, host) =>
-    say`${Machine(host)} was ${span('out', 'killed')} (SIGKILL). Its sockets close; what it wrote stays in the page cache.`,
-  ProcessStopping: (_, host) => say`${Machine(host)} is told to stop (SIGTERM).`,
+    say`${Machine(servers, host)} was ${span('out', 'killed')} (SIGKILL). Its sockets close; what it wrote stays in the page cache.`,
+  ProcessStopping: (_, host) => say`${Machine(servers, host)} is told to stop (SIGTERM).`,
   ProcessExited: (event, host) =>
-    say`${Machine(host)} ended with code ${event.code}${event.reason === '' ? '' : `: ${event.reason}`}.`,
+    say`${Machine(servers, host)} ended with code ${event.code}${event.reason === '' ? '' : `: ${event.reason}`}.`,
   ProcessPaused: (_, host) =>
-    say`${Machine(host)} ${span('out', 'stands still')} (SIGSTOP). Its sockets stay open and fill up.`,
+    say`${Machine(servers, host)} ${span('out', 'stands still')} (SIGSTOP). Its sockets stay open and fill up.`,
   ProcessResumed: (event, host) =>
-    say`${Machine(host)} goes on (SIGCONT); ${event.waitingInputs === 0 ? 'nothing waits for it' : `${many(event.waitingInputs, 'message')} waited`}.`,
+    say`${Machine(servers, host)} goes on (SIGCONT); ${event.waitingInputs === 0 ? 'nothing waits for it' : `${many(event.waitingInputs, 'message')} waited`}.`,
   PoweredOff: (event, host) =>
     event.lostBytes === 0
-      ? say`${Machine(host)} ${span('out', 'lost power')}. All it had written was on its disk.`
-      : say`${Machine(host)} ${span('out', 'lost power')}; ${span('out', byteSize(event.lostBytes))} that were only in its page cache are gone.`,
-  PoweredOn: (_, host) => say`${Machine(host)} has power.`,
-  MachineRetired: (_, host) => say`${Machine(host)} is gone for good.`,
-  LinkCut: (event, host) => say`The cable from ${machine(host)} to ${machine(event.to)} is ${span('out', 'cut')}.`,
-  LinkHealed: (event, host) => say`The cable from ${machine(host)} to ${machine(event.to)} is whole again.`,
+      ? say`${Machine(servers, host)} ${span('out', 'lost power')}. All it had written was on its disk.`
+      : say`${Machine(servers, host)} ${span('out', 'lost power')}; ${span('out', byteSize(event.lostBytes))} that were only in its page cache are gone.`,
+  PoweredOn: (_, host) => say`${Machine(servers, host)} has power.`,
+  MachineRetired: (_, host) => say`${Machine(servers, host)} is gone for good.`,
+  LinkCut: (event, host) =>
+    say`The cable from ${machine(servers, host)} to ${machine(servers, event.to)} is ${span('out', 'cut')}.`,
+  LinkHealed: (event, host) =>
+    say`The cable from ${machine(servers, host)} to ${machine(servers, event.to)} is whole again.`,
   LinksCut: (event, host) =>
-    say`${Machine(host)} is ${span('out', 'cut off')} from ${peers(event.peers)}: neither side hears of the other.`,
-  LinksHealed: (event, host) => say`${Machine(host)} reaches ${peers(event.peers)} again.`,
-  LinkChanged: (event, host) => say`The link from ${machine(host)} to ${machine(event.to)} has other settings.`,
+    say`${Machine(servers, host)} is ${span('out', 'cut off')} from ${peers(servers, event.peers)}: neither side hears of the other.`,
+  LinksHealed: (event, host) => say`${Machine(servers, host)} reaches ${peers(servers, event.peers)} again.`,
+  LinkChanged: (event, host) =>
+    say`The link from ${machine(servers, host)} to ${machine(servers, event.to)} has other settings.`,
   ConnectionClosed: (event, host) =>
-    say`${Machine(host)} lost a connection to ${machine(event.peer)} (${event.reason}).`,
+    say`${Machine(servers, host)} lost a connection to ${machine(servers, event.peer)} (${event.reason}).`,
   DiskFilled: (event, host) =>
     event.freeBytes === 0
-      ? say`The disk of ${machine(host)} is ${span('out', 'full')}: the next write gets ENOSPC.`
-      : say`The disk of ${machine(host)} has only ${span('out', byteSize(event.freeBytes))} left.`,
-  DiskFreed: (_, host) => say`The disk of ${machine(host)} has room again.`,
+      ? say`The disk of ${machine(servers, host)} is ${span('out', 'full')}: the next write gets ENOSPC.`
+      : say`The disk of ${machine(servers, host)} has only ${span('out', byteSize(event.freeBytes))} left.`,
+  DiskFreed: (_, host) => say`The disk of ${machine(servers, host)} has room again.`,
   DiskBroken: (event, host) =>
-    say`The disk of ${machine(host)}${under(event.dir)} ${span('out', 'fails')}: every access gets EIO.`,
-  DiskHealed: (event, host) => say`The disk of ${machine(host)}${under(event.dir)} works again.`,
+    say`The disk of ${machine(servers, host)}${under(event.dir)} ${span('out', 'fails')}: every access gets EIO.`,
+  DiskHealed: (event, host) => say`The disk of ${machine(servers, host)}${under(event.dir)} works again.`,
   DiskSlowed: (event, host) =>
     event.factor === 1
-      ? say`The disk of ${machine(host)} is as fast as before.`
-      : say`The disk of ${machine(host)} is ${`${event.factor} times`} slower.`,
+      ? say`The disk of ${machine(servers, host)} is as fast as before.`
+      : say`The disk of ${machine(servers, host)} is ${`${event.factor} times`} slower.`,
   PageCorrupted: (event, host) =>
-    say`A bit of ${event.path} ${span('out', 'flipped')} on the disk of ${machine(host)} (page ${event.page}, byte ${event.position}).`,
+    say`A bit of ${event.path} ${span('out', 'flipped')} on the disk of ${machine(servers, host)} (page ${event.page}, byte ${event.position}).`,
   LogDirFailed: (event) =>
     say`Broker ${event.brokerId} takes its log directory ${event.dir} ${span('out', 'offline')}: ${event.error}.${event.partitions.length === 0 ? '' : ` With it go ${event.partitions.join(', ')}.`}`,
   DiskFailed: (event, host) =>
-    say`The disk of ${machine(host)} ${span('out', 'failed')} at ${event.path}: ${event.error}.`,
+    say`The disk of ${machine(servers, host)} ${span('out', 'failed')} at ${event.path}: ${event.error}.`,
 
   BrokerStarting: (event) =>
     event.logCount === 0
@@ -261,11 +263,11 @@ export const english: Templates = {
 
   ...producersInEnglish,
   ...consumersInEnglish,
-  ...membersInEnglish,
+  ...membersInEnglish(servers),
   MetadataUpdated: (event) => say`${event.client} has fresh metadata.`,
   CommandDone: (event) => say`${event.text}`,
   CommandRefused: (event) => say`Refused: ${span('out', event.error)}. ${event.message}`,
-};
+});
 
 function under(dir: string): string {
   return dir === '' ? '' : ` (${dir})`;

@@ -2,7 +2,8 @@ import type { EventView } from '../view.ts';
 import { narrate } from './narrate.ts';
 import { malhae } from './particles.ts';
 import { say, span, type Language, type Sentence } from './sentence.ts';
-import { brokerIdOf, isrChange } from './words.ts';
+import { isrChange } from './words.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** A partition whose leader just went down. No trace event reports this, because the cluster has not noticed yet. */
 export interface LostLeader {
@@ -12,14 +13,19 @@ export interface LostLeader {
 }
 
 /** Narrates a broker's kill or power loss, for a user who is focused on a partition that it led. */
-export function narrateLoss(language: Language, told: EventView, { key, producer }: LostLeader): Sentence {
+export function narrateLoss(
+  servers: Servers,
+  language: Language,
+  told: EventView,
+  { key, producer }: LostLeader,
+): Sentence {
   const isEnglish = language === 'en';
   const lost = isEnglish
     ? say`${key} has ${span('out', 'lost its leader')}.`
     : malhae`${key}(이)가 ${span('out', '리더를 잃었습니다')}.`;
   // The power loss sentence must report the lost bytes, which leaves no space for the producer.
-  if (told.event.type !== 'ProcessKilled') return [...narrate(language, told), ...say` `, ...lost];
-  const id = brokerIdOf(told.host) ?? '';
+  if (told.event.type !== 'ProcessKilled') return [...narrate(servers, language, told), ...say` `, ...lost];
+  const id = brokerIdOf(servers, told.host) ?? '';
   const killed = isEnglish
     ? say`Broker ${id} was ${span('out', 'killed')} (SIGKILL): `
     : malhae`브로커 ${id}(이)가 ${span('out', '강제 종료')}되어(SIGKILL) `;

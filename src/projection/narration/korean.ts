@@ -8,21 +8,20 @@ import { malhae } from './particles.ts';
 import { span, type Span } from './sentence.ts';
 import {
   GREATEST_NAMED,
-  brokerIdOf,
   byteSize,
   idList,
   isrChange,
   offsetRange,
   partitionName,
   registeredBroker,
-  zooKeeperIdOf,
   type Templates,
 } from './words.ts';
+import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
-function machine(host: string): string {
-  const brokerId = brokerIdOf(host);
+function machine(servers: Servers, host: string): string {
+  const brokerId = brokerIdOf(servers, host);
   if (brokerId !== null) return `브로커 ${brokerId}`;
-  return zooKeeperIdOf(host) === null ? host : `ZooKeeper 서버 ${host}`;
+  return quorumIdOf(servers, host) === null ? host : `ZooKeeper 서버 ${host}`;
 }
 
 function leader(id: number): Span {
@@ -37,9 +36,9 @@ function brokers(ids: readonly number[]): string {
   return `브로커 ${idList(ids, '?')}`;
 }
 
-function peers(hosts: readonly string[]): string {
+function peers(servers: Servers, hosts: readonly string[]): string {
   if (hosts.length > GREATEST_NAMED) return `다른 머신 ${hosts.length}대`;
-  return hosts.map((host) => (zooKeeperIdOf(host) === null ? machine(host) : host)).join(', ');
+  return hosts.map((host) => (quorumIdOf(servers, host) === null ? machine(servers, host) : host)).join(', ');
 }
 
 const CUT_REASONS = {
@@ -71,54 +70,56 @@ const STRATEGIES = {
   newPartition: '살아 있는 첫 복제본인',
 } as const;
 
-export const korean: Templates = {
+export const korean = (servers: Servers): Templates => ({
   SiteReloaded: (event) =>
     malhae`탭을 새로 고쳐 ${span('out', '모든 머신의 전원이 한꺼번에 나갔다')} 들어왔습니다. ${event.lostBytes === 0 ? '쓴 내용은 모두 디스크에 있었습니다.' : span('out', `페이지 캐시에만 있던 ${byteSize(event.lostBytes)}는 사라졌습니다.`)} 모든 머신이 IndexedDB에 남은 것으로 다시 시작합니다.`,
-  ProcessStarting: (_, host) => malhae`${machine(host)}(이)가 시작합니다.`,
-  ProcessStarted: (_, host) => malhae`${machine(host)}의 프로세스가 돌기 시작했습니다.`,
+  ProcessStarting: (_, host) => malhae`${machine(servers, host)}(이)가 시작합니다.`,
+  ProcessStarted: (_, host) => malhae`${machine(servers, host)}의 프로세스가 돌기 시작했습니다.`,
   ProcessKilled: (_, host) =>
-    malhae`${machine(host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL). 소켓은 닫히고, 쓴 내용은 페이지 캐시에 남습니다.`,
-  ProcessStopping: (_, host) => malhae`${machine(host)}에 종료를 요청했습니다(SIGTERM).`,
+    malhae`${machine(servers, host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL). 소켓은 닫히고, 쓴 내용은 페이지 캐시에 남습니다.`,
+  ProcessStopping: (_, host) => malhae`${machine(servers, host)}에 종료를 요청했습니다(SIGTERM).`,
   ProcessExited: (event, host) =>
-    malhae`${machine(host)}의 프로세스가 코드 ${event.code}(으)로 끝났습니다${event.reason === '' ? '' : `: ${event.reason}`}.`,
+    malhae`${machine(servers, host)}의 프로세스가 코드 ${event.code}(으)로 끝났습니다${event.reason === '' ? '' : `: ${event.reason}`}.`,
   ProcessPaused: (_, host) =>
-    malhae`${machine(host)}(이)가 ${span('out', '멈춰 섰습니다')}(SIGSTOP). 소켓은 열린 채 버퍼가 차오릅니다.`,
+    malhae`${machine(servers, host)}(이)가 ${span('out', '멈춰 섰습니다')}(SIGSTOP). 소켓은 열린 채 버퍼가 차오릅니다.`,
   ProcessResumed: (event, host) =>
-    malhae`${machine(host)}(이)가 다시 움직입니다(SIGCONT). ${event.waitingInputs === 0 ? '기다리던 메시지는 없습니다' : `메시지 ${event.waitingInputs}개가 기다리고 있었습니다`}.`,
+    malhae`${machine(servers, host)}(이)가 다시 움직입니다(SIGCONT). ${event.waitingInputs === 0 ? '기다리던 메시지는 없습니다' : `메시지 ${event.waitingInputs}개가 기다리고 있었습니다`}.`,
   PoweredOff: (event, host) =>
     event.lostBytes === 0
-      ? malhae`${machine(host)}의 ${span('out', '전원이 꺼졌습니다')}. 쓴 내용은 모두 디스크에 있었습니다.`
-      : malhae`${machine(host)}의 ${span('out', '전원이 꺼졌습니다')}. 페이지 캐시에만 있던 ${span('out', byteSize(event.lostBytes))}(이)가 사라졌습니다.`,
-  PoweredOn: (_, host) => malhae`${machine(host)}에 전원이 들어왔습니다.`,
-  MachineRetired: (_, host) => malhae`${machine(host)}(을)를 완전히 없앴습니다.`,
+      ? malhae`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}. 쓴 내용은 모두 디스크에 있었습니다.`
+      : malhae`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}. 페이지 캐시에만 있던 ${span('out', byteSize(event.lostBytes))}(이)가 사라졌습니다.`,
+  PoweredOn: (_, host) => malhae`${machine(servers, host)}에 전원이 들어왔습니다.`,
+  MachineRetired: (_, host) => malhae`${machine(servers, host)}(을)를 완전히 없앴습니다.`,
   LinkCut: (event, host) =>
-    malhae`${machine(host)}에서 ${machine(event.to)}(으)로 가는 선이 ${span('out', '끊겼습니다')}.`,
-  LinkHealed: (event, host) => malhae`${machine(host)}에서 ${machine(event.to)}(으)로 가는 선이 다시 이어졌습니다.`,
+    malhae`${machine(servers, host)}에서 ${machine(servers, event.to)}(으)로 가는 선이 ${span('out', '끊겼습니다')}.`,
+  LinkHealed: (event, host) =>
+    malhae`${machine(servers, host)}에서 ${machine(servers, event.to)}(으)로 가는 선이 다시 이어졌습니다.`,
   LinksCut: (event, host) =>
-    malhae`${machine(host)}(과)와 ${peers(event.peers)} 사이의 선이 모두 ${span('out', '끊겼습니다')}. 서로의 소식을 듣지 못합니다.`,
-  LinksHealed: (event, host) => malhae`${machine(host)}(과)와 ${peers(event.peers)} 사이의 선이 다시 이어졌습니다.`,
+    malhae`${machine(servers, host)}(과)와 ${peers(servers, event.peers)} 사이의 선이 모두 ${span('out', '끊겼습니다')}. 서로의 소식을 듣지 못합니다.`,
+  LinksHealed: (event, host) =>
+    malhae`${machine(servers, host)}(과)와 ${peers(servers, event.peers)} 사이의 선이 다시 이어졌습니다.`,
   LinkChanged: (event, host) =>
-    malhae`${machine(host)}에서 ${machine(event.to)}(으)로 가는 링크의 설정이 바뀌었습니다.`,
+    malhae`${machine(servers, host)}에서 ${machine(servers, event.to)}(으)로 가는 링크의 설정이 바뀌었습니다.`,
   ConnectionClosed: (event, host) =>
-    malhae`${machine(host)}(이)가 ${machine(event.peer)}(과)와의 연결을 잃었습니다(${event.reason}).`,
+    malhae`${machine(servers, host)}(이)가 ${machine(servers, event.peer)}(과)와의 연결을 잃었습니다(${event.reason}).`,
   DiskFilled: (event, host) =>
     event.freeBytes === 0
-      ? malhae`${machine(host)}의 디스크가 ${span('out', '가득 찼습니다')}. 다음 쓰기는 ENOSPC를 받습니다.`
-      : malhae`${machine(host)}의 디스크에 ${span('out', byteSize(event.freeBytes))}만 남았습니다.`,
-  DiskFreed: (_, host) => malhae`${machine(host)}의 디스크에 다시 자리가 생겼습니다.`,
+      ? malhae`${machine(servers, host)}의 디스크가 ${span('out', '가득 찼습니다')}. 다음 쓰기는 ENOSPC를 받습니다.`
+      : malhae`${machine(servers, host)}의 디스크에 ${span('out', byteSize(event.freeBytes))}만 남았습니다.`,
+  DiskFreed: (_, host) => malhae`${machine(servers, host)}의 디스크에 다시 자리가 생겼습니다.`,
   DiskBroken: (event, host) =>
-    malhae`${machine(host)}의 디스크${under(event.dir)}가 ${span('out', '고장')} 났습니다. 모든 접근이 EIO를 받습니다.`,
-  DiskHealed: (event, host) => malhae`${machine(host)}의 디스크${under(event.dir)}가 다시 동작합니다.`,
+    malhae`${machine(servers, host)}의 디스크${under(event.dir)}가 ${span('out', '고장')} 났습니다. 모든 접근이 EIO를 받습니다.`,
+  DiskHealed: (event, host) => malhae`${machine(servers, host)}의 디스크${under(event.dir)}가 다시 동작합니다.`,
   DiskSlowed: (event, host) =>
     event.factor === 1
-      ? malhae`${machine(host)}의 디스크가 이전처럼 빠릅니다.`
-      : malhae`${machine(host)}의 디스크가 ${`${event.factor}배`} 느려졌습니다.`,
+      ? malhae`${machine(servers, host)}의 디스크가 이전처럼 빠릅니다.`
+      : malhae`${machine(servers, host)}의 디스크가 ${`${event.factor}배`} 느려졌습니다.`,
   PageCorrupted: (event, host) =>
-    malhae`${machine(host)}의 디스크에서 ${event.path}의 비트 하나가 ${span('out', '뒤집혔습니다')}(페이지 ${event.page}, 바이트 ${event.position}).`,
+    malhae`${machine(servers, host)}의 디스크에서 ${event.path}의 비트 하나가 ${span('out', '뒤집혔습니다')}(페이지 ${event.page}, 바이트 ${event.position}).`,
   LogDirFailed: (event) =>
     malhae`브로커 ${event.brokerId}(이)가 로그 디렉터리 ${event.dir}(을)를 ${span('out', '오프라인')}으로 돌립니다: ${event.error}.${event.partitions.length === 0 ? '' : ` 함께 멈춘 파티션: ${event.partitions.join(', ')}.`}`,
   DiskFailed: (event, host) =>
-    malhae`${machine(host)}의 디스크에서 ${event.path} 작업이 ${span('out', '실패')}했습니다: ${event.error}.`,
+    malhae`${machine(servers, host)}의 디스크에서 ${event.path} 작업이 ${span('out', '실패')}했습니다: ${event.error}.`,
 
   BrokerStarting: (event) =>
     event.logCount === 0
@@ -265,11 +266,11 @@ export const korean: Templates = {
 
   ...producersInKorean,
   ...consumersInKorean,
-  ...membersInKorean,
+  ...membersInKorean(servers),
   MetadataUpdated: (event) => malhae`${event.client}(이)가 메타데이터를 새로 받았습니다.`,
   CommandDone: (event) => malhae`${event.text}`,
   CommandRefused: (event) => malhae`거절됨: ${span('out', event.error)}. ${event.message}`,
-};
+});
 
 function under(dir: string): string {
   return dir === '' ? '' : ` (${dir})`;

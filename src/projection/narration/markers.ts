@@ -1,6 +1,7 @@
 import type { EventView, ToldEvent } from '../view.ts';
 import type { Language } from './sentence.ts';
-import { brokerIdOf, idList, isrChange, partitionName, registeredBroker } from './words.ts';
+import { idList, isrChange, partitionName, registeredBroker } from './words.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /**
  * Markers differ by shape as well as colour: a cross for faults, a crown for leaders, a diamond for controllers, minus,
@@ -24,8 +25,8 @@ export const FAULT_WEIGHT = 10;
 type Words = Readonly<Record<Language, string>>;
 
 /** Returns an event's timeline marker, or null if it has none. */
-export function markerOf(language: Language, told: Pick<EventView, 'event' | 'host'>): Marker | null {
-  const marker = markerWords(told.event, shortHost(told.host));
+export function markerOf(servers: Servers, language: Language, told: Pick<EventView, 'event' | 'host'>): Marker | null {
+  const marker = markerWords(servers, told.event, shortHost(servers, told.host));
   return marker === null
     ? null
     : { shape: marker.shape, tone: marker.tone, weight: marker.weight, label: marker.words[language] };
@@ -38,7 +39,7 @@ interface MarkerWords {
   readonly words: Words;
 }
 
-function markerWords(event: ToldEvent, who: string): MarkerWords | null {
+function markerWords(servers: Servers, event: ToldEvent, who: string): MarkerWords | null {
   switch (event.type) {
     case 'ProcessKilled':
       return fault({ en: `kill ${who}`, ko: `${who} 강제 종료` });
@@ -51,7 +52,10 @@ function markerWords(event: ToldEvent, who: string): MarkerWords | null {
     case 'SiteReloaded':
       return { ...fault({ en: 'reload: power cut', ko: '새로 고침: 정전' }), weight: 11 };
     case 'LinkCut':
-      return fault({ en: `cut ${who} – ${shortHost(event.to)}`, ko: `${who} – ${shortHost(event.to)} 끊음` });
+      return fault({
+        en: `cut ${who} – ${shortHost(servers, event.to)}`,
+        ko: `${who} – ${shortHost(servers, event.to)} 끊음`,
+      });
     case 'LinksCut':
       return fault({ en: `cut off ${who}`, ko: `${who} 고립` });
     case 'LinksHealed':
@@ -78,7 +82,10 @@ function markerWords(event: ToldEvent, who: string): MarkerWords | null {
         shape: 'plus',
         tone: 'isr',
         weight: 7,
-        words: { en: `heal ${who} – ${shortHost(event.to)}`, ko: `${who} – ${shortHost(event.to)} 이음` },
+        words: {
+          en: `heal ${who} – ${shortHost(servers, event.to)}`,
+          ko: `${who} – ${shortHost(servers, event.to)} 이음`,
+        },
       };
     default:
       return clusterMarker(event, who);
@@ -261,7 +268,7 @@ function fault(words: Words): MarkerWords {
 }
 
 /** Returns `2` for broker 2, and the host name for any other machine. */
-function shortHost(host: string): string {
-  const brokerId = brokerIdOf(host);
+function shortHost(servers: Servers, host: string): string {
+  const brokerId = brokerIdOf(servers, host);
   return brokerId === null ? host : String(brokerId);
 }

@@ -1,6 +1,7 @@
 import type { MemberTrace } from '../../engine/client/trace.ts';
 import { say, span } from './sentence.ts';
-import { brokerIdOf, many, type Templates } from './words.ts';
+import { many, type Templates } from './words.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** Formats partitions as `orders-0, orders-1`, or as a count if there are many. */
 function partitions(keys: readonly string[]): string {
@@ -8,9 +9,11 @@ function partitions(keys: readonly string[]): string {
 }
 
 /** English templates for group member events. */
-export const membersInEnglish: Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed'> = {
+export const membersInEnglish = (
+  servers: Servers,
+): Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed'> => ({
   CoordinatorFound: (event) =>
-    say`${event.client} finds the coordinator of group ${event.group}: broker ${brokerIdOf(event.host) ?? event.host}.`,
+    say`${event.client} finds the coordinator of group ${event.group}: broker ${brokerIdOf(servers, event.host) ?? event.host}.`,
   GroupJoining: (event) =>
     say`${event.client} asks to join group ${event.group}${event.reason === '' ? '' : ` (${event.reason})`}.`,
   GenerationJoined: (event) =>
@@ -46,4 +49,4 @@ export const membersInEnglish: Pick<Templates, MemberTrace['type'] | 'RecordProc
     say`${event.client} has processed offset ${event.offset} of ${event.topic}-${event.partition}.`,
   ProcessingFailed: (event) =>
     say`${event.client} fails to process offset ${event.offset} of ${event.topic}-${event.partition} and will read it again.`,
-};
+});

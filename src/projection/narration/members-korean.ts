@@ -1,16 +1,19 @@
 import type { MemberTrace } from '../../engine/client/trace.ts';
 import { malhae } from './particles.ts';
 import { span } from './sentence.ts';
-import { brokerIdOf, type Templates } from './words.ts';
+import type { Templates } from './words.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 function partitions(keys: readonly string[]): string {
   return keys.length > 6 ? `파티션 ${keys.length}개` : keys.join(', ');
 }
 
 /** Korean templates for group member events. */
-export const membersInKorean: Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed'> = {
+export const membersInKorean = (
+  servers: Servers,
+): Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed'> => ({
   CoordinatorFound: (event) =>
-    malhae`${event.client}(이)가 그룹 ${event.group}의 코디네이터를 찾았습니다: 브로커 ${brokerIdOf(event.host) ?? event.host}.`,
+    malhae`${event.client}(이)가 그룹 ${event.group}의 코디네이터를 찾았습니다: 브로커 ${brokerIdOf(servers, event.host) ?? event.host}.`,
   GroupJoining: (event) =>
     malhae`${event.client}(이)가 그룹 ${event.group}에 참여를 요청합니다${event.reason === '' ? '' : `(${event.reason})`}.`,
   GenerationJoined: (event) =>
@@ -48,4 +51,4 @@ export const membersInKorean: Pick<Templates, MemberTrace['type'] | 'RecordProce
     malhae`${event.client}(이)가 ${event.topic}-${event.partition}의 오프셋 ${event.offset}(을)를 처리했습니다.`,
   ProcessingFailed: (event) =>
     malhae`${event.client}(이)가 ${event.topic}-${event.partition}의 오프셋 ${event.offset}(을)를 처리하지 못해 다시 읽습니다.`,
-};
+});

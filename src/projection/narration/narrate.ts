@@ -4,12 +4,13 @@ import { korean } from './korean.ts';
 import type { Language, Sentence } from './sentence.ts';
 import { registeredBroker, type Templates } from './words.ts';
 import type { EventView, ToldEvent } from '../view.ts';
+import type { Servers } from '../../engine/metadata/hosts.ts';
 
-const TEMPLATES: Readonly<Record<Language, Templates>> = { en: english, ko: korean };
+const TEMPLATES: Readonly<Record<Language, (servers: Servers) => Templates>> = { en: english, ko: korean };
 
 /** Describes an event in the given language. The page and the command line share this function. */
-export function narrate(language: Language, told: Pick<EventView, 'event' | 'host'>): Sentence {
-  const template = TEMPLATES[language][told.event.type] as (event: ToldEvent, host: string) => Sentence;
+export function narrate(servers: Servers, language: Language, told: Pick<EventView, 'event' | 'host'>): Sentence {
+  const template = TEMPLATES[language](servers)[told.event.type] as (event: ToldEvent, host: string) => Sentence;
   return template(told.event, told.host);
 }
 

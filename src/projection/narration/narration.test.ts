@@ -6,6 +6,7 @@ import { finalSound, malhae, withParticle } from './particles.ts';
 import { plainText, say, span } from './sentence.ts';
 import { newToldOnce } from './told-once.ts';
 import { partitionName } from './words.ts';
+import { servers } from '../../testing/servers.ts';
 
 const ELECTED: TraceEvent = {
   type: 'LeaderElected',
@@ -65,9 +66,9 @@ describe('Korean particles', () => {
 
 describe('sentences', () => {
   test('uses the leader tone only for leaders and their epochs', () => {
-    const gold = narrate('en', { event: ELECTED, host: 'b2' }).filter((part) => part.tone === 'leader');
+    const gold = narrate(servers, 'en', { event: ELECTED, host: 'b2' }).filter((part) => part.tone === 'leader');
     expect(gold.map((part) => part.text)).toEqual(['broker 2', 'epoch 4']);
-    expect(narrate('en', { event: TRUNCATED, host: 'b1' }).some((part) => part.tone === 'leader')).toBe(false);
+    expect(narrate(servers, 'en', { event: TRUNCATED, host: 'b1' }).some((part) => part.tone === 'leader')).toBe(false);
   });
 
   test('merges adjacent spans with the same tone', () => {
@@ -75,16 +76,16 @@ describe('sentences', () => {
   });
 
   test('narrates an event in English and in Korean', () => {
-    expect(plainText(narrate('en', { event: ELECTED, host: 'b2' }))).toBe(
+    expect(plainText(narrate(servers, 'en', { event: ELECTED, host: 'b2' }))).toBe(
       'The controller chose broker 2 to lead orders-0 in epoch 4, from the ISR.',
     );
-    expect(plainText(narrate('ko', { event: ELECTED, host: 'b2' }))).toBe(
+    expect(plainText(narrate(servers, 'ko', { event: ELECTED, host: 'b2' }))).toBe(
       '컨트롤러가 ISR에서 브로커 2를 orders-0의 리더로 선출했습니다(에포크 4).',
     );
-    expect(plainText(narrate('en', { event: TRUNCATED, host: 'b1' }))).toMatch(
+    expect(plainText(narrate(servers, 'en', { event: TRUNCATED, host: 'b1' }))).toMatch(
       /back to 16, .* discards records 16–17\.$/,
     );
-    expect(plainText(narrate('ko', { event: TRUNCATED, host: 'b1' }))).toBe(
+    expect(plainText(narrate(servers, 'ko', { event: TRUNCATED, host: 'b1' }))).toBe(
       '브로커 1이 orders-0의 로그를 잘라 오프셋 16–17의 레코드를 버립니다. 거기서부터 리더의 로그와 다르기 때문입니다.',
     );
   });
@@ -101,7 +102,7 @@ describe('sentences', () => {
       sentCrc: 1,
     } as const;
     const tell = (language: 'en' | 'ko', acks: 0 | 1, baseOffset: number): string =>
-      plainText(narrate(language, { host: 'p', event: { ...acknowledged, acks, baseOffset } }));
+      plainText(narrate(servers, language, { host: 'p', event: { ...acknowledged, acks, baseOffset } }));
     expect(tell('en', 0, -1)).toBe('p: 1 record for orders-0 sent; with acks=0 nobody says whether it arrived.');
     expect(tell('ko', 0, -1)).toBe(
       'p: orders-0에 레코드 1개를 보냈습니다. acks=0이라 도착했는지는 아무도 알려 주지 않습니다.',
@@ -111,9 +112,11 @@ describe('sentences', () => {
 
   test('names each machine by its type', () => {
     const killed: TraceEvent = { type: 'ProcessKilled' };
-    expect(plainText(narrate('en', { event: killed, host: 'b12' }))).toMatch(/^Broker 12 was killed/);
-    expect(plainText(narrate('en', { event: killed, host: 'zk3' }))).toMatch(/^ZooKeeper server zk3 was killed/);
-    expect(plainText(narrate('ko', { event: killed, host: 'producer-1' }))).toMatch(/^producer-1이 강제 종료/);
+    expect(plainText(narrate(servers, 'en', { event: killed, host: 'b12' }))).toMatch(/^Broker 12 was killed/);
+    expect(plainText(narrate(servers, 'en', { event: killed, host: 'zk3' }))).toMatch(
+      /^ZooKeeper server zk3 was killed/,
+    );
+    expect(plainText(narrate(servers, 'ko', { event: killed, host: 'producer-1' }))).toMatch(/^producer-1이 강제 종료/);
   });
 });
 
@@ -151,7 +154,7 @@ describe('event importance and markers', () => {
     expect(importanceOf({ ...failed, error: 'TimeoutException' })).toBe('headline');
     expect(importanceOf({ ...failed, error: 'TransactionAbortedException' })).toBe('line');
     expect(
-      markerOf('en', { host: 'producer-1', event: { ...failed, error: 'TransactionAbortedException' } }),
+      markerOf(servers, 'en', { host: 'producer-1', event: { ...failed, error: 'TransactionAbortedException' } }),
     ).toBeNull();
   });
 
@@ -164,11 +167,13 @@ describe('event importance and markers', () => {
     const registered = { ...session, ephemerals: ['/brokers/ids/1', '/controller'] };
     expect(importanceOf(registered)).toBe('headline');
     expect(importanceOf({ ...session, ephemerals: [] })).toBe('line');
-    expect(plainText(narrate('en', { host: 'zk1', event: registered }))).toMatch(
+    expect(plainText(narrate(servers, 'en', { host: 'zk1', event: registered }))).toMatch(
       /^The ZooKeeper session of broker 1 expired/,
     );
-    expect(plainText(narrate('ko', { host: 'zk1', event: registered }))).toMatch(/^브로커 1의 ZooKeeper 세션이 만료/);
-    expect(markerOf('en', { host: 'zk1', event: registered })?.label).toBe('session 1 expired');
+    expect(plainText(narrate(servers, 'ko', { host: 'zk1', event: registered }))).toMatch(
+      /^브로커 1의 ZooKeeper 세션이 만료/,
+    );
+    expect(markerOf(servers, 'en', { host: 'zk1', event: registered })?.label).toBe('session 1 expired');
   });
 
   test('narrates an ISR change once and names the brokers that left or joined', () => {
@@ -185,19 +190,23 @@ describe('event importance and markers', () => {
       controllerEpoch: 1,
       by: 'leader',
     });
-    expect(plainText(narrate('en', { event: changed([1, 2], [1, 2, 3]), host: 'b1' }))).toBe(
+    expect(plainText(narrate(servers, 'en', { event: changed([1, 2], [1, 2, 3]), host: 'b1' }))).toBe(
       'Broker 3 is out of the ISR of orders-0; it is now 1, 2.',
     );
-    expect(plainText(narrate('ko', { event: changed([1, 2, 3], [1, 2]), host: 'b1' }))).toBe(
+    expect(plainText(narrate(servers, 'ko', { event: changed([1, 2, 3], [1, 2]), host: 'b1' }))).toBe(
       '브로커 3이 따라잡아 orders-0의 ISR에 들어왔습니다. ISR은 1, 2, 3입니다.',
     );
-    expect(plainText(narrate('en', { event: changed([2], [2]), host: 'b1' }))).toBe('The ISR of orders-0 stays 2.');
-    expect(plainText(narrate('ko', { event: changed([2], [2]), host: 'b1' }))).toBe('orders-0의 ISR은 그대로 2입니다.');
-    expect(markerOf('en', { event: changed([1, 2], [1, 2, 3]), host: 'b1' })).toMatchObject({
+    expect(plainText(narrate(servers, 'en', { event: changed([2], [2]), host: 'b1' }))).toBe(
+      'The ISR of orders-0 stays 2.',
+    );
+    expect(plainText(narrate(servers, 'ko', { event: changed([2], [2]), host: 'b1' }))).toBe(
+      'orders-0의 ISR은 그대로 2입니다.',
+    );
+    expect(markerOf(servers, 'en', { event: changed([1, 2], [1, 2, 3]), host: 'b1' })).toMatchObject({
       shape: 'minus',
       label: 'ISR loses 3',
     });
-    expect(markerOf('en', { event: changed([2, 1], [1, 2]), host: 'b1' })).toBeNull();
+    expect(markerOf(servers, 'en', { event: changed([2, 1], [1, 2]), host: 'b1' })).toBeNull();
     expect(
       importanceOf({
         type: 'IsrShrunk',
@@ -213,12 +222,15 @@ describe('event importance and markers', () => {
   });
 
   test("marks elections with a crown and faults with a cross, but not a topic's first election", () => {
-    expect(markerOf('en', { event: ELECTED, host: 'b2' })).toMatchObject({ shape: 'crown', label: '2 leads orders-0' });
-    expect(markerOf('ko', { event: { type: 'ProcessKilled' }, host: 'b1' })).toMatchObject({
+    expect(markerOf(servers, 'en', { event: ELECTED, host: 'b2' })).toMatchObject({
+      shape: 'crown',
+      label: '2 leads orders-0',
+    });
+    expect(markerOf(servers, 'ko', { event: { type: 'ProcessKilled' }, host: 'b1' })).toMatchObject({
       shape: 'cross',
       label: '1 강제 종료',
     });
-    expect(markerOf('en', { event: { ...ELECTED, strategy: 'newPartition' }, host: 'b2' })).toBeNull();
+    expect(markerOf(servers, 'en', { event: { ...ELECTED, strategy: 'newPartition' }, host: 'b2' })).toBeNull();
   });
 });
 
@@ -240,7 +252,7 @@ describe('events that involve several machines', () => {
   });
 
   test('uses singular and plural forms that match the number of brokers and logs', () => {
-    const tell = (event: TraceEvent): string => plainText(narrate('en', { event, host: 'b1' }));
+    const tell = (event: TraceEvent): string => plainText(narrate(servers, 'en', { event, host: 'b1' }));
     expect(tell({ type: 'BrokerStartupHandled', brokerIds: [2, 3], controllerEpoch: 1 })).toBe(
       'The controller sees brokers 2, 3 and tells them what they hold.',
     );

@@ -7,6 +7,7 @@ import type { EventView, TraceEvent } from '../view.ts';
 import { narrate } from './narrate.ts';
 import { plainText } from './sentence.ts';
 import { withTold } from './told-events.ts';
+import { servers } from '../../testing/servers.ts';
 
 const RELOAD: IssuedCommand = { id: 1, atUs: 5000, command: { type: 'siteReload', flushSequences: {} } };
 
@@ -44,10 +45,10 @@ describe('isolating a machine in one action', () => {
     expect(events).toMatchObject([
       { id: 0, host: 'b1', event: { type: 'LinksCut', peers: ['zk1', 'b2', 'producer-1'] } },
     ]);
-    expect(plainText(narrate('en', events[0] as EventView))).toBe(
+    expect(plainText(narrate(servers, 'en', events[0] as EventView))).toBe(
       'Broker 1 is cut off from zk1, broker 2 and producer-1: neither side hears of the other.',
     );
-    expect(plainText(narrate('ko', events[0] as EventView))).toContain(
+    expect(plainText(narrate(servers, 'ko', events[0] as EventView))).toContain(
       '브로커 1과 zk1, 브로커 2, producer-1 사이의 선이 모두 끊겼습니다',
     );
   });
@@ -62,10 +63,10 @@ describe('a tab reload', () => {
     const events = tell([...CUTS, record(5001, 'b1', { type: 'ProcessStarting', incarnation: 3 })], [RELOAD]);
     expect(events.map((told) => told.event.type)).toEqual(['SiteReloaded', 'ProcessStarting']);
     expect(events.map((told) => told.id)).toEqual([0, 1]);
-    expect(plainText(narrate('en', events[0] as EventView))).toBe(
+    expect(plainText(narrate(servers, 'en', events[0] as EventView))).toBe(
       'The tab was reloaded: a power cut of the whole site. 300 B that were only in page caches are gone; every machine starts again from what IndexedDB held.',
     );
-    expect(plainText(narrate('ko', events[0] as EventView))).toContain('300 B는 사라졌습니다');
+    expect(plainText(narrate(servers, 'ko', events[0] as EventView))).toContain('300 B는 사라졌습니다');
   });
 
   test("is not inferred from a single machine's power loss", () => {
@@ -85,10 +86,10 @@ describe('the narration of an election', () => {
     });
     run.playTo(38_000);
     const last = run.view().events.findLast(({ event }) => event.type === 'LeaderElected') as EventView;
-    expect(plainText(narrate('en', last))).toBe(
+    expect(plainText(narrate(servers, 'en', last))).toBe(
       'The controller chose broker 2 to lead orders-0 in epoch 2, from the ISR. The old leader was removed in epoch 1.',
     );
-    expect(plainText(narrate('ko', last))).toContain(
+    expect(plainText(narrate(servers, 'ko', last))).toContain(
       '선출했습니다(에포크 2). 이전 리더는 에포크 1에서 먼저 빠졌습니다.',
     );
   });
@@ -99,7 +100,7 @@ describe('the narration of an election', () => {
       commands: ['b1', 'b2'].map((machine) => ({ atMs: 25_000, command: { type: 'killProcess', machine } })),
     });
     run.playTo(42_000);
-    expect(run.view().events.map((told) => plainText(narrate('en', told)))).toContain(
+    expect(run.view().events.map((told) => plainText(narrate(servers, 'en', told)))).toContain(
       'The controller chose broker 3 to lead orders-0 in epoch 3, from the ISR. The old leader was removed in epoch 1.',
     );
   });
@@ -125,6 +126,6 @@ describe('the narration of an election', () => {
       ],
       [],
     );
-    expect(plainText(narrate('en', events[1] as EventView))).toMatch(/from the ISR\.$/);
+    expect(plainText(narrate(servers, 'en', events[1] as EventView))).toMatch(/from the ISR\.$/);
   });
 });

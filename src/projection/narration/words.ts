@@ -16,17 +16,6 @@ export function partitionName(event: { readonly topic: string; readonly partitio
   return event.partition < 0 ? event.topic : `${event.topic}-${event.partition}`;
 }
 
-/** Returns the id in a broker's host name, or null for any other machine. */
-export function brokerIdOf(host: HostName): number | null {
-  const digits = /^b(\d+)$/.exec(host)?.[1];
-  return digits === undefined ? null : Number(digits);
-}
-
-export function zooKeeperIdOf(host: HostName): number | null {
-  const digits = /^zk(\d+)$/.exec(host)?.[1];
-  return digits === undefined ? null : Number(digits);
-}
-
 /** Returns the broker whose registration znode belonged to a session, or null. */
 export function registeredBroker(event: { readonly ephemerals: readonly string[] }): number | null {
   for (const path of event.ephemerals) {

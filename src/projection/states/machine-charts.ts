@@ -6,7 +6,7 @@ export { PARTITION_CHART, REPLICA_CHART } from '../../engine/control-plane/zooke
 export { GROUP_CHART } from '../../engine/broker/groups/charts.ts';
 export { CONSUMER_GROUP_CHART } from '../../engine/broker/groups/consumer-group.ts';
 export { TRANSACTION_CHART } from '../../engine/broker/transactions/charts.ts';
-export { MEMBER_CHART } from '../../engine/client/consumer/group/group-member.ts';
+export { MEMBER_CHART } from '../../engine/client/consumer/state/group-member.ts';
 export { TRANSACTION_MANAGER_CHART } from '../../engine/client/producer/transaction-manager.ts';
 export type { Chart } from '../../engine/kernel/chart.ts';
 

@@ -3,7 +3,7 @@ import type { View } from '../view.ts';
 import { isAtWork } from '../standing.ts';
 
 /** Returns the brokers registered in ZooKeeper, or the running brokers if ZooKeeper is unavailable. */
-export function aliveBrokers({ truth, brokers }: Pick<View, 'truth' | 'brokers'>): readonly BrokerId[] {
+export function aliveBrokers({ metadata: truth, brokers }: Pick<View, 'metadata' | 'brokers'>): readonly BrokerId[] {
   return truth.known
     ? truth.liveBrokers
     : brokers.flatMap((broker) => (isAtWork(broker.process) ? [broker.brokerId] : []));

@@ -23,7 +23,7 @@ export type UncleanOutlook =
 /**
  * Predicts elections with the controller's rules: the first live in-sync replica wins, or else the first live replica.
  */
-export function electionOutlook(view: Pick<View, 'brokers' | 'truth'>, partition: PartitionView): ElectionOutlook {
+export function electionOutlook(view: Pick<View, 'brokers' | 'metadata'>, partition: PartitionView): ElectionOutlook {
   const { brokers } = view;
   const alive = aliveBrokers(view);
   const isAlive = (id: BrokerId): boolean => alive.includes(id) && replicaOn(brokers, id, partition)?.role !== 'failed';

@@ -39,7 +39,7 @@ describe('replica reassignment', () => {
     playUntil(player, 30_000);
     const before = view();
     const target = [2, 3, 4];
-    const cluster = { brokers: before.brokers, liveBrokers: before.truth.liveBrokers };
+    const cluster = { brokers: before.brokers, liveBrokers: before.metadata.liveBrokers };
     expect(planMove(partitionOf(before, 'orders-0'), target, cluster)).toEqual({
       comes: [4],
       goes: [1],

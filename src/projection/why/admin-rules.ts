@@ -138,7 +138,7 @@ function storyIf(then: Inquiry, record: TraceRecord | null): readonly WhyStep[] 
 /** Explains the absence of each of these brokers that is not registered in ZooKeeper. */
 function absences(then: Inquiry, brokerIds: readonly number[]): readonly WhyStep[] {
   return brokerIds
-    .filter((brokerId) => !then.view.truth.liveBrokers.includes(brokerId))
+    .filter((brokerId) => !then.view.metadata.liveBrokers.includes(brokerId))
     .flatMap((brokerId) => absenceStory(then, brokerId));
 }
 
@@ -176,13 +176,13 @@ function replicasAsked({ then, command }: Refusal): number {
   if (command.type === 'createPartitions') return partitionOf(then, `${command.topic}-0`)?.replicas.length ?? 0;
   if (command.type !== 'createTopic') return 0;
   return (
-    command.replicationFactor ?? brokerConfig(then, then.view.truth.controller ?? -1)?.defaultReplicationFactor ?? 0
+    command.replicationFactor ?? brokerConfig(then, then.view.metadata.controller ?? -1)?.defaultReplicationFactor ?? 0
   );
 }
 
 function tooFewBrokers(refusal: Refusal, replicationFactor: number): readonly WhyStep[] {
   const { view } = refusal.then;
-  const count = view.truth.liveBrokers.length;
+  const count = view.metadata.liveBrokers.length;
   if (replicationFactor <= count) return [];
   // Stopped brokers are not the cause if the cluster would be too small even with them.
   const missed = view.brokers.length < replicationFactor ? [] : view.brokers.map(({ brokerId }) => brokerId);

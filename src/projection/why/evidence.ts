@@ -90,7 +90,7 @@ export function isRequest(
  */
 export function lastWordToZooKeeper(inquiry: Inquiry, host: string): CausedStep | null {
   const from = rankOf(inquiry, host);
-  const servers = inquiry.view.ensemble.servers.map((server) => rankOf(inquiry, server.host));
+  const servers = inquiry.view.quorum.servers.map((server) => rankOf(inquiry, server.host));
   const isIt = ({ id, input }: CausedStep): boolean =>
     servers.includes(id.machine) &&
     input.type === 'packet' &&

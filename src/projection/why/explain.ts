@@ -142,7 +142,7 @@ function orOrdinary(inquiry: Inquiry, record: TraceRecord, steps: readonly WhySt
 }
 
 function explainController(inquiry: Inquiry): Explained {
-  const { controller } = inquiry.view.truth;
+  const { controller } = inquiry.view.metadata;
   const elected = lastTold(inquiry.told, 'ControllerElected', () => true);
   const story = elected === null ? [] : storyOf(inquiry, elected);
   if (controller !== null) return { subject: { type: 'controller', brokerId: controller }, steps: story };
@@ -176,7 +176,7 @@ function explainMachine(inquiry: Inquiry, host: string): Explained | null {
       leader !== null && broker !== undefined && replicas.includes(broker.brokerId) && !isr.includes(broker.brokerId),
   );
   if (broker !== undefined && isOut !== undefined) return explainReplica(inquiry, isOut, broker.brokerId);
-  if (view.ensemble.servers.some((server) => server.host === host)) return explainQuorum(inquiry);
+  if (view.quorum.servers.some((server) => server.host === host)) return explainQuorum(inquiry);
   const started =
     lastTold(told, 'BrokerRegistered', (_, record) => record.host === host) ??
     lastTold(told, 'ProcessStarting', (_, record) => record.host === host);

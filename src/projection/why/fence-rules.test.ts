@@ -6,6 +6,7 @@ import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
 import { ACKS_1, linked, played, producerWith, told } from '../../testing/played-causes.ts';
 import { plainText } from '../narration/sentence.ts';
 import { tellSubject } from './tell-why.ts';
+import { servers } from '../../testing/servers.ts';
 
 test("explains STALE_CONTROLLER_EPOCH by the event that ended the old controller's term", () => {
   const run = askedRun(zombieController);
@@ -77,7 +78,7 @@ test.each([{}, { isrWriter: 'leader' }] as const)(
       'The controller made broker 2 the leader of orders-0, in epoch 1.',
       'Broker 1 was stopped where it stood (SIGSTOP).',
     ]);
-    expect(plainText(tellSubject('en', answer.subject))).toMatch(
+    expect(plainText(tellSubject(servers, 'en', answer.subject))).toMatch(
       /^The ISR that broker 1 asked for on orders-0 is refused/,
     );
     expect(told(answer, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더에포크로 요청했습니다.');
@@ -170,10 +171,12 @@ describe('leader election after the leader is killed', () => {
       '새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 1을 썼습니다.',
     );
     const { subject } = run.askEvent('LeaderElected', { leader: -1 });
-    expect(plainText(tellSubject('en', subject))).toContain(
+    expect(plainText(tellSubject(servers, 'en', subject))).toContain(
       'Removing a leader takes an epoch, and so does electing one.',
     );
-    expect(plainText(tellSubject('ko', subject))).toContain('에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.');
+    expect(plainText(tellSubject(servers, 'ko', subject))).toContain(
+      '에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.',
+    );
   });
 
   test('mentions no removal epoch when the controller survives', () => {

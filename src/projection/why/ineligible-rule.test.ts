@@ -28,7 +28,7 @@ const ASKED = 'Broker 2 had caught up, and broker 1 asked to take it in.';
 
 test('reports that the follower was shutting down when the controller responded, although it has exited since', () => {
   const { run, answer } = refused([43, stop('b2')]);
-  expect(run.view().truth.liveBrokers).not.toContain(2);
+  expect(run.view().metadata.liveBrokers).not.toContain(2);
   expect(told(answer)).toEqual([
     ASKED,
     'To the controller broker 2 was shutting down, and it accepts no ISR with such a broker.',

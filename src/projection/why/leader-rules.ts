@@ -91,7 +91,7 @@ export function leaderless(inquiry: Inquiry, partition: PartitionView): readonly
   const quorum = quorumSteps(inquiry);
   if (quorum !== null) return [down, ...silence, ...quorum];
   const timeoutMs = sessionTimeoutMs(inquiry, leader);
-  if (!view.truth.liveBrokers.includes(leader) || timeoutMs === null || host === null) return [down, ...silence];
+  if (!view.metadata.liveBrokers.includes(leader) || timeoutMs === null || host === null) return [down, ...silence];
   return [
     down,
     factStep(
@@ -105,7 +105,7 @@ export function leaderless(inquiry: Inquiry, partition: PartitionView): readonly
 
 /** Explains why ZooKeeper has no quorum. Returns null if it has one. */
 export function quorumSteps(inquiry: Inquiry): readonly WhyStep[] | null {
-  const { servers, inQuorumCount } = inquiry.view.ensemble;
+  const { servers, inQuorumCount } = inquiry.view.quorum;
   const needed = Math.floor(servers.length / 2) + 1;
   if (inQuorumCount >= needed) return null;
   const { told, world } = inquiry;

@@ -1,23 +1,24 @@
 import type { Offset } from '../../engine/kernel/units.ts';
 import type { CausedStep } from '../../engine/world/causes.ts';
-import { brokerIdOf } from '../narration/words.ts';
 import type { PartitionView } from '../view.ts';
 import { lastStepOf } from './evidence.ts';
 import { eventStep, factStep, hostOfBroker, keyOf, messageInto, type Inquiry } from './inquiry.ts';
 import { storyOf } from './story.ts';
 import type { WhyStep } from './why-view.ts';
+import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 
 /**
  * Explains a high watermark advance: the last replica to fetch, the append and its producer, or else the ISR change.
  */
 export function riseStory(inquiry: Inquiry, partition: PartitionView, rise: CausedStep): readonly WhyStep[] {
+  const servers = inquiry.view.run.servers;
   const { key } = partition;
   const told = rise.traces.find(({ event }) => event.type === 'HighWatermarkAdvanced' && keyOf(event) === key);
   if (told?.event.type !== 'HighWatermarkAdvanced') return [];
   const { highWatermark } = told.event;
   const fetch = messageInto(inquiry, rise);
   if (fetch?.api !== 'Fetch') return storyOf(inquiry, told);
-  const brokerId = brokerIdOf(fetch.from) ?? -1;
+  const brokerId = brokerIdOf(servers, fetch.from) ?? -1;
   const copied = factStep(
     inquiry,
     { type: 'lastToCopy', brokerId, offset: highWatermark - 1 },

@@ -11,6 +11,7 @@ import { zombieController } from '../../scenario/built-in/zombie-controller.ts';
 import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
 import { plainText, type Language } from '../narration/sentence.ts';
 import { tellFact } from './tell-why.ts';
+import { servers } from '../../testing/servers.ts';
 
 function lessonRun(
   id: string,
@@ -31,7 +32,7 @@ function lessonRun(
 function why(run: AskedRun, error: string, language: Language = 'en'): readonly string[] {
   const { steps } = run.askEvent('RequestRefused', { error });
   for (const { event } of steps) expect(event !== null && run.hasStep(event)).toBe(true);
-  return steps.map(({ fact }) => plainText(tellFact(language, fact)).replaceAll('\u00a0', ' '));
+  return steps.map(({ fact }) => plainText(tellFact(servers, language, fact)).replaceAll('\u00a0', ' '));
 }
 
 const OUT_OF_ORDER = 'OUT_OF_ORDER_SEQUENCE_NUMBER';
@@ -176,11 +177,11 @@ describe('two brokers that fail and restart at the same time', () => {
   ];
   const last = (run: AskedRun, ...asked: Parameters<AskedRun['askEvent']>): string => {
     const fact = run.askEvent(...asked).steps.at(-1)?.fact;
-    return fact === undefined ? '' : plainText(tellFact('en', fact));
+    return fact === undefined ? '' : plainText(tellFact(servers, 'en', fact));
   };
   const lastOfReplica = (run: AskedRun, brokerId: number): string => {
     const fact = run.ask({ kind: 'replica', key: 'orders-0', brokerId }).steps.at(-1)?.fact;
-    return fact === undefined ? '' : plainText(tellFact('en', fact));
+    return fact === undefined ? '' : plainText(tellFact(servers, 'en', fact));
   };
 
   test.each([1, 3] as const)(

@@ -8,6 +8,7 @@ import { smallCluster } from '../../testing/small-cluster.ts';
 import { plainText } from '../narration/sentence.ts';
 import { tellFact } from './tell-why.ts';
 import type { WhyAnswer } from './why-view.ts';
+import { servers } from '../../testing/servers.ts';
 
 const SCENARIO: Scenario = {
   format: 1,
@@ -99,7 +100,9 @@ test('reports that members keep consuming in a cooperative rebalance but not in 
   const waits = (host: string, language: 'en' | 'ko'): string =>
     run
       .ask({ kind: 'machine', host })
-      .steps.flatMap(({ fact }) => (fact.type === 'rebalancing' ? [plainText(tellFact(language, fact))] : []))[0] ?? '';
+      .steps.flatMap(({ fact }) =>
+        fact.type === 'rebalancing' ? [plainText(tellFact(servers, language, fact))] : [],
+      )[0] ?? '';
   expect(waits('coop-3', 'en')).toBe(
     'Group cooperative is rebalancing; its members read on meanwhile, and give up only what moves.',
   );
@@ -126,5 +129,7 @@ test('traces an expired session to a static member whose member id does not cont
   });
   run.playTo(45_000);
   const answer = run.askEvent('GroupRebalanceStarted', { reason: 'sessionExpired' });
-  expect(answer.steps.map(({ fact }) => plainText(tellFact('en', fact)))).toContain('second was killed (SIGKILL).');
+  expect(answer.steps.map(({ fact }) => plainText(tellFact(servers, 'en', fact)))).toContain(
+    'second was killed (SIGKILL).',
+  );
 });

@@ -433,7 +433,7 @@ function isTimeOut(event: TraceEvent): boolean {
 function waitersOf({ view }: Inquiry, { event, host }: TraceRecord): readonly string[] | undefined {
   if (event.type === 'IsrChangeRequested') return [host];
   return event.type === 'ZooKeeperSessionExpiring' || event.type === 'ZooKeeperQuorumLost'
-    ? view.ensemble.servers.map((server) => server.host)
+    ? view.quorum.servers.map((server) => server.host)
     : undefined;
 }
 
@@ -452,7 +452,7 @@ function silentHosts(inquiry: Inquiry, { event, id }: TraceRecord): readonly str
     case 'GroupRebalanceStarted':
       return [event.clientId];
     case 'ZooKeeperQuorumLost':
-      return inquiry.view.ensemble.servers.flatMap(({ host }) =>
+      return inquiry.view.quorum.servers.flatMap(({ host }) =>
         silencedBy(inquiry.told, host, id.atUs) === null ? [] : [host],
       );
     default:

@@ -5,20 +5,21 @@ import { whyEnglish } from './why-english.ts';
 import { whyKorean } from './why-korean.ts';
 import type { WhyFact, WhySubject } from './why-view.ts';
 import type { WhyWords } from './words.ts';
+import type { Servers } from '../../engine/metadata/hosts.ts';
 
-const WORDS: Readonly<Record<Language, WhyWords>> = { en: whyEnglish, ko: whyKorean };
+const WORDS: Readonly<Record<Language, (servers: Servers) => WhyWords>> = { en: whyEnglish, ko: whyKorean };
 
 /** Formats a fact as one sentence. */
-export function tellFact(language: Language, fact: WhyFact): Sentence {
-  const { facts, events, command } = WORDS[language];
+export function tellFact(servers: Servers, language: Language, fact: WhyFact): Sentence {
+  const { facts, events, command } = WORDS[language](servers);
   if (fact.type === 'command') return command(fact.command);
   if (fact.type !== 'event') return (facts[fact.type] as (fact: WhyFact) => Sentence)(fact);
   const short = events[fact.event.type] as ((event: ToldEvent, host: string) => Sentence) | undefined;
-  return short === undefined ? narrate(language, fact) : short(fact.event, fact.host);
+  return short === undefined ? narrate(servers, language, fact) : short(fact.event, fact.host);
 }
 
 /** Formats the question as a heading. */
-export function tellSubject(language: Language, subject: WhySubject): Sentence {
-  if (subject.type === 'event') return narrate(language, subject);
-  return (WORDS[language].subjects[subject.type] as (subject: WhySubject) => Sentence)(subject);
+export function tellSubject(servers: Servers, language: Language, subject: WhySubject): Sentence {
+  if (subject.type === 'event') return narrate(servers, language, subject);
+  return (WORDS[language](servers).subjects[subject.type] as (subject: WhySubject) => Sentence)(subject);
 }

@@ -16,11 +16,12 @@ import { plainText, type Language } from '../narration/sentence.ts';
 import { standingOf } from '../standing.ts';
 import { tellFact, tellSubject } from './tell-why.ts';
 import type { WhyAnswer } from './why-view.ts';
+import { servers } from '../../testing/servers.ts';
 
 const KEY = 'orders-0';
 
 function told({ subject, steps }: WhyAnswer, language: Language = 'en'): string {
-  return [tellSubject(language, subject), ...steps.map(({ fact }) => tellFact(language, fact))]
+  return [tellSubject(servers, language, subject), ...steps.map(({ fact }) => tellFact(servers, language, fact))]
     .map(plainText)
     .join(' ');
 }
@@ -173,14 +174,16 @@ describe('cut links between ZooKeeper servers', () => {
 
   test('reports one isolated server without claiming that the ensemble lost its quorum', () => {
     run.playTo(39_000);
-    const { ensemble, events } = run.view();
+    const { quorum, events } = run.view();
     const out = events.filter(({ event }) => event.type === 'ZooKeeperQuorumLost');
-    expect(ensemble.inQuorumCount).toBe(2);
-    expect(out.map((one) => plainText(narrate('en', one)))).toEqual([
+    expect(quorum.inQuorumCount).toBe(2);
+    expect(out.map((one) => plainText(narrate(servers, 'en', one)))).toEqual([
       expect.stringMatching(/^zk1 is out of the quorum and answers nobody\./),
     ]);
-    expect(out.map((one) => plainText(narrate('ko', one)))).toEqual([expect.stringMatching(/^zk1이 쿼럼에서 빠져/)]);
-    expect(out.map((one) => markerOf('en', one)?.label)).toEqual(['zk1 out of quorum']);
+    expect(out.map((one) => plainText(narrate(servers, 'ko', one)))).toEqual([
+      expect.stringMatching(/^zk1이 쿼럼에서 빠져/),
+    ]);
+    expect(out.map((one) => markerOf(servers, 'en', one)?.label)).toEqual(['zk1 out of quorum']);
   });
 
   test('counts one connected server when all three are isolated from each other', () => {

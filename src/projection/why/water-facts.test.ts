@@ -4,6 +4,7 @@ import type { PartitionView, ReplicaView, View } from '../view.ts';
 import { plainText } from '../narration/sentence.ts';
 import { tellFact } from './tell-why.ts';
 import { waterFacts } from './water-facts.ts';
+import { servers } from '../../testing/servers.ts';
 
 const VIEW = fixtureView('failover', 0);
 const PARTITION = VIEW.partitions.find((partition) => partition.key === 'orders-0') as PartitionView;
@@ -21,7 +22,7 @@ function leading(view: View, change: Partial<ReplicaView>): View {
 }
 
 function told(view: View, partition: PartitionView, language: 'en' | 'ko' = 'en'): readonly string[] {
-  return waterFacts(view, partition).map((fact) => plainText(tellFact(language, fact)));
+  return waterFacts(view, partition).map((fact) => plainText(tellFact(servers, language, fact)));
 }
 
 describe('high watermark facts', () => {

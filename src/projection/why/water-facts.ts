@@ -5,7 +5,7 @@ import type { WaterFact } from './why-view.ts';
 
 interface Cluster extends Pick<View, 'topics' | 'configs' | 'run'> {
   readonly brokers: readonly Pick<BrokerView, 'brokerId' | 'process' | 'replicas'>[];
-  readonly truth: Pick<View['truth'], 'liveBrokers'>;
+  readonly metadata: Pick<View['metadata'], 'liveBrokers'>;
 }
 
 /** Returns a partition's high watermark. If no ISR member is running, it comes from the files of the last member. */
@@ -53,10 +53,10 @@ export function waterFacts(cluster: Cluster, partition: PartitionView): readonly
  * Returns why ZooKeeper records no leader: no replica is eligible, or the controller has removed the old leader and not
  * yet elected a new one.
  */
-export function withoutLeader({ brokers, truth }: Cluster, { key, isr }: PartitionView): WaterFact {
+export function withoutLeader({ brokers, metadata }: Cluster, { key, isr }: PartitionView): WaterFact {
   const roleOn = (id: number): string | undefined =>
     brokers.find(({ brokerId }) => brokerId === id)?.replicas.find((row) => row.key === key)?.role;
-  return isr.some((id) => truth.liveBrokers.includes(id) && roleOn(id) !== 'failed')
+  return isr.some((id) => metadata.liveBrokers.includes(id) && roleOn(id) !== 'failed')
     ? { type: 'electing' }
     : { type: 'noLeader', isr };
 }

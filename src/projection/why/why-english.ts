@@ -1,24 +1,17 @@
 import type { Command } from '../../engine/world/command.ts';
 import { say, span, type Sentence } from '../narration/sentence.ts';
-import {
-  brokerIdOf,
-  idList,
-  isrChange,
-  many,
-  offsetRange,
-  partitionName,
-  registeredBroker,
-} from '../narration/words.ts';
+import { idList, isrChange, many, offsetRange, partitionName, registeredBroker } from '../narration/words.ts';
 import { isr, leader, Leader, water, waterEnglish } from './water-english.ts';
 import { clock, seconds, type WhyWords } from './words.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
-function machine(host: string): string {
-  const brokerId = brokerIdOf(host);
+function machine(servers: Servers, host: string): string {
+  const brokerId = brokerIdOf(servers, host);
   return brokerId === null ? host : `broker ${brokerId}`;
 }
 
-function Machine(host: string): string {
-  const brokerId = brokerIdOf(host);
+function Machine(servers: Servers, host: string): string {
+  const brokerId = brokerIdOf(servers, host);
   return brokerId === null ? host : `Broker ${brokerId}`;
 }
 
@@ -53,7 +46,7 @@ const REBALANCE_REASONS = {
   overCapacity: 'was one too many',
 } as const;
 
-export const whyEnglish: WhyWords = {
+export const whyEnglish = (servers: Servers): WhyWords => ({
   subjects: {
     waterStands: waterEnglish.waterStands,
     leads: ({ key, leader: id, leaderEpoch }) =>
@@ -67,14 +60,14 @@ export const whyEnglish: WhyWords = {
     consumerIdle: ({ host }) => say`Why has ${host} nothing to read?`,
     consumerStands: ({ host }) => say`Why does ${host} read nothing?`,
     consumerLags: ({ host, lag }) => say`Why is ${host} ${many(lag, 'record')} behind?`,
-    machineUp: ({ host }) => say`Why is ${machine(host)} at work?`,
-    machineDown: ({ host }) => say`Why does ${machine(host)} say nothing?`,
+    machineUp: ({ host }) => say`Why is ${machine(servers, host)} at work?`,
+    machineDown: ({ host }) => say`Why does ${machine(servers, host)} say nothing?`,
     controller: ({ brokerId }) => say`Why is ${span('control', `broker ${brokerId}`)} the controller?`,
     noController: () => say`Why is there no controller?`,
     quorum: () => say`Why can ZooKeeper decide?`,
     noQuorum: () => say`Why does ZooKeeper answer nobody?`,
     message: ({ from, to, api, answer }) =>
-      say`Why does ${machine(from)} ${answer ? 'answer' : 'send'} ${api} to ${machine(to)}?`,
+      say`Why does ${machine(servers, from)} ${answer ? 'answer' : 'send'} ${api} to ${machine(servers, to)}?`,
     recordLost: (lost) =>
       say`Why ${lost.end - lost.offset === 1 ? 'is the record' : 'are the records'} at ${lostOffsets(lost)} of ${lost.key} ${span('out', 'lost')}?`,
     event: () => [],
@@ -91,7 +84,7 @@ export const whyEnglish: WhyWords = {
     ordinary: () => say`That is the ordinary course of things: nothing special led to it.`,
     untraced: () => say`No earlier event was found that led to it.`,
     answers: (fact) => say`It answers a ${fact.api} request.`,
-    saysAgain: (fact) => say`${Machine(fact.from)} says this again and again; nothing special led to it.`,
+    saysAgain: (fact) => say`${Machine(servers, fact.from)} says this again and again; nothing special led to it.`,
     isLeader: (fact) => say`${Leader(fact.brokerId)} leads, and the others are measured by its log.`,
     starts: (fact) => say`Broker ${fact.brokerId} is starting and reads its logs.`,
     askedIn: (fact) => say`Broker ${fact.brokerId} has caught up, and ${leader(fact.leader)} has it taken in now.`,
@@ -138,9 +131,9 @@ export const whyEnglish: WhyWords = {
       say`${fact.client} still had epoch ${fact.producerEpoch} of ${fact.transactionalId}, and only the newest epoch may write.`,
     idTaken: (fact) =>
       say`${fact.client} had asked for ${fact.transactionalId} too (InitProducerId), so the coordinator raised the epoch.`,
-    turnedDown: (fact) => say`${Machine(fact.host)} refused the ${fact.api} request.`,
-    answeredLate: (fact) => say`${Machine(fact.host)} could not finish ${fact.api} within the request’s time.`,
-    stoppedAt: (fact) => say`The command stopped at what ${machine(fact.host)} answered to ${fact.api}.`,
+    turnedDown: (fact) => say`${Machine(servers, fact.host)} refused the ${fact.api} request.`,
+    answeredLate: (fact) => say`${Machine(servers, fact.host)} could not finish ${fact.api} within the request’s time.`,
+    stoppedAt: (fact) => say`The command stopped at what ${machine(servers, fact.host)} answered to ${fact.api}.`,
     gaveUp: (fact) => say`The admin client gave up after ${seconds(fact.waitedMs)} (default.api.timeout.ms).`,
     commandGiven: (fact) => say`Somebody had given the command ${span('strong', fact.name)} at ${clock(fact.atUs)}.`,
     noSuchTopic: (fact) => say`There was no topic ${fact.topic}.`,
@@ -222,18 +215,20 @@ export const whyEnglish: WhyWords = {
     noGroupYet: () => say`It is in no group yet: it looks for its coordinator or waits to be let in.`,
   },
   events: {
-    ProcessKilled: (_, host) => say`${Machine(host)} was ${span('out', 'killed')} (SIGKILL).`,
-    ProcessStopping: (_, host) => say`${Machine(host)} was told to stop (SIGTERM).`,
-    ProcessPaused: (_, host) => say`${Machine(host)} was ${span('out', 'stopped')} where it stood (SIGSTOP).`,
-    ProcessResumed: (_, host) => say`${Machine(host)} went on (SIGCONT).`,
-    ProcessStarting: (_, host) => say`${Machine(host)} was started.`,
-    PoweredOff: (_, host) => say`${Machine(host)} ${span('out', 'lost power')}.`,
+    ProcessKilled: (_, host) => say`${Machine(servers, host)} was ${span('out', 'killed')} (SIGKILL).`,
+    ProcessStopping: (_, host) => say`${Machine(servers, host)} was told to stop (SIGTERM).`,
+    ProcessPaused: (_, host) => say`${Machine(servers, host)} was ${span('out', 'stopped')} where it stood (SIGSTOP).`,
+    ProcessResumed: (_, host) => say`${Machine(servers, host)} went on (SIGCONT).`,
+    ProcessStarting: (_, host) => say`${Machine(servers, host)} was started.`,
+    PoweredOff: (_, host) => say`${Machine(servers, host)} ${span('out', 'lost power')}.`,
     LinkCut: (event, host) =>
-      say`The cable between ${machine(host)} and ${machine(event.to)} was ${span('out', 'cut')}.`,
-    LinkHealed: (event, host) => say`The cable between ${machine(host)} and ${machine(event.to)} was mended.`,
+      say`The cable between ${machine(servers, host)} and ${machine(servers, event.to)} was ${span('out', 'cut')}.`,
+    LinkHealed: (event, host) =>
+      say`The cable between ${machine(servers, host)} and ${machine(servers, event.to)} was mended.`,
     BrokerFailureHandled: (event, host) =>
-      say`The controller, ${machine(host)}, saw that ${brokers(event.brokerIds)} ${event.brokerIds.length === 1 ? 'was' : 'were'} gone.`,
-    BrokerStartupHandled: (event, host) => say`The controller, ${machine(host)}, saw ${brokers(event.brokerIds)} come.`,
+      say`The controller, ${machine(servers, host)}, saw that ${brokers(event.brokerIds)} ${event.brokerIds.length === 1 ? 'was' : 'were'} gone.`,
+    BrokerStartupHandled: (event, host) =>
+      say`The controller, ${machine(servers, host)}, saw ${brokers(event.brokerIds)} come.`,
     TopicCreated: (event) => say`Topic ${event.topic} was created.`,
     TopicDeletionQueued: (event) => say`The controller began to delete topic ${event.topic}.`,
     BrokerRegistered: (event) => say`Broker ${event.brokerId} registered in ZooKeeper.`,
@@ -259,9 +254,9 @@ export const whyEnglish: WhyWords = {
     LogDirFailed: (event) =>
       say`Broker ${event.brokerId} took its log directory ${event.dir} ${span('out', 'offline')} (${event.error}).`,
     LogDirFailureHandled: () => say`The controller heard that a log directory had failed.`,
-    DiskBroken: (_, host) => say`A disk of ${machine(host)} ${span('out', 'broke')}.`,
-    DiskFilled: (_, host) => say`The disk of ${machine(host)} was ${span('out', 'full')}.`,
-    PageCorrupted: (event, host) => say`A bit of ${event.path} ${span('out', 'flipped')} on ${machine(host)}.`,
+    DiskBroken: (_, host) => say`A disk of ${machine(servers, host)} ${span('out', 'broke')}.`,
+    DiskFilled: (_, host) => say`The disk of ${machine(servers, host)} was ${span('out', 'full')}.`,
+    PageCorrupted: (event, host) => say`A bit of ${event.path} ${span('out', 'flipped')} on ${machine(servers, host)}.`,
     TransactionBegun: (event) => say`${event.client} began a transaction.`,
     LogTruncated: (event) =>
       say`Broker ${event.brokerId} cut its log of ${partitionName(event)} back from ${event.from} to ${event.to}.`,
@@ -287,36 +282,36 @@ export const whyEnglish: WhyWords = {
         ? say`${event.clientId} left group ${event.groupId}.`
         : say`The coordinator had waited for ${event.clientId} in vain.`,
   },
-  command: commandInEnglish,
-};
+  command: (command) => commandInEnglish(servers, command),
+});
 
-function commandInEnglish(command: Command): Sentence {
+function commandInEnglish(servers: Servers, command: Command): Sentence {
   switch (command.type) {
     case 'killProcess':
-      return say`Somebody killed ${machine(command.machine)}.`;
+      return say`Somebody killed ${machine(servers, command.machine)}.`;
     case 'stopProcess':
-      return say`Somebody told ${machine(command.machine)} to stop.`;
+      return say`Somebody told ${machine(servers, command.machine)} to stop.`;
     case 'pauseProcess':
-      return say`Somebody stopped ${machine(command.machine)} where it stood.`;
+      return say`Somebody stopped ${machine(servers, command.machine)} where it stood.`;
     case 'resumeProcess':
-      return say`Somebody let ${machine(command.machine)} go on.`;
+      return say`Somebody let ${machine(servers, command.machine)} go on.`;
     case 'powerOff':
-      return say`Somebody cut the power of ${machine(command.machine)}.`;
+      return say`Somebody cut the power of ${machine(servers, command.machine)}.`;
     case 'start':
-      return say`Somebody started ${machine(command.machine)}.`;
+      return say`Somebody started ${machine(servers, command.machine)}.`;
     case 'cutLink':
-      return say`Somebody cut the cable between ${machine(command.from)} and ${machine(command.to)}.`;
+      return say`Somebody cut the cable between ${machine(servers, command.from)} and ${machine(servers, command.to)}.`;
     case 'healLink':
-      return say`Somebody mended the cable between ${machine(command.from)} and ${machine(command.to)}.`;
+      return say`Somebody mended the cable between ${machine(servers, command.from)} and ${machine(servers, command.to)}.`;
     case 'siteReload':
       return say`The tab was reloaded.`;
     case 'failDisk':
-      return say`Somebody broke a disk of ${machine(command.machine)}.`;
+      return say`Somebody broke a disk of ${machine(servers, command.machine)}.`;
     case 'fillDisk':
-      return say`Somebody filled the disk of ${machine(command.machine)}.`;
+      return say`Somebody filled the disk of ${machine(servers, command.machine)}.`;
     case 'healDisk':
     case 'freeDisk':
-      return say`Somebody put the disk of ${machine(command.machine)} right.`;
+      return say`Somebody put the disk of ${machine(servers, command.machine)} right.`;
     case 'electLeaders':
       return command.electionType === 'PREFERRED'
         ? say`Somebody asked for the preferred leader.`

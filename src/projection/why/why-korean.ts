@@ -1,12 +1,13 @@
 import type { Command } from '../../engine/world/command.ts';
 import { malhae } from '../narration/particles.ts';
 import { span, type Sentence } from '../narration/sentence.ts';
-import { brokerIdOf, idList, isrChange, offsetRange, partitionName, registeredBroker } from '../narration/words.ts';
+import { idList, isrChange, offsetRange, partitionName, registeredBroker } from '../narration/words.ts';
 import { isr, leader, water, waterKorean } from './water-korean.ts';
 import { clock, seconds, type WhyWords } from './words.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
-function machine(host: string): string {
-  const brokerId = brokerIdOf(host);
+function machine(servers: Servers, host: string): string {
+  const brokerId = brokerIdOf(servers, host);
   return brokerId === null ? host : `브로커 ${brokerId}`;
 }
 
@@ -36,7 +37,7 @@ const REBALANCE_REASONS = {
   overCapacity: '정원을 넘어',
 } as const;
 
-export const whyKorean: WhyWords = {
+export const whyKorean = (servers: Servers): WhyWords => ({
   subjects: {
     waterStands: waterKorean.waterStands,
     leads: ({ key, leader: id, leaderEpoch }) =>
@@ -51,14 +52,14 @@ export const whyKorean: WhyWords = {
     consumerIdle: ({ host }) => malhae`${host}(은)는 왜 읽을 것이 없나요?`,
     consumerStands: ({ host }) => malhae`${host}(은)는 왜 아무것도 읽지 않나요?`,
     consumerLags: ({ host, lag }) => malhae`${host}(은)는 왜 레코드 ${lag}개만큼 뒤처졌나요?`,
-    machineUp: ({ host }) => malhae`${machine(host)}(은)는 어떻게 일하게 되었나요?`,
-    machineDown: ({ host }) => malhae`${machine(host)}(은)는 왜 응답이 없나요?`,
+    machineUp: ({ host }) => malhae`${machine(servers, host)}(은)는 어떻게 일하게 되었나요?`,
+    machineDown: ({ host }) => malhae`${machine(servers, host)}(은)는 왜 응답이 없나요?`,
     controller: ({ brokerId }) => malhae`왜 ${span('control', `브로커 ${brokerId}`)}(이)가 컨트롤러인가요?`,
     noController: () => malhae`왜 컨트롤러가 없나요?`,
     quorum: () => malhae`ZooKeeper는 어떻게 결정을 내릴 수 있나요?`,
     noQuorum: () => malhae`ZooKeeper는 왜 아무에게도 응답하지 않나요?`,
     message: ({ from, to, api, answer }) =>
-      malhae`${machine(from)}(은)는 왜 ${machine(to)}에게 ${api} ${answer ? '응답을' : '요청을'} 보내나요?`,
+      malhae`${machine(servers, from)}(은)는 왜 ${machine(servers, to)}에게 ${api} ${answer ? '응답을' : '요청을'} 보내나요?`,
     recordLost: ({ key, offset, end }) =>
       malhae`${key}의 오프셋 ${offsetRange(offset, end)} 레코드는 왜 ${span('out', '사라졌')}나요?`,
     event: () => [],
@@ -75,7 +76,7 @@ export const whyKorean: WhyWords = {
     ordinary: () => malhae`평소대로 돌아가는 일이며, 특별한 원인은 없습니다.`,
     untraced: () => malhae`원인이 된 앞선 사건을 찾지 못했습니다.`,
     answers: (fact) => malhae`${fact.api} 요청에 대한 응답입니다.`,
-    saysAgain: (fact) => malhae`${machine(fact.from)}(이)가 늘 주고받는 메시지이며, 특별한 원인은 없습니다.`,
+    saysAgain: (fact) => malhae`${machine(servers, fact.from)}(이)가 늘 주고받는 메시지이며, 특별한 원인은 없습니다.`,
     isLeader: (fact) => malhae`${leader(fact.brokerId)}(이)가 리더이고, 다른 복제본은 그 로그를 기준으로 잽니다.`,
     starts: (fact) => malhae`브로커 ${fact.brokerId}(이)가 시작하면서 로그를 읽고 있습니다.`,
     askedIn: (fact) =>
@@ -126,9 +127,10 @@ export const whyKorean: WhyWords = {
       malhae`${fact.client}(은)는 아직 ${fact.transactionalId}의 에포크 ${fact.producerEpoch}(을)를 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.`,
     idTaken: (fact) =>
       malhae`${fact.client}도 ${fact.transactionalId}(을)를 요청해(InitProducerId), 코디네이터가 에포크를 올렸습니다.`,
-    turnedDown: (fact) => malhae`${machine(fact.host)}(이)가 ${fact.api} 요청을 거절했습니다.`,
-    answeredLate: (fact) => malhae`${machine(fact.host)}(이)가 ${fact.api} 요청을 제한 시간 안에 끝내지 못했습니다.`,
-    stoppedAt: (fact) => malhae`${machine(fact.host)}의 ${fact.api} 응답을 보고 명령을 멈췄습니다.`,
+    turnedDown: (fact) => malhae`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 거절했습니다.`,
+    answeredLate: (fact) =>
+      malhae`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 제한 시간 안에 끝내지 못했습니다.`,
+    stoppedAt: (fact) => malhae`${machine(servers, fact.host)}의 ${fact.api} 응답을 보고 명령을 멈췄습니다.`,
     gaveUp: (fact) =>
       malhae`어드민 클라이언트가 ${secondsKo(fact.waitedMs)} 만에 포기했습니다(default.api.timeout.ms).`,
     commandGiven: (fact) => malhae`누군가 ${clock(fact.atUs)}에 ${span('strong', fact.name)} 명령을 내렸습니다.`,
@@ -206,19 +208,20 @@ export const whyKorean: WhyWords = {
     noGroupYet: () => malhae`아직 그룹에 들지 못해, 코디네이터를 찾거나 참여를 기다립니다.`,
   },
   events: {
-    ProcessKilled: (_, host) => malhae`${machine(host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL).`,
-    ProcessStopping: (_, host) => malhae`${machine(host)}에 종료를 요청했습니다(SIGTERM).`,
-    ProcessPaused: (_, host) => malhae`${machine(host)}(이)가 ${span('out', '멈춰 섰습니다')}(SIGSTOP).`,
-    ProcessResumed: (_, host) => malhae`${machine(host)}(이)가 다시 움직였습니다(SIGCONT).`,
-    ProcessStarting: (_, host) => malhae`${machine(host)}(이)가 시작되었습니다.`,
-    PoweredOff: (_, host) => malhae`${machine(host)}의 ${span('out', '전원이 꺼졌습니다')}.`,
+    ProcessKilled: (_, host) => malhae`${machine(servers, host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL).`,
+    ProcessStopping: (_, host) => malhae`${machine(servers, host)}에 종료를 요청했습니다(SIGTERM).`,
+    ProcessPaused: (_, host) => malhae`${machine(servers, host)}(이)가 ${span('out', '멈춰 섰습니다')}(SIGSTOP).`,
+    ProcessResumed: (_, host) => malhae`${machine(servers, host)}(이)가 다시 움직였습니다(SIGCONT).`,
+    ProcessStarting: (_, host) => malhae`${machine(servers, host)}(이)가 시작되었습니다.`,
+    PoweredOff: (_, host) => malhae`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}.`,
     LinkCut: (event, host) =>
-      malhae`${machine(host)}(과)와 ${machine(event.to)} 사이의 선이 ${span('out', '끊겼습니다')}.`,
-    LinkHealed: (event, host) => malhae`${machine(host)}(과)와 ${machine(event.to)} 사이의 선이 이어졌습니다.`,
+      malhae`${machine(servers, host)}(과)와 ${machine(servers, event.to)} 사이의 선이 ${span('out', '끊겼습니다')}.`,
+    LinkHealed: (event, host) =>
+      malhae`${machine(servers, host)}(과)와 ${machine(servers, event.to)} 사이의 선이 이어졌습니다.`,
     BrokerFailureHandled: (event, host) =>
-      malhae`컨트롤러인 ${machine(host)}(이)가 브로커 ${idList(event.brokerIds, '?')}의 이탈을 감지했습니다.`,
+      malhae`컨트롤러인 ${machine(servers, host)}(이)가 브로커 ${idList(event.brokerIds, '?')}의 이탈을 감지했습니다.`,
     BrokerStartupHandled: (event, host) =>
-      malhae`컨트롤러인 ${machine(host)}(이)가 브로커 ${idList(event.brokerIds, '?')}(이)가 온 것을 보았습니다.`,
+      malhae`컨트롤러인 ${machine(servers, host)}(이)가 브로커 ${idList(event.brokerIds, '?')}(이)가 온 것을 보았습니다.`,
     TopicCreated: (event) => malhae`토픽 ${event.topic}(이)가 만들어졌습니다.`,
     TopicDeletionQueued: (event) => malhae`컨트롤러가 토픽 ${event.topic}의 삭제를 시작했습니다.`,
     BrokerRegistered: (event) => malhae`브로커 ${event.brokerId}(이)가 ZooKeeper에 등록했습니다.`,
@@ -249,10 +252,10 @@ export const whyKorean: WhyWords = {
     LogDirFailed: (event) =>
       malhae`브로커 ${event.brokerId}(이)가 로그 디렉터리 ${event.dir}(을)를 ${span('out', '오프라인')}으로 돌렸습니다(${event.error}).`,
     LogDirFailureHandled: () => malhae`컨트롤러가 로그 디렉터리 고장 소식을 들었습니다.`,
-    DiskBroken: (_, host) => malhae`${machine(host)}의 디스크가 ${span('out', '고장')} 났습니다.`,
-    DiskFilled: (_, host) => malhae`${machine(host)}의 디스크가 ${span('out', '가득 찼습니다')}.`,
+    DiskBroken: (_, host) => malhae`${machine(servers, host)}의 디스크가 ${span('out', '고장')} 났습니다.`,
+    DiskFilled: (_, host) => malhae`${machine(servers, host)}의 디스크가 ${span('out', '가득 찼습니다')}.`,
     PageCorrupted: (event, host) =>
-      malhae`${machine(host)}에서 ${event.path}의 비트 하나가 ${span('out', '뒤집혔습니다')}.`,
+      malhae`${machine(servers, host)}에서 ${event.path}의 비트 하나가 ${span('out', '뒤집혔습니다')}.`,
     TransactionBegun: (event) => malhae`${event.client}(이)가 트랜잭션을 시작했습니다.`,
     LogTruncated: (event) =>
       malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 ${event.from}에서 ${event.to}(으)로 잘라 냈습니다.`,
@@ -280,36 +283,36 @@ export const whyKorean: WhyWords = {
         ? malhae`${event.clientId}(이)가 그룹 ${event.groupId}(을)를 떠났습니다.`
         : malhae`코디네이터가 ${event.clientId}(을)를 기다렸지만 소식이 없었습니다.`,
   },
-  command: commandInKorean,
-};
+  command: (command) => commandInKorean(servers, command),
+});
 
-function commandInKorean(command: Command): Sentence {
+function commandInKorean(servers: Servers, command: Command): Sentence {
   switch (command.type) {
     case 'killProcess':
-      return malhae`누군가 ${machine(command.machine)}(을)를 강제 종료했습니다.`;
+      return malhae`누군가 ${machine(servers, command.machine)}(을)를 강제 종료했습니다.`;
     case 'stopProcess':
-      return malhae`누군가 ${machine(command.machine)}에 종료를 요청했습니다.`;
+      return malhae`누군가 ${machine(servers, command.machine)}에 종료를 요청했습니다.`;
     case 'pauseProcess':
-      return malhae`누군가 ${machine(command.machine)}(을)를 멈춰 세웠습니다.`;
+      return malhae`누군가 ${machine(servers, command.machine)}(을)를 멈춰 세웠습니다.`;
     case 'resumeProcess':
-      return malhae`누군가 ${machine(command.machine)}(을)를 다시 움직이게 했습니다.`;
+      return malhae`누군가 ${machine(servers, command.machine)}(을)를 다시 움직이게 했습니다.`;
     case 'powerOff':
-      return malhae`누군가 ${machine(command.machine)}의 전원을 껐습니다.`;
+      return malhae`누군가 ${machine(servers, command.machine)}의 전원을 껐습니다.`;
     case 'start':
-      return malhae`누군가 ${machine(command.machine)}(을)를 시작했습니다.`;
+      return malhae`누군가 ${machine(servers, command.machine)}(을)를 시작했습니다.`;
     case 'cutLink':
-      return malhae`누군가 ${machine(command.from)}(과)와 ${machine(command.to)} 사이의 선을 끊었습니다.`;
+      return malhae`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 선을 끊었습니다.`;
     case 'healLink':
-      return malhae`누군가 ${machine(command.from)}(과)와 ${machine(command.to)} 사이의 선을 이었습니다.`;
+      return malhae`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 선을 이었습니다.`;
     case 'siteReload':
       return malhae`탭을 새로 고쳤습니다.`;
     case 'failDisk':
-      return malhae`누군가 ${machine(command.machine)}의 디스크를 고장 냈습니다.`;
+      return malhae`누군가 ${machine(servers, command.machine)}의 디스크를 고장 냈습니다.`;
     case 'fillDisk':
-      return malhae`누군가 ${machine(command.machine)}의 디스크를 가득 채웠습니다.`;
+      return malhae`누군가 ${machine(servers, command.machine)}의 디스크를 가득 채웠습니다.`;
     case 'healDisk':
     case 'freeDisk':
-      return malhae`누군가 ${machine(command.machine)}의 디스크를 되살렸습니다.`;
+      return malhae`누군가 ${machine(servers, command.machine)}의 디스크를 되살렸습니다.`;
     case 'electLeaders':
       return command.electionType === 'PREFERRED'
         ? malhae`누군가 선호 리더 선출을 요청했습니다.`

@@ -11,6 +11,7 @@ import { kill, played, told, types } from '../../testing/played-causes.ts';
 import { plainText } from '../narration/sentence.ts';
 import { tellFact, tellSubject } from './tell-why.ts';
 import { GREATEST_STEPS, type WhyAnswer, type WhyFact } from './why-view.ts';
+import { servers } from '../../testing/servers.ts';
 
 const GREATEST_LENGTH = { en: 125, ko: 90 };
 
@@ -32,7 +33,7 @@ function sound(run: AskedRun, answer: WhyAnswer): WhyAnswer {
         ),
       ).toBe(true);
     for (const language of ['en', 'ko'] as const) {
-      const text = plainText(tellFact(language, fact));
+      const text = plainText(tellFact(servers, language, fact));
       expect(text).toMatch(/^[^.].*\.$/);
       expect(/[가-힣]/.test(text), text).toBe(language === 'ko');
       expect(text.length, text).toBeLessThanOrEqual(GREATEST_LENGTH[language]);
@@ -41,7 +42,7 @@ function sound(run: AskedRun, answer: WhyAnswer): WhyAnswer {
     }
   }
   for (const language of ['en', 'ko'] as const)
-    expect(plainText(tellSubject(language, answer.subject))).toMatch(/[.?]$/);
+    expect(plainText(tellSubject(servers, language, answer.subject))).toMatch(/[.?]$/);
   return answer;
 }
 

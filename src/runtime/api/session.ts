@@ -2,7 +2,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { ClientsView, ClientsWatch } from '../../projection/clients/panel-view.ts';
 import type { ControllersView, ControllersWatch } from '../../projection/controller/controller-view.ts';
-import type { OpenedMessage } from '../../projection/flow/bytes/open-message.ts';
+import type { OpenedMessage } from '../../projection/flow/open-message.ts';
 import type { FlowView, FlowWatch } from '../../projection/flow/flow-view.ts';
 import type { FileContent, FilesView, FilesWatch } from '../../projection/disk/files-view.ts';
 import type { MetricsDelta } from '../../projection/metrics/metrics-view.ts';

@@ -4,11 +4,19 @@ import type { ReadingFunction } from './functions.ts';
 
 /** What can be asked about machines and the cluster as a whole. */
 export const CLUSTER_FUNCTIONS = {
-  controller: { least: 0, most: 0, read: ({ view }) => (view.truth.known ? (view.truth.controller ?? -1) : null) },
-  controllerEpoch: { least: 0, most: 0, read: ({ view }) => (view.truth.known ? view.truth.controllerEpoch : null) },
-  brokers: { least: 0, most: 0, read: ({ view }) => (view.truth.known ? view.truth.liveBrokers : null) },
-  quorum: { least: 0, most: 0, read: ({ view }) => view.ensemble.inQuorumCount * 2 > view.ensemble.servers.length },
-  inQuorum: { least: 0, most: 0, read: ({ view }) => view.ensemble.inQuorumCount },
+  controller: {
+    least: 0,
+    most: 0,
+    read: ({ view }) => (view.metadata.known ? (view.metadata.controller ?? -1) : null),
+  },
+  controllerEpoch: {
+    least: 0,
+    most: 0,
+    read: ({ view }) => (view.metadata.known ? view.metadata.controllerEpoch : null),
+  },
+  brokers: { least: 0, most: 0, read: ({ view }) => (view.metadata.known ? view.metadata.liveBrokers : null) },
+  quorum: { least: 0, most: 0, read: ({ view }) => view.quorum.inQuorumCount * 2 > view.quorum.servers.length },
+  inQuorum: { least: 0, most: 0, read: ({ view }) => view.quorum.inQuorumCount },
   process: { least: 1, most: 1, read: ({ view }, [host]) => processOf(view, host) },
   isCut: {
     least: 2,
@@ -30,7 +38,7 @@ export const CLUSTER_FUNCTIONS = {
     least: 0,
     most: 0,
     read: ({ view }) =>
-      view.partitions.filter(({ leader }) => leader === null || !view.truth.liveBrokers.includes(leader)).length,
+      view.partitions.filter(({ leader }) => leader === null || !view.metadata.liveBrokers.includes(leader)).length,
   },
   config: {
     least: 2,
@@ -62,10 +70,10 @@ function isFull(broker: BrokerView | undefined): boolean | null {
   return broker === undefined ? null : (broker.disk.faults?.freeBytes ?? Infinity) < PAGE_BYTES;
 }
 
-function processOf({ brokers, ensemble, producers, consumers, admins }: View, host: unknown): ProcessView | null {
+function processOf({ brokers, quorum, producers, consumers, admins }: View, host: unknown): ProcessView | null {
   const machines: readonly { readonly host: string; readonly process: ProcessView }[] = [
     ...brokers,
-    ...ensemble.servers,
+    ...quorum.servers,
     ...producers,
     ...consumers,
     ...admins,

@@ -15,7 +15,7 @@ export interface PlayOptions {
   readonly seed?: number;
   /** Absent: as long as the scenario is. */
   readonly untilMs?: number;
-  readonly onTrace?: (record: TraceRecord) => void;
+  readonly onTrace?: (record: TraceRecord, world: World) => void;
 }
 
 export interface JudgedClaim {
@@ -55,9 +55,9 @@ export function playScenario(scenario: Scenario, options: PlayOptions = {}): Sce
   const { claims } = scenario;
   const trace: TraceRecord[] = [];
   const kept = new Set(['CommandRefused', ...claims.flatMap(eventsOf)]);
-  const onTrace = (record: TraceRecord): void => {
+  const onTrace = (record: TraceRecord, world: World): void => {
     if (kept.has(record.event.type)) trace.push(record);
-    options.onTrace?.(record);
+    options.onTrace?.(record, world);
   };
   const player = newPlayer(scenario, { ...(options.seed === undefined ? {} : { seed: options.seed }), onTrace });
   const judgements = new Map<Claim, Judgement>();

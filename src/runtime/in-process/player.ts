@@ -21,20 +21,18 @@ export interface Player {
 
 export interface PlayerOptions {
   readonly seed?: number;
-  readonly onTrace?: (record: TraceRecord) => void;
+  readonly onTrace?: (record: TraceRecord, world: World) => void;
   readonly sink?: Omit<WorldSink, 'trace'>;
   /** Cuts a window that may reach `to` anywhere after `from`; results must not depend on it. */
   readonly cut?: (from: InstantUs, to: InstantUs) => InstantUs;
   /** Leave the invariants unwatched (benchmarks). */
   readonly unchecked?: boolean;
-  /** Leave the trace hash out (the benchmark of its cost). */
-  readonly unhashed?: boolean;
 }
 
 export function newPlayer(scenario: Scenario, options: PlayerOptions = {}): Player {
   const pending = scenario.commands.slice().sort((a, b) => a.atMs - b.atMs);
   return {
-    world: newWorld(scenario, options.seed, { folds: options.unhashed !== true, codecs }),
+    world: newWorld(scenario, options.seed, { codecs }),
     checker: newChecker(scenario.cluster.features),
     pending,
     refusals: [],
@@ -73,7 +71,7 @@ function runTo(player: Player, untilUs: InstantUs): void {
       ? {
           trace: (record: TraceRecord): void => {
             if (watched) observe(checker, record);
-            options.onTrace?.(record);
+            options.onTrace?.(record, player.world);
           },
         }
       : {}),

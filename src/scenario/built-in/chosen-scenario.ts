@@ -1,6 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
+import { zooKeeperHost } from '../../engine/metadata/hosts.ts';
 
 /** What a reader may choose otherwise than the scenario has it, before a run begins. */
 export interface ClusterChoice {
@@ -26,12 +27,13 @@ export function scenarioAsChosen(
   )
     return scenario;
   const servers = zookeeperServers ?? cluster.zookeeperServers;
+  const removed = Array.from({ length: Math.max(0, cluster.zookeeperServers - servers) }, (_, i) =>
+    zooKeeperHost(servers + i + 1),
+  );
   return {
     ...scenario,
     cluster: { ...cluster, timing: timing ?? cluster.timing, zookeeperServers: servers },
-    commands: commands.filter(({ command }) =>
-      machinesOf(command).every((host) => Number(/^zk(\d+)$/.exec(host)?.[1] ?? 0) <= servers),
-    ),
+    commands: commands.filter(({ command }) => machinesOf(command).every((host) => !removed.includes(host))),
   };
 }
 

@@ -20,11 +20,11 @@ export function judgeCluster(claim: ClusterClaim, { view }: Evidence): Judgement
     }
     case 'liveBrokers':
       return {
-        holds: view.truth.known && view.truth.liveBrokers.join() === claim.brokerIds.join(),
-        found: same(`/brokers/ids: ${listOf(view.truth.liveBrokers)}`),
+        holds: view.metadata.known && view.metadata.liveBrokers.join() === claim.brokerIds.join(),
+        found: same(`/brokers/ids: ${listOf(view.metadata.liveBrokers)}`),
       };
     case 'zooKeeperQuorum': {
-      const leader = quorumLeader(view.ensemble);
+      const leader = quorumLeader(view.quorum);
       const holds = (leader !== null) === claim.holds && (claim.leader === undefined || claim.leader === leader);
       return {
         holds,
@@ -46,10 +46,10 @@ export function judgeCluster(claim: ClusterClaim, { view }: Evidence): Judgement
   }
 }
 
-function judgeController(claim: ClaimOf<'controller'>, { truth }: View): Judgement {
-  const { controller, controllerEpoch } = truth;
+function judgeController(claim: ClaimOf<'controller'>, { metadata }: View): Judgement {
+  const { controller, controllerEpoch } = metadata;
   const holds =
-    truth.known &&
+    metadata.known &&
     (claim.brokerId === undefined || (controller ?? -1) === claim.brokerId) &&
     (claim.epoch === undefined || controllerEpoch === claim.epoch) &&
     (claim.epochAtLeast === undefined || controllerEpoch >= claim.epochAtLeast);
@@ -64,6 +64,6 @@ function judgeController(claim: ClaimOf<'controller'>, { truth }: View): Judgeme
 }
 
 function processOf(view: View, host: string): string | null {
-  const machines = [...view.ensemble.servers, ...view.brokers, ...view.producers, ...view.consumers, ...view.admins];
+  const machines = [...view.quorum.servers, ...view.brokers, ...view.producers, ...view.consumers, ...view.admins];
   return machines.find((one) => one.host === host)?.process ?? null;
 }

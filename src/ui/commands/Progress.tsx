@@ -1,9 +1,9 @@
-import { brokerIdOf } from '../../projection/narration/words.ts';
 import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { awaitedMessage, type AwaitedMessage } from './awaited-message.ts';
 import type { CommandProgress } from './use-command.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** Waiting, and for what; or the refusal as Kafka's own tools print it. */
 export function Progress({ progress }: { readonly progress: CommandProgress }) {
@@ -22,11 +22,12 @@ export function Progress({ progress }: { readonly progress: CommandProgress }) {
 }
 
 export function Waiting() {
+  const servers = usePlayground((state) => state.view.run.servers);
   const words = useWords();
   const message = usePlayground((state) => awaitedMessage(state.view));
   return (
     <div className="progress" role="status">
-      <p>{message === null ? words.dialog.sending : wayText(words, message)}</p>
+      <p>{message === null ? words.dialog.sending : wayText(servers, words, message)}</p>
       <PausedNote />
     </div>
   );
@@ -52,9 +53,9 @@ function bringIntoSight(note: HTMLElement | null): void {
   note?.scrollIntoView({ block: 'nearest' });
 }
 
-function wayText({ dialog, stage }: Dictionary, message: AwaitedMessage): string {
+function wayText(servers: Servers, { dialog, stage }: Dictionary, message: AwaitedMessage): string {
   const peer = message.answer ? message.from : message.to;
-  const brokerId = brokerIdOf(peer);
+  const brokerId = brokerIdOf(servers, peer);
   const name = brokerId === null ? peer : stage.broker(brokerId);
   if (message.held) return dialog.heldUp(message.api, name);
   return message.answer ? dialog.answerFrom(message.api, name) : dialog.onTheWay(message.api, name);

@@ -5,8 +5,8 @@ import { sameChoice } from './timing-choice.ts';
 test('to start over keeps timing, seed, ensemble, today’s rules and the protocol of groups', () => {
   const view = fixtureView('failover', 0);
   const run = { ...view.run, timing: 'kafka', seed: 7, features: { consumerGroupProtocol: true } } as const;
-  const ensemble = { ...view.ensemble, servers: view.ensemble.servers.slice(0, 1) };
-  expect(sameChoice({ view: { ...view, run, ensemble } })).toEqual({
+  const quorum = { ...view.quorum, servers: view.quorum.servers.slice(0, 1) };
+  expect(sameChoice({ view: { ...view, run, quorum } })).toEqual({
     name: run.scenario,
     timing: 'kafka',
     seed: 7,

@@ -9,7 +9,7 @@ export function sameChoice(state: Pick<PlaygroundState, 'view'>): ScenarioChoice
 /** The scenario that runs, in another timing; all else stays as somebody chose it. */
 export function timingChoice({ view }: Pick<PlaygroundState, 'view'>, timing: 'classroom' | 'kafka'): ScenarioChoice {
   const { scenario, features, seed } = view.run;
-  const zookeeperServers = ENSEMBLE_SIZES.find((size) => size === view.ensemble.servers.length);
+  const zookeeperServers = ENSEMBLE_SIZES.find((size) => size === view.quorum.servers.length);
   return {
     name: scenario,
     timing,

@@ -64,6 +64,7 @@ function inOrder(branches: readonly Branch[], parent: BranchId | null, depth: nu
 }
 
 function BranchRow({ branch, depth, close }: Placed & { readonly close: () => void }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const words = useWords();
   const { openBranch, comparedWith, branches } = usePlayground((state) => state.time);
@@ -72,7 +73,7 @@ function BranchRow({ branch, depth, close }: Placed & { readonly close: () => vo
   const isOpen = branch.id === openBranch;
   const isComparing = branch.id === comparedWith;
   const mayGo = !isOpen && !isAncestor(branches, branch.id, openBranch) && branch.parent !== null;
-  const name = branchName(words, branch);
+  const name = branchName(servers, words, branch);
   const rename = (): void => {
     if (draft !== null) session.renameBranch(branch.id, draft.trim().slice(0, LONGEST_NAME));
     setDraft(null);

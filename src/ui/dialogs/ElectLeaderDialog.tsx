@@ -56,7 +56,7 @@ export function ElectLeaderDialog() {
           </button>
         ))}
       </div>
-      {view.ensemble.inQuorumCount === 0 ? <p className="outlook bad">{words.operator.electWithoutQuorum}</p> : null}
+      {view.quorum.inQuorumCount === 0 ? <p className="outlook bad">{words.operator.electWithoutQuorum}</p> : null}
       <Progress progress={progress} />
     </Modal>
   );

@@ -14,8 +14,8 @@ export function ReassignDialog() {
   const words = useWords();
   const partition = usePlayground(focusPartition);
   const brokers = usePlayground((state) => state.view.brokers);
-  const truth = usePlayground((state) => state.view.truth);
-  const liveBrokers = aliveBrokers({ truth, brokers });
+  const metadata = usePlayground((state) => state.view.metadata);
+  const liveBrokers = aliveBrokers({ metadata, brokers });
   const [target, setTarget] = useState<readonly number[]>(
     () => partition?.replicas.filter((id) => !partition.removing.includes(id)) ?? [],
   );

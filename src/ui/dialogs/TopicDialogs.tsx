@@ -33,9 +33,9 @@ export function DeleteTopicDialog() {
   const words = useWords();
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
   const partitions = usePlayground((state) => state.view.partitions);
-  const truth = usePlayground((state) => state.view.truth);
+  const metadata = usePlayground((state) => state.view.metadata);
   const brokers = usePlayground((state) => state.view.brokers);
-  const liveBrokers = aliveBrokers({ truth, brokers });
+  const liveBrokers = aliveBrokers({ metadata, brokers });
   const { progress, give } = useCommand('byKafka');
   const own = partitions.filter((row) => row.topic === topic);
   const dead = [...new Set(own.flatMap((row) => row.replicas))]

@@ -55,6 +55,7 @@ const LEAST_AHEAD_PIXELS = 46;
 const MOST_SCREENS = 32;
 
 function SizedFlow({ size }: { readonly size: Size }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
@@ -101,7 +102,7 @@ function SizedFlow({ size }: { readonly size: Size }) {
     },
     [playground],
   );
-  const lookOf = useCallback((mark: FlowMark) => markLook(words, language, mark), [words, language]);
+  const lookOf = useCallback((mark: FlowMark) => markLook(servers, words, language, mark), [servers, words, language]);
   const reachBack = (): void => {
     if (view?.hasEarlier === true) setScreens(Math.min(MOST_SCREENS, screens * 2));
   };

@@ -3,6 +3,7 @@ import { markerOf, type Marker } from '../../projection/narration/markers.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
 import { offsetRange, registeredBroker } from '../../projection/narration/words.ts';
 import type { Dictionary } from '../i18n/en.ts';
+import type { Servers } from '../../engine/metadata/hosts.ts';
 
 /** What a message says that matters, short enough for its line. */
 export function saidText({ flow }: Pick<Dictionary, 'flow'>, said: Said): string {
@@ -44,11 +45,12 @@ export type MarkLook = Pick<Marker, 'shape' | 'tone'> & { readonly text: string 
 
 /** The words of an event beside its column; who it happened to stands above. Null: it has none. */
 export function markLook(
+  servers: Servers,
   { flow }: Pick<Dictionary, 'flow'>,
   language: Language,
   { event, host }: FlowMark,
 ): MarkLook | null {
-  const marker = markerOf(language, { event, host });
+  const marker = markerOf(servers, language, { event, host });
   const said = (text: string): MarkLook | null =>
     marker === null ? null : { shape: marker.shape, tone: marker.tone, text };
   switch (event.type) {

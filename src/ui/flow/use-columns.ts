@@ -60,7 +60,7 @@ function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: b
     isOffice: process === 'running',
     isDown: !isAtWork(process) && process !== 'paused',
   });
-  const { servers } = view.ensemble;
+  const { servers } = view.quorum;
   const leading = servers.find((server) => server.role === 'leading');
   return [
     ...view.producers.map((row, i) => ({
@@ -73,7 +73,7 @@ function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: b
         stage.broker(row.brokerId),
         'broker',
         row.process,
-        view.truth.controller === row.brokerId ? flow.controller : '',
+        view.metadata.controller === row.brokerId ? flow.controller : '',
       ),
     ),
     ...(serversApart

@@ -39,6 +39,7 @@ interface FlowRoom {
 
 /** Where everything of a view stands. */
 export function useFlowLayout(view: FlowView | null, { width, columns, pixelsPerUs }: FlowRoom): FlowLayout {
+  const servers = usePlayground((state) => state.view.run.servers);
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
   const [named] = useState(() => new NamedMessages());
@@ -51,10 +52,10 @@ export function useFlowLayout(view: FlowView | null, { width, columns, pixelsPer
         pixelsPerUs,
         measure,
         textOf: (message) => saidText(words, message.said),
-        markText: (mark) => markLook(words, language, mark)?.text ?? null,
+        markText: (mark) => markLook(servers, words, language, mark)?.text ?? null,
         named: named.get(),
       }),
-    [view, width, columns, pixelsPerUs, words, language, named],
+    [servers, view, width, columns, pixelsPerUs, words, language, named],
   );
   useEffect(() => named.take(layout), [named, layout]);
   return layout;

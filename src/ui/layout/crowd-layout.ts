@@ -71,6 +71,7 @@ export function layoutPhoneCrowd(input: StageInput): StageLayout {
     form: 'phone',
     strip,
     servers: [],
+    serverHosts: input.servers,
     truth: strip,
     matrix: hasMatrix ? matrix : null,
     ...(hasMatrix
@@ -104,7 +105,10 @@ export function matrixSize(brokerCount: number): number {
   return MATRIX_HEAD + brokerCount * clamp(Math.floor(112 / brokerCount), 9, 18);
 }
 
-type Cards = Omit<StageLayout, 'form' | 'strip' | 'servers' | 'truth' | 'matrix' | 'left' | 'right' | 'legend'>;
+type Cards = Omit<
+  StageLayout,
+  'form' | 'strip' | 'servers' | 'serverHosts' | 'truth' | 'matrix' | 'left' | 'right' | 'legend'
+>;
 
 /** As many columns as bring the cards nearest to a good size. */
 function grid(

@@ -15,6 +15,7 @@ import { flowScale, flowTicks, secondsText } from './flow-scale.ts';
 import type { Point } from './geometry.ts';
 import { boxesTouch, uprightBox, type SlantedBox } from './slanted-box.ts';
 import { roughMeasure } from './text-measure.ts';
+import { servers } from '../../testing/servers.ts';
 
 const SECOND_US = 1_000_000;
 
@@ -48,7 +49,7 @@ function laidOut(view: FlowView, width: number): FlowLayout {
     pixelsPerUs: 0.0003,
     measure: roughMeasure,
     textOf: ({ said }) => saidText(en, said),
-    markText: (mark) => markLook(en, 'en', mark)?.text ?? null,
+    markText: (mark) => markLook(servers, en, 'en', mark)?.text ?? null,
     named: new Set(),
   });
 }

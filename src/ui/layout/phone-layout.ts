@@ -53,6 +53,7 @@ export function layoutPhone(input: StageInput): StageLayout {
     height: input.height,
     strip,
     servers: [],
+    serverHosts: input.servers,
     truth: strip,
     cards: input.brokers.map((broker, column) => ({
       ...broker,

@@ -53,7 +53,10 @@ export function cardOf(layout: StageLayout, host: string): PlacedCard | null {
 
 /** On a phone single servers are not drawn, and the strip stands for them all. */
 function isServer(layout: StageLayout, host: string): boolean {
-  return layout.servers.some((server) => server.host === host) || (layout.form === 'phone' && host.startsWith('zk'));
+  return (
+    layout.servers.some((server) => server.host === host) ||
+    (layout.form === 'phone' && layout.serverHosts.includes(host))
+  );
 }
 
 function backwards(route: Route | null): Route | null {

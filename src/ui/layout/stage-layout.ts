@@ -103,6 +103,7 @@ function layoutWide(input: StageInput): StageLayout {
   const above = sideRoom.y - STRIP_TOP - STRIP_HEIGHT - 6;
   return {
     form: 'wide',
+    serverHosts: input.servers,
     cardForm: 'wide',
     traffic: 'packets',
     matrix: null,

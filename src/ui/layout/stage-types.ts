@@ -37,6 +37,8 @@ export interface StageLayout {
   readonly height: number;
   readonly strip: Rect;
   readonly servers: readonly (Rect & { readonly host: string })[];
+  /** The hosts of all control-plane servers, including those that are not drawn separately. */
+  readonly serverHosts: readonly string[];
   /** Where the facts of the tree may stand inside the strip. */
   readonly truth: Rect;
   readonly cards: readonly PlacedCard[];

@@ -20,10 +20,11 @@ export function RecordedBeside({ lesson }: { readonly lesson: Lesson }) {
 }
 
 function Timeline({ lesson, title }: { readonly lesson: Lesson; readonly title?: string }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const words = useWords().lessons;
   const language = usePlayground((state) => state.preferences.language);
   const events = usePlayground((state) => state.view.events);
-  const rows = useMemo(() => onOneClock(lesson, events, language), [lesson, events, language]);
+  const rows = useMemo(() => onOneClock(servers, lesson, events, language), [servers, lesson, events, language]);
   return (
     <details className="lesson-more recorded" open={title === undefined}>
       <summary>{title ?? words.recorded}</summary>

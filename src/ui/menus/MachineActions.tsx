@@ -40,7 +40,7 @@ export function MachineActions({ host }: { readonly host: string }) {
   const keptFocus = useKeptFocus();
   const isClient = usePlayground((state) => !keepsFiles(state.view, host));
   usePlayground((state) => state.view.brokers);
-  usePlayground((state) => state.view.ensemble);
+  usePlayground((state) => state.view.quorum);
   usePlayground((state) => state.view.links);
   const actions = machineActions(playground.store.getState().view, host);
   return (

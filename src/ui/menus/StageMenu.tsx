@@ -5,13 +5,13 @@ import { changeLook, type MachineMenuPlace, type WindowPlace } from '../../app/s
 import { isCut } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { brokerIdOf } from '../../projection/narration/words.ts';
 import { peersOf } from './machine-actions.ts';
 import { cableItems, machineItems, type MenuItem, type Submenu } from './menu-items.ts';
 import { MachineTerms } from './MachineTerms.tsx';
 import { PartitionMenu } from './PartitionMenu.tsx';
 import { Item, Popover } from './Popover.tsx';
 import { useSend } from './use-send.ts';
+import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 
 /** The menu of the thing that was pressed on the stage. */
 export function StageMenu() {
@@ -34,12 +34,13 @@ const SUBMENUS = [
 const LOOKING: ReadonlySet<string> = new Set(['files', 'details']);
 
 function MachineMenu({ menu }: { readonly menu: MachineMenuPlace }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const words = useWords();
   const view = usePlayground((state) => state.view);
   const [opened, setOpened] = useState<Submenu | undefined>(undefined);
   const { host } = menu;
-  const brokerId = brokerIdOf(host);
+  const brokerId = brokerIdOf(servers, host);
   const all = machineItems(playground, words, view, host);
   const items = all.filter((item) => item.under === opened);
   const submenus =
@@ -117,7 +118,7 @@ function CableChips({ host }: { readonly host: string }) {
 function EnsembleMenu({ at }: { readonly at: WindowPlace }) {
   const { playground } = usePage();
   const words = useWords();
-  const servers = usePlayground((state) => state.view.ensemble.servers);
+  const servers = usePlayground((state) => state.view.quorum.servers);
   return (
     <Popover at={at} title="ZooKeeper">
       {servers.map((server) => (

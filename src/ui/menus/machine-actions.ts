@@ -95,19 +95,19 @@ function isDown(process: ProcessView): boolean {
 }
 
 export function processOf(view: View, host: string): ProcessView | null {
-  const all = [...view.brokers, ...view.ensemble.servers, ...view.producers, ...view.consumers, ...view.admins];
+  const all = [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers, ...view.admins];
   return all.find((row) => row.host === host)?.process ?? null;
 }
 
 /** Brokers and ZooKeeper servers have something on their disks; clients have not. */
-export function keepsFiles(view: Pick<View, 'brokers' | 'ensemble'>, host: string): boolean {
-  return view.brokers.some((row) => row.host === host) || view.ensemble.servers.some((row) => row.host === host);
+export function keepsFiles(view: Pick<View, 'brokers' | 'quorum'>, host: string): boolean {
+  return view.brokers.some((row) => row.host === host) || view.quorum.servers.some((row) => row.host === host);
 }
 
 /** The machines that this one speaks with: clients speak with brokers, brokers with all but the admin, servers with servers and brokers. */
 export function peersOf(view: View, host: string): string[] {
   const brokers = view.brokers.map((row) => row.host);
-  const servers = view.ensemble.servers.map((row) => row.host);
+  const servers = view.quorum.servers.map((row) => row.host);
   const clients = [...view.producers, ...view.consumers].map((row) => row.host);
   const isServer = servers.includes(host);
   const peers = brokers.includes(host)

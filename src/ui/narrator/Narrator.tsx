@@ -92,12 +92,13 @@ export function Narrator() {
 
 /** A greeting speaks through the same live region: one that is new to the page is not read out. */
 export function NarratorLine({ greeting }: { readonly greeting: Greeting | null }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
   const reading = useReading();
   const { told, alike, passedOver } = reading;
-  const sentence = told === null ? null : sentenceOf(language, reading);
+  const sentence = told === null ? null : sentenceOf(servers, language, reading);
   const focus = usePlayground(focusKey);
   const question: WhyQuestion | null =
     told !== null ? { kind: 'event', id: told.id } : focus === null ? null : { kind: 'highWatermark', key: focus };

@@ -23,13 +23,13 @@ export function StandingNow() {
   const topics = usePlayground((state) => state.view.topics);
   const configs = usePlayground((state) => state.view.configs);
   const run = usePlayground((state) => state.view.run);
-  const ensemble = usePlayground((state) => state.view.ensemble);
+  const quorum = usePlayground((state) => state.view.quorum);
   const links = usePlayground((state) => state.view.links);
   const lostRecordCount = usePlayground((state) => state.view.lostRecordCount);
   const focus = usePlayground(focusKey);
   const standing = useMemo(
-    () => standingOf({ partitions, brokers, topics, configs, run, ensemble, links, lostRecordCount }, focus),
-    [partitions, brokers, topics, configs, run, ensemble, links, lostRecordCount, focus],
+    () => standingOf({ partitions, brokers, topics, configs, run, quorum, links, lostRecordCount }, focus),
+    [partitions, brokers, topics, configs, run, quorum, links, lostRecordCount, focus],
   );
   const isKnown = usePlayground(isChecked);
   if (standing.kind === 'empty' || !isKnown) return <span className="standing" />;

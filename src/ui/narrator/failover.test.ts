@@ -10,6 +10,7 @@ import type { View } from '../../projection/view.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import { logOf, EVERYTHING } from './log.ts';
 import { NOTHING_READ, readingMs, readOn, sentenceOf, type Reading } from './reading.ts';
+import { servers } from '../../testing/servers.ts';
 
 const FRAME_MS = 200;
 const FROM_MS = 26_000;
@@ -43,7 +44,7 @@ function hearing(view: View | undefined, focus: string, language: Language = 'en
 }
 
 function textOf(reading: Reading, language: Language = 'en'): string {
-  return plainText(sentenceOf(language, reading));
+  return plainText(sentenceOf(servers, language, reading));
 }
 
 function pausedAt(atMs: number, focus: string, language: Language = 'en'): string {
@@ -60,7 +61,7 @@ function story(views: readonly View[], speed: number): readonly string[] {
     const next = readOn(reading, { ...hearing(views[i] ?? views.at(-1), 'orders-0'), nowMs, isPlaying: true });
     if (next === reading) continue;
     expect(nowMs).toBeGreaterThanOrEqual(dueMs);
-    dueMs = nowMs + readingMs('en', next);
+    dueMs = nowMs + readingMs(servers, 'en', next);
     read.push(textOf(next));
     reading = next;
   }
@@ -122,8 +123,8 @@ describe('the story of a failover', () => {
   );
 
   test('the log says why writes to the other partitions time out meanwhile', () => {
-    const refusals = logOf(FIRST_LOOK.at(-1)?.events ?? [], { ...EVERYTHING, text: 'refuses Produce' }, 'en');
-    expect(refusals.map((told) => plainText(narrate('en', told))).at(-1)).toContain(
+    const refusals = logOf(servers, FIRST_LOOK.at(-1)?.events ?? [], { ...EVERYTHING, text: 'refuses Produce' }, 'en');
+    expect(refusals.map((told) => plainText(narrate(servers, 'en', told))).at(-1)).toContain(
       'REQUEST_TIMED_OUT (acks=all waited in vain for a replica in the ISR)',
     );
   });

@@ -1,15 +1,16 @@
 import { partitionOf } from '../../projection/narration/event-subject.ts';
 import type { LostLeader } from '../../projection/narration/for-focus.ts';
-import { brokerIdOf, registeredBroker } from '../../projection/narration/words.ts';
+import { registeredBroker } from '../../projection/narration/words.ts';
 import type { EventView } from '../../projection/view.ts';
 import { isAlike } from './headline.ts';
 import type { Heard } from './news.ts';
+import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 
 /** Null unless `told` is the end of the broker that ZooKeeper still has as the leader of the partition in focus. */
 export function lossBy(told: EventView, { events, cluster, focus }: Heard): LostLeader | null {
   if (!isBlow(told)) return null;
   const { id, host } = told;
-  const brokerId = brokerIdOf(host);
+  const brokerId = brokerIdOf(cluster.run.servers, host);
   const row = cluster.partitions.find(({ key }) => key === focus);
   if (brokerId === null || row?.leader !== brokerId) return null;
   const last = events.findLast(
@@ -45,7 +46,7 @@ export function isPassing({ event }: EventView, { cluster }: Heard): boolean {
       event.isr.includes(brokerId) &&
       process === 'running' &&
       offlineLogDirs.length === 0 &&
-      cluster.truth.liveBrokers.includes(brokerId),
+      cluster.metadata.liveBrokers.includes(brokerId),
   );
 }
 

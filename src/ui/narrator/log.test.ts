@@ -3,18 +3,19 @@ import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
 import { partitionOf } from '../../projection/narration/event-subject.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import { EVERYTHING, logOf } from './log.ts';
+import { servers } from '../../testing/servers.ts';
 
 test('the log is looked through by kind, machine, partition and words, in the language that is read', () => {
   const run = askedRun(killTheLeader);
   run.playTo(40_000);
   const { events } = run.view();
   const typesOf = (filter: Partial<typeof EVERYTHING>, language: 'en' | 'ko' = 'en'): readonly string[] =>
-    logOf(events, { ...EVERYTHING, ...filter }, language).map((told) => told.event.type);
+    logOf(servers, events, { ...EVERYTHING, ...filter }, language).map((told) => told.event.type);
   expect(typesOf({})).toContain('ProcessKilled');
   expect(typesOf({ subject: 'replication' })).toContain('LeaderElected');
   expect(typesOf({ subject: 'replication' })).not.toContain('ProcessKilled');
   const elected = events.findLast((told) => told.event.type === 'LeaderElected' && told.event.partition === 0);
-  const ofIt = logOf(events, { ...EVERYTHING, host: elected?.host ?? '', partition: 'orders-0' }, 'en');
+  const ofIt = logOf(servers, events, { ...EVERYTHING, host: elected?.host ?? '', partition: 'orders-0' }, 'en');
   expect(ofIt).toContain(elected);
   expect(ofIt.every((told) => told.host === elected?.host && partitionOf(told) === 'orders-0')).toBe(true);
   expect(typesOf({ text: 'KILLED' })).toContain('ProcessKilled');

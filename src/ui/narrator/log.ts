@@ -2,6 +2,7 @@ import { partitionOf, subjectOf, type EventSubject } from '../../projection/narr
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Language } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
+import type { Servers } from '../../engine/metadata/hosts.ts';
 
 /** What the reader looks for; null and empty: whatever it is. */
 export interface LogFilter {
@@ -15,6 +16,7 @@ export const EVERYTHING: LogFilter = { subject: null, host: null, partition: nul
 
 /** The events worth a sentence that the reader looks for, the newest first. */
 export function logOf(
+  servers: Servers,
   events: readonly EventView[],
   { subject, host, partition, text }: LogFilter,
   language: Language,
@@ -27,7 +29,10 @@ export function logOf(
         (subject === null || subjectOf(told) === subject) &&
         (host === null || told.host === host) &&
         (partition === null || partitionOf(told) === partition) &&
-        (wanted === '' || plainText(narrate(language, told)).toLowerCase().includes(wanted)),
+        (wanted === '' ||
+          plainText(narrate(servers, language, told))
+            .toLowerCase()
+            .includes(wanted)),
     )
     .toReversed();
 }

@@ -7,7 +7,7 @@ import { headlineOf } from './headline.ts';
 export interface Heard {
   readonly events: readonly EventView[];
   /** As it is now. */
-  readonly cluster: Pick<View, 'partitions' | 'brokers' | 'producers' | 'truth'>;
+  readonly cluster: Pick<View, 'partitions' | 'brokers' | 'producers' | 'metadata' | 'run'>;
   readonly focus: string | null;
   /** As the store has it. */
   readonly lastBeforeDeed: number | null;

@@ -3,6 +3,7 @@ import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
 import { askedRun } from '../../testing/asked-run.ts';
 import type { EventView } from '../../projection/view.ts';
 import { NOTHING_READ, readingMs, readOn, type Reading } from './reading.ts';
+import { servers } from '../../testing/servers.ts';
 
 const FRAME_MS = 50;
 const cluster = askedRun(killTheLeader).view();
@@ -23,7 +24,7 @@ test('a run at four times its speed: each sentence stays until one has read it, 
   expect(read.length).toBeGreaterThan(3);
   for (const [i, { reading: one, fromMs }] of read.entries()) {
     const until = read[i + 1]?.fromMs ?? Infinity;
-    expect(until - fromMs).toBeGreaterThanOrEqual(readingMs('en', one));
+    expect(until - fromMs).toBeGreaterThanOrEqual(readingMs(servers, 'en', one));
   }
   expect(read.some((one) => one.reading.passedOver > 0)).toBe(true);
 });

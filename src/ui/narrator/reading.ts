@@ -6,6 +6,7 @@ import type { EventView } from '../../projection/view.ts';
 import { isPassing, leaderFirst, lossBy, nextTurn } from './failover.ts';
 import { isAlike } from './headline.ts';
 import { isAnswer, newsOf, type Heard } from './news.ts';
+import type { Servers } from '../../engine/metadata/hosts.ts';
 
 /** An event, with what is told in one breath with it. */
 interface Telling {
@@ -42,15 +43,15 @@ const MS_PER_LETTER = 50;
 const SYLLABLES = /[가-힣]/g;
 const LEAST_MS = 1500;
 
-export function sentenceOf(language: Language, { told, lost, others }: Telling): Sentence {
+export function sentenceOf(servers: Servers, language: Language, { told, lost, others }: Telling): Sentence {
   if (told === null) return [];
   return lost === null
-    ? [...narrate(language, told), ...likewise(language, told, others)]
-    : narrateLoss(language, told, lost);
+    ? [...narrate(servers, language, told), ...likewise(language, told, others)]
+    : narrateLoss(servers, language, told, lost);
 }
 
-export function readingMs(language: Language, telling: Telling): number {
-  const text = plainText(sentenceOf(language, telling));
+export function readingMs(servers: Servers, language: Language, telling: Telling): number {
+  const text = plainText(sentenceOf(servers, language, telling));
   return Math.max(LEAST_MS, (text.length + (text.match(SYLLABLES)?.length ?? 0)) * MS_PER_LETTER);
 }
 
@@ -91,7 +92,12 @@ export function readOn(before: Reading, now: ReadingNow): Reading {
       told.id > before.throughId && told.id <= throughId && !isAlike(told, next) && !isAlike(told, read ?? next),
   );
   const telling = tellingOf(next, now);
-  return { ...telling, passedOver: passed.length, throughId, untilMs: nowMs + readingMs(language, telling) };
+  return {
+    ...telling,
+    passedOver: passed.length,
+    throughId,
+    untilMs: nowMs + readingMs(now.cluster.run.servers, language, telling),
+  };
 }
 
 function tellingOf(told: EventView, now: Heard): Telling {
@@ -102,12 +108,12 @@ function tellingOf(told: EventView, now: Heard): Telling {
 }
 
 /** The same event is told anew when more partitions have followed, or another one is in focus; a loss also when more brokers have, or a producer has come to feel it. */
-function retold(before: Reading, telling: Telling, { language, nowMs }: ReadingNow): Reading {
+function retold(before: Reading, telling: Telling, { cluster, language, nowMs }: ReadingNow): Reading {
   const { others, lost, alike } = telling;
   const hasGrown =
     lost !== null && (alike !== before.alike || (lost.producer !== null && before.lost?.producer === null));
   if (others.length === before.others.length && lost?.key === before.lost?.key && !hasGrown) return before;
-  return { ...before, ...telling, untilMs: nowMs + readingMs(language, telling) };
+  return { ...before, ...telling, untilMs: nowMs + readingMs(cluster.run.servers, language, telling) };
 }
 
 /** Numbers alone do not tell: each branch counts on from its fork. */

@@ -4,7 +4,6 @@ import { openPanels, showPanel, showView } from '../../app/store/panels.ts';
 import { changeLook, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
 import { playsOn } from '../../app/store/selectors.ts';
 import { LINE_TOOLS } from '../../kafka-tools/commands/complete-line.ts';
-import { brokerIdOf } from '../../projection/narration/words.ts';
 import type { View } from '../../projection/view.ts';
 import { PANEL_TABS, type PanelTab } from '../../scenario/links/view-state.ts';
 import type { Ports } from '../context/ports.ts';
@@ -20,6 +19,7 @@ import { about, type Made, type PaletteAction } from './action.ts';
 import { clientActions } from './client-actions.ts';
 import { actionsInPanels } from './panel-actions.ts';
 import { viewActions } from './view-actions.ts';
+import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 
 /** Everything that can be done on the page now, what is wanted most often first. */
 export function paletteActions(
@@ -204,11 +204,10 @@ function panelActions(playground: Playground, words: PanelDictionary): readonly 
 }
 
 function machineActionsOf(playground: Playground, words: PanelDictionary, view: View): readonly PaletteAction[] {
-  const hosts = [...view.brokers, ...view.ensemble.servers, ...view.producers, ...view.consumers].map(
-    (row) => row.host,
-  );
+  const servers = view.run.servers;
+  const hosts = [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers].map((row) => row.host);
   return hosts.flatMap((host) => {
-    const brokerId = brokerIdOf(host);
+    const brokerId = brokerIdOf(servers, host);
     return about(brokerId === null ? host : words.stage.broker(brokerId), machineItems(playground, words, view, host));
   });
 }
@@ -261,9 +260,10 @@ function scenarioActions(playground: Playground, words: PanelDictionary): readon
 
 /** For each pair of machines that speak with each other. */
 function cableActions(playground: Playground, words: PanelDictionary, view: View): readonly PaletteAction[] {
+  const servers = view.run.servers;
   return view.brokers.flatMap(({ host }) =>
     peersOf(view, host)
-      .filter((peer) => brokerIdOf(peer) === null || host < peer)
+      .filter((peer) => brokerIdOf(servers, peer) === null || host < peer)
       .flatMap((peer) =>
         about(words.palette.cable(host, peer), cableItems(playground, words, view, { from: host, to: peer })),
       ),

@@ -4,7 +4,6 @@ import type { Playground } from '../../app/playground.ts';
 import { closeLower, dockOf, dockPanel, openPanels, showPanel } from '../../app/store/panels.ts';
 import { changeLook, DOCKS, type FlowLook } from '../../app/store/playground-store.ts';
 import { FLOW_GROUPS } from '../../projection/flow/flow-view.ts';
-import { brokerIdOf } from '../../projection/narration/words.ts';
 import type { PanelDictionary } from '../i18n/panel-words-en.ts';
 import { FLOW_ZOOMS } from '../layout/flow-scale.ts';
 import { keyOf, nameOf } from '../panels/configs/subject-names.ts';
@@ -14,23 +13,25 @@ import { playToday, rulesOf } from '../panels/OldRules.tsx';
 import { about, type Made, type PaletteAction } from './action.ts';
 import { reachControl } from './reach-control.ts';
 import { zoomSteps } from './view-actions.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** What the panels can do, but for that of the clients. */
 export function actionsInPanels(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
+  const servers = playground.store.getState().view.run.servers;
   return [
     ...configActions(playground, words),
     ...about(words.files.title, openFileActions(playground, words)),
     ...diskActions(playground, words),
     ...questionActions(playground, words),
-    ...stepActions(playground, words),
+    ...stepActions(servers, playground, words),
     ...about(words.flow.label, flowActions(playground, words)),
     ...dockActions(playground, words),
     ...about(words.palette.time, runActions(playground, words)),
   ];
 }
 
-function machineName(words: PanelDictionary, host: string): string {
-  const brokerId = brokerIdOf(host);
+function machineName(servers: Servers, words: PanelDictionary, host: string): string {
+  const brokerId = brokerIdOf(servers, host);
   return brokerId === null ? host : words.stage.broker(brokerId);
 }
 
@@ -73,10 +74,11 @@ function openFileActions(playground: Playground, words: PanelDictionary): readon
 }
 
 function diskActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
-  const { brokers, ensemble } = playground.store.getState().view;
+  const servers = playground.store.getState().view.run.servers;
+  const { brokers, quorum } = playground.store.getState().view;
   const { download: text, downloadAll: hint } = words.files;
-  return [...brokers, ...ensemble.servers].flatMap(({ host }) =>
-    about(machineName(words, host), [
+  return [...brokers, ...quorum.servers].flatMap(({ host }) =>
+    about(machineName(servers, words, host), [
       { id: 'download', icon: 'disk', text, hint, press: () => downloads(playground, words).folder(host, '') },
     ]),
   );
@@ -108,9 +110,13 @@ function questionActions(playground: Playground, words: PanelDictionary): readon
 }
 
 /** From event to event of one machine or partition. */
-function stepActions({ store, session }: Playground, words: PanelDictionary): readonly PaletteAction[] {
+function stepActions(
+  servers: Servers,
+  { store, session }: Playground,
+  words: PanelDictionary,
+): readonly PaletteAction[] {
   if (!session.can.seek) return [];
-  const { brokers, ensemble, producers, consumers, partitions } = store.getState().view;
+  const { brokers, quorum, producers, consumers, partitions } = store.getState().view;
   const steps = (of: EventsOf, name: string): readonly Made[] => [
     {
       id: `before ${name}`,
@@ -121,8 +127,8 @@ function stepActions({ store, session }: Playground, words: PanelDictionary): re
     { id: `after ${name}`, icon: 'next', text: words.time.nextOf(name), press: () => session.stepToNextEvent(of) },
   ];
   return about(words.palette.time, [
-    ...[...brokers, ...ensemble.servers, ...producers, ...consumers].flatMap(({ host }) =>
-      steps({ kind: 'machine', host }, machineName(words, host)),
+    ...[...brokers, ...quorum.servers, ...producers, ...consumers].flatMap(({ host }) =>
+      steps({ kind: 'machine', host }, machineName(servers, words, host)),
     ),
     ...partitions.flatMap(({ key }) => steps({ kind: 'partition', key }, key)),
   ]);

@@ -199,7 +199,7 @@ function dataActions({ znodes: words }: PanelDictionary, { rawData = null }: Por
 
 function serverActions(playground: Playground, words: PanelDictionary): readonly Made[] {
   const { store } = playground;
-  return store.getState().view.ensemble.servers.map(({ host }) => ({
+  return store.getState().view.quorum.servers.map(({ host }) => ({
     id: host,
     icon: 'tree',
     text: host,

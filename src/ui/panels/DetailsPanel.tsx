@@ -83,7 +83,7 @@ function useAllMessages(): void {
 function MachineDetails({ host }: { readonly host: string }) {
   const words = useWords();
   const broker = usePlayground((state) => brokerByHost(state.view, host));
-  const server = usePlayground((state) => state.view.ensemble.servers.find((row) => row.host === host) ?? null);
+  const server = usePlayground((state) => state.view.quorum.servers.find((row) => row.host === host) ?? null);
   const producer = usePlayground((state) => state.view.producers.find((row) => row.host === host) ?? null);
   const consumer = usePlayground((state) => state.view.consumers.find((row) => row.host === host) ?? null);
   return (

@@ -15,12 +15,13 @@ const SHOWN = 60;
 
 /** Every sentence that was worth one, the newest first; each opens its moment. */
 export function EventsPanel() {
+  const servers = usePlayground((state) => state.view.run.servers);
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
   const events = usePlayground((state) => state.view.events);
   const [filter, setFilter] = useState(EVERYTHING);
   const [most, setMost] = useState(SHOWN);
-  const log = useMemo(() => logOf(events, filter, language), [events, filter, language]);
+  const log = useMemo(() => logOf(servers, events, filter, language), [servers, events, filter, language]);
   const earlier =
     log.length > most ? { count: Math.min(SHOWN, log.length - most), show: () => setMost(most + SHOWN) } : null;
   usePort('earlierEvents', earlier);
@@ -51,10 +52,11 @@ export function EventsPanel() {
 }
 
 function LogLine({ told }: { readonly told: EventView }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
-  const sentence = narrate(language, told);
+  const sentence = narrate(servers, language, told);
   return (
     <li className={importanceOf(told.event) === 'headline' ? 'headline' : undefined}>
       <button

@@ -55,7 +55,7 @@ export const BrokerCard = memo(function BrokerCard(props: BrokerCardProps) {
 function WholeCard({ placed, card, focus, form }: BrokerCardProps) {
   const broker = usePlayground((state) => brokerByHost(state.view, placed.host));
   const look = usePlayground((state) => lookOf(state.view, placed.host));
-  const truth = usePlayground((state) => state.view.truth);
+  const metadata = usePlayground((state) => state.view.metadata);
   const partitions = usePlayground((state) => state.view.partitions);
   const isSelected = usePlayground(
     (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === placed.host,
@@ -68,7 +68,7 @@ function WholeCard({ placed, card, focus, form }: BrokerCardProps) {
   const replica = broker.replicas.find((row) => row.key === focus) ?? null;
   const isLeaderSilent = silent !== null && silent !== broker.brokerId;
   const belief =
-    partition === null ? null : beliefOf(words, { broker, replica, partition, truth, look, isLeaderSilent });
+    partition === null ? null : beliefOf(words, { broker, replica, partition, metadata, look, isLeaderSilent });
   return (
     <>
       <CardFrame look={look} width={card.width} height={card.height} isSelected={isSelected} />

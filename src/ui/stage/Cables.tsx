@@ -70,12 +70,12 @@ const SessionLine = memo(function SessionLine({
 }) {
   const broker = usePlayground((state) => brokerByHost(state.view, card.host));
   const links = usePlayground((state) => state.view.links);
-  const ensemble = usePlayground((state) => state.view.ensemble);
-  const truth = usePlayground((state) => state.view.truth);
+  const quorum = usePlayground((state) => state.view.quorum);
+  const metadata = usePlayground((state) => state.view.metadata);
   const { playground } = usePage();
   const words = useWords();
   if (broker === null) return null;
-  const look = sessionLook(broker, { links, ensemble, truth });
+  const look = sessionLook(broker, { links, quorum, metadata });
   const { track } = sessionRoute(layout, card, 'down');
   const isConnecting = look.word === 'connecting';
   const color = look.whole ? 'var(--isr)' : isConnecting ? 'var(--dirty)' : 'var(--out)';
@@ -337,7 +337,7 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
 /** From the controller to each broker it may give orders to, or from which it is cut off. */
 const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout: StageLayout }) {
   const controller = usePlayground(controllerHost);
-  const liveBrokers = usePlayground((state) => state.view.truth.liveBrokers);
+  const liveBrokers = usePlayground((state) => state.view.metadata.liveBrokers);
   const links = usePlayground((state) => state.view.links);
   const down = useDownHosts();
   if (controller === null) return null;
@@ -373,6 +373,6 @@ const EnsembleTracks = memo(function EnsembleTracks({ layout }: { readonly layou
 });
 
 function controllerHost(state: PlaygroundState): string | null {
-  const { truth, brokers } = state.view;
-  return brokers.find((broker) => broker.brokerId === truth.controller && isAtWork(broker.process))?.host ?? null;
+  const { metadata, brokers } = state.view;
+  return brokers.find((broker) => broker.brokerId === metadata.controller && isAtWork(broker.process))?.host ?? null;
 }

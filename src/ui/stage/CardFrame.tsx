@@ -140,7 +140,7 @@ export function ControllerMark({
   readonly y: number;
   readonly size: number;
 }) {
-  const isStale = usePlayground(({ view: { truth } }) => truth.known && truth.controller !== brokerId);
+  const isStale = usePlayground(({ view: { metadata } }) => metadata.known && metadata.controller !== brokerId);
   return (
     <>
       <Glyph name="hexagon" {...place} color={isStale ? 'var(--stale)' : 'var(--control)'} />

@@ -341,8 +341,8 @@ function producerRows(
   const rows: FactRow[] = [{ name: stage.acks, value: acksText(producer), color: 'var(--ink-2)' }];
   const shown = producer.leaders.find((row) => row.key === input.focus) ?? producer.leaders[0];
   if (shown !== undefined) {
-    const truth = input.partitions.find((row) => row.key === shown.key);
-    const fresh = truth?.leader === shown.leader;
+    const metadata = input.partitions.find((row) => row.key === shown.key);
+    const fresh = metadata?.leader === shown.leader;
     rows.push({
       name: stage.leaderOf(shown.key),
       short: stage.legend.leader,

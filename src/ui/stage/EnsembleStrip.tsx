@@ -17,7 +17,7 @@ import { SvgText } from './SvgText.tsx';
 
 /** The ensemble, and the truth that it holds: the one place where the truth stands. */
 export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly layout: StageLayout }) {
-  const ensemble = usePlayground((state) => state.view.ensemble);
+  const ensemble = usePlayground((state) => state.view.quorum);
   const words = useWords();
   const { strip } = layout;
   const spare = Math.max(0, ensemble.inQuorumCount - Math.floor(ensemble.servers.length / 2) - 1);
@@ -62,7 +62,7 @@ function Server({ server, box }: { readonly server: ZooKeeperServerView; readonl
   const isSelected = usePlayground(
     (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === server.host,
   );
-  const look = usePlayground((state) => machineLook(server, state.view.ensemble.servers, state.view.links));
+  const look = usePlayground((state) => machineLook(server, state.view.quorum.servers, state.view.links));
   const alive = look === 'live' || look === 'isolated';
   const leads = alive && server.role === 'leading';
   const word =
@@ -143,7 +143,7 @@ function useUnnoticed(): string | null {
   const { stage } = useWords();
   return usePlayground((state) => {
     const leader = silentLeader(state.view, focusKey(state));
-    const { known, liveBrokers } = state.view.truth;
+    const { known, liveBrokers } = state.view.metadata;
     return leader !== null && known && liveBrokers.includes(leader) ? stage.unnoticed(leader) : null;
   });
 }
@@ -151,10 +151,10 @@ function useUnnoticed(): string | null {
 /** Three facts of the tree, as wide as they need to be; a path is cut before its value is. */
 function Truth({ room }: { readonly room: Rect }) {
   const { playground } = usePage();
-  const truth = usePlayground((state) => state.view.truth);
+  const metadata = usePlayground((state) => state.view.metadata);
   const partition = usePlayground(focusPartition);
   const words = useWords();
-  const facts = factsOf(words, truth, partition);
+  const facts = factsOf(words, metadata, partition);
   const unnoticed = useUnnoticed();
   const widthsWith = (longestPath: number): number[] =>
     facts.map(
@@ -209,26 +209,29 @@ function Truth({ room }: { readonly room: Rect }) {
   );
 }
 
-function factsOf(words: Dictionary, truth: MetadataView, partition: ReturnType<typeof focusPartition>): Fact[] {
+function factsOf(words: Dictionary, metadata: MetadataView, partition: ReturnType<typeof focusPartition>): Fact[] {
   const { stage } = words;
-  if (!truth.known) return [{ znode: '/', path: '/', text: stage.unknown, color: 'var(--out)' }];
+  if (!metadata.known) return [{ znode: '/', path: '/', text: stage.unknown, color: 'var(--out)' }];
   const facts: Fact[] = [
     {
       znode: '/controller',
       path: '/controller',
-      text: truth.controller === null ? stage.nobody : stage.controllerFact(truth.controller, truth.controllerEpoch),
-      color: truth.controller === null ? 'var(--out)' : 'var(--control)',
+      text:
+        metadata.controller === null
+          ? stage.nobody
+          : stage.controllerFact(metadata.controller, metadata.controllerEpoch),
+      color: metadata.controller === null ? 'var(--out)' : 'var(--control)',
     },
     {
       znode: '/brokers/ids',
       path: '/brokers/ids',
       text:
-        truth.liveBrokers.length === 0
+        metadata.liveBrokers.length === 0
           ? stage.nobody
-          : truth.liveBrokers.length > 4
-            ? idRanges(truth.liveBrokers)
-            : truth.liveBrokers.join(', '),
-      color: truth.liveBrokers.length === 0 ? 'var(--out)' : 'var(--ink)',
+          : metadata.liveBrokers.length > 4
+            ? idRanges(metadata.liveBrokers)
+            : metadata.liveBrokers.join(', '),
+      color: metadata.liveBrokers.length === 0 ? 'var(--out)' : 'var(--ink)',
     },
   ];
   if (partition !== null && partition.leader !== null) {
@@ -262,15 +265,15 @@ interface PhoneStripProps {
 function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
   const { playground } = usePage();
   const words = useWords();
-  const truth = usePlayground((state) => state.view.truth);
+  const metadata = usePlayground((state) => state.view.metadata);
   const partition = usePlayground(focusPartition);
-  const text = !truth.known
+  const text = !metadata.known
     ? words.stage.unknown
     : partition === null || partition.leader === null
       ? ''
       : partitionFact(words, partition);
   const unnoticed = useUnnoticed();
-  const gold = truth.known && partition !== null && partition.leader !== null && partition.leader >= 0;
+  const gold = metadata.known && partition !== null && partition.leader !== null && partition.leader >= 0;
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
     changeLook(playground.store, { menu: { kind: 'ensemble', at } });
   const name = measure('ZooKeeper', { size: 13, bold: true }) + 20;

@@ -79,7 +79,7 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
     return () => changeLook(playground.store, { isCrowd: false });
   }, [playground, isCrowd]);
   const carry = useCarry(layers, (target, at) =>
-    loadUnder(target, at, { field: shown.card.field, partitions: input.partitions, focus }),
+    loadUnder(target, at, { field: shown.card.field, partitions: input.partitions, focus, brokers: input.brokers }),
   );
   const step = (way: 'in' | 'out'): void =>
     zoom.to(

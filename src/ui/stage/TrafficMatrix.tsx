@@ -14,7 +14,7 @@ export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly ro
   const words = useWords();
   const partitions = usePlayground((state) => state.view.partitions);
   const brokers = usePlayground((state) => state.view.brokers.map((broker) => broker.brokerId).join(' '));
-  const live = usePlayground((state) => state.view.truth.liveBrokers);
+  const live = usePlayground((state) => state.view.metadata.liveBrokers);
   const links = usePlayground((state) => state.view.links);
   const ids = useMemo(() => brokers.split(' ').map(Number), [brokers]);
   const table = useMemo(() => copyTable(partitions), [partitions]);

@@ -18,16 +18,16 @@ const ZOMBIE = fixtureView('zombie', 0);
 
 describe('how a broker looks', () => {
   test('killed is dead, running is live', () => {
-    expect(brokerLook(pick(FAILOVER, 1).broker, FAILOVER.truth)).toBe('dead');
-    expect(brokerLook(pick(FAILOVER, 2).broker, FAILOVER.truth)).toBe('live');
+    expect(brokerLook(pick(FAILOVER, 1).broker, FAILOVER.metadata)).toBe('dead');
+    expect(brokerLook(pick(FAILOVER, 2).broker, FAILOVER.metadata)).toBe('live');
   });
 
   test('a zombie runs and leads in its own belief while ZooKeeper no longer has it', () => {
     const { broker } = pick(ZOMBIE, 1);
-    expect(brokerLook(broker, ZOMBIE.truth)).toBe('zombie');
-    expect(brokerLook(broker, { ...ZOMBIE.truth, liveBrokers: [1, 2, 3] })).toBe('live');
-    expect(brokerLook(broker, { ...ZOMBIE.truth, known: false })).toBe('live');
-    expect(brokerLook({ ...broker, replicas: [] }, ZOMBIE.truth)).toBe('live');
+    expect(brokerLook(broker, ZOMBIE.metadata)).toBe('zombie');
+    expect(brokerLook(broker, { ...ZOMBIE.metadata, liveBrokers: [1, 2, 3] })).toBe('live');
+    expect(brokerLook(broker, { ...ZOMBIE.metadata, known: false })).toBe('live');
+    expect(brokerLook({ ...broker, replicas: [] }, ZOMBIE.metadata)).toBe('live');
   });
 
   test('one that reaches no other broker, or no ZooKeeper server, is cut off; whoever reaches one of each is not', () => {
@@ -65,8 +65,8 @@ describe('what a broker believes', () => {
       broker,
       replica,
       partition,
-      truth: view.truth,
-      look: brokerLook(broker, view.truth),
+      metadata: view.metadata,
+      look: brokerLook(broker, view.metadata),
       isLeaderSilent: false,
     });
   };
@@ -91,7 +91,7 @@ describe('what a broker believes', () => {
     const picked = pick(FAILOVER, 1);
     const replica = { ...picked.replica, divergedFrom: null, logStartOffset: 0, flushedOffset, logEndOffset: 8 };
     expect(
-      beliefOf(en, { ...picked, replica, truth: FAILOVER.truth, look: 'dead', isLeaderSilent: false }),
+      beliefOf(en, { ...picked, replica, metadata: FAILOVER.metadata, look: 'dead', isLeaderSilent: false }),
     ).toMatchObject({ detail });
   });
 
@@ -102,7 +102,7 @@ describe('what a broker believes', () => {
       broker,
       replica: empty,
       partition,
-      truth: FAILOVER.truth,
+      metadata: FAILOVER.metadata,
       look: 'dead',
       isLeaderSilent: false,
     });
@@ -117,7 +117,7 @@ describe('what a broker believes', () => {
 
   test('who agrees with ZooKeeper is never stale; nor is all well when the leader is silent, or it is a zombie itself', () => {
     const { partition, ...two } = pick(FAILOVER, 2);
-    const input = { ...two, partition, truth: FAILOVER.truth };
+    const input = { ...two, partition, metadata: FAILOVER.metadata };
     expect(beliefOf(en, { ...input, look: 'live', isLeaderSilent: true })).toMatchObject({
       kind: 'hollow',
       detail: 'but that broker is silent',
@@ -137,7 +137,7 @@ describe('what a broker believes', () => {
   });
 
   test('without ZooKeeper nobody is called wrong', () => {
-    const blind = { ...ZOMBIE, truth: { ...ZOMBIE.truth, known: false } };
+    const blind = { ...ZOMBIE, metadata: { ...ZOMBIE.metadata, known: false } };
     expect(believe(blind, 1).kind).toBe('untold');
   });
 });
@@ -147,7 +147,7 @@ describe('lines and drops', () => {
     expect(sessionLook(pick(FAILOVER, 2).broker, FAILOVER)).toEqual({ whole: true, word: null });
     expect(sessionLook(pick(FAILOVER, 1).broker, FAILOVER)).toEqual({ whole: false, word: 'expired' });
     expect(sessionLook(pick(ZOMBIE, 1).broker, ZOMBIE)).toEqual({ whole: false, word: 'cutExpired' });
-    const stillCounted = { ...FAILOVER, truth: { ...FAILOVER.truth, liveBrokers: [1, 2, 3] } };
+    const stillCounted = { ...FAILOVER, metadata: { ...FAILOVER.metadata, liveBrokers: [1, 2, 3] } };
     expect(sessionLook(pick(stillCounted, 1).broker, stillCounted).word).toBe('lost');
     const dark = { ...pick(FAILOVER, 1).broker, process: 'off' } as const;
     expect([0, 5_000_000].map((processSinceUs) => sessionLook({ ...dark, processSinceUs }, FAILOVER).word)).toEqual([

@@ -12,9 +12,9 @@ export type MachineLook = Extract<BrokerLook, 'live' | 'dead' | 'isolated' | 'pa
 /** The same, with what is seen only from outside: whether it can reach anybody. */
 export function lookAmongOthers(
   broker: BrokerView,
-  view: Pick<View, 'truth' | 'links' | 'brokers' | 'ensemble'>,
+  view: Pick<View, 'metadata' | 'links' | 'brokers' | 'quorum'>,
 ): BrokerLook {
-  const look = brokerLook(broker, view.truth);
+  const look = brokerLook(broker, view.metadata);
   return look === 'live' && isCutOff(broker.host, view) ? 'isolated' : look;
 }
 
@@ -40,7 +40,10 @@ export function lookOf(view: View, host: string): BrokerLook | null {
 }
 
 /** Every cable to the other brokers, or every one to ZooKeeper, is cut. */
-function isCutOff(host: string, { links, brokers, ensemble }: Pick<View, 'links' | 'brokers' | 'ensemble'>): boolean {
+function isCutOff(
+  host: string,
+  { links, brokers, quorum: ensemble }: Pick<View, 'links' | 'brokers' | 'quorum'>,
+): boolean {
   if (links.length === 0) return false;
   const cutFromAll = (peers: readonly string[]): boolean =>
     peers.length > 0 && peers.every((peer) => isCut(links, host, peer));
@@ -48,11 +51,11 @@ function isCutOff(host: string, { links, brokers, ensemble }: Pick<View, 'links'
   return (others.length > 1 && cutFromAll(others)) || cutFromAll(ensemble.servers.map((server) => server.host));
 }
 
-export function brokerLook(broker: BrokerView, truth: MetadataView): BrokerLook {
+export function brokerLook(broker: BrokerView, metadata: MetadataView): BrokerLook {
   if (broker.process === 'killed' || broker.process === 'stopped' || broker.process === 'off') return 'dead';
   if (broker.recovering) return 'recovering';
   if (broker.process === 'starting') return 'starting';
-  const forgotten = truth.known && !truth.liveBrokers.includes(broker.brokerId);
+  const forgotten = metadata.known && !metadata.liveBrokers.includes(broker.brokerId);
   if (forgotten && broker.replicas.some((replica) => replica.role === 'leader')) return 'zombie';
   return broker.process === 'paused' ? 'paused' : 'live';
 }
@@ -110,12 +113,12 @@ export function beliefOf(
     broker: BrokerView;
     replica: ReplicaView | null;
     partition: PartitionView;
-    truth: MetadataView;
+    metadata: MetadataView;
     look: BrokerLook;
     isLeaderSilent: boolean;
   },
 ): Belief {
-  const { replica, partition, truth } = input;
+  const { replica, partition, metadata } = input;
   const belief = words.stage.belief;
   if (replica === null)
     return {
@@ -137,12 +140,12 @@ export function beliefOf(
     return {
       kind: 'untold',
       title: belief.untold,
-      ...clusterSays(words, partition, truth),
+      ...clusterSays(words, partition, metadata),
       short: belief.untold,
       least: belief.least.untold,
     };
   const leads = replica.role === 'leader';
-  const agrees = truth.known && partition.leader === replica.leader && partition.leaderEpoch === replica.leaderEpoch;
+  const agrees = metadata.known && partition.leader === replica.leader && partition.leaderEpoch === replica.leaderEpoch;
   const but = input.isLeaderSilent
     ? { detail: belief.leaderSilent, shortDetail: belief.short.leaderSilent }
     : input.look === 'zombie'
@@ -152,13 +155,13 @@ export function beliefOf(
     ? belief.least.leads(replica.leaderEpoch)
     : belief.least.follows(replica.leader, replica.leaderEpoch);
   return {
-    kind: agrees ? (but === null ? 'agrees' : 'hollow') : truth.known ? 'stale' : 'untold',
+    kind: agrees ? (but === null ? 'agrees' : 'hollow') : metadata.known ? 'stale' : 'untold',
     title: leads
       ? belief.leads(replica.leaderEpoch)
       : replica.leader < 0
         ? belief.leaderless(replica.leaderEpoch)
         : belief.follows(replica.leader, replica.leaderEpoch),
-    ...(agrees ? (but ?? { detail: belief.agrees }) : clusterSays(words, partition, truth)),
+    ...(agrees ? (but ?? { detail: belief.agrees }) : clusterSays(words, partition, metadata)),
     short: belief.short.believed(least),
     least,
   };
@@ -193,11 +196,11 @@ function keptDetail(
 function clusterSays(
   words: Dictionary,
   partition: PartitionView,
-  truth: MetadataView,
+  metadata: MetadataView,
 ): Pick<Belief, 'detail' | 'shortDetail'> {
   const belief = words.stage.belief;
   const { leader, leaderEpoch } = partition;
-  if (!truth.known || leader === null) return { detail: belief.truthUnknown };
+  if (!metadata.known || leader === null) return { detail: belief.truthUnknown };
   return {
     detail: leader < 0 ? belief.clusterNobody(leaderEpoch) : belief.cluster(leader, leaderEpoch),
     shortDetail: belief.short.cluster(leader, leaderEpoch),
@@ -223,14 +226,14 @@ export function dropsOf(consumers: readonly ConsumerView[], key: string, leader:
 /** How a broker's session with ZooKeeper looks from outside. */
 export function sessionLook(
   broker: BrokerView,
-  view: Pick<View, 'links' | 'ensemble' | 'truth'>,
+  view: Pick<View, 'links' | 'quorum' | 'metadata'>,
 ): {
   readonly whole: boolean;
   readonly word: 'expired' | 'cut' | 'cutExpired' | 'lost' | 'none' | 'connecting' | null;
 } {
-  const registered = view.truth.liveBrokers.includes(broker.brokerId);
-  const cuts = view.ensemble.servers.filter((server) => isCut(view.links, broker.host, server.host)).length;
-  const isolated = cuts > 0 && cuts === view.ensemble.servers.length;
+  const registered = view.metadata.liveBrokers.includes(broker.brokerId);
+  const cuts = view.quorum.servers.filter((server) => isCut(view.links, broker.host, server.host)).length;
+  const isolated = cuts > 0 && cuts === view.quorum.servers.length;
   if (isolated) return { whole: false, word: registered ? 'cut' : 'cutExpired' };
   // A broker that is paused believes in a session that has ended meanwhile.
   if (broker.process === 'paused' && !registered) return { whole: false, word: 'expired' };

@@ -13,7 +13,7 @@ const HALF_SECOND_US = 500_000;
 export function useChips(broker: BrokerView, look: BrokerLook): readonly Chip[] {
   const words = useWords();
   const links = usePlayground((state) => state.view.links);
-  const truth = usePlayground((state) => state.view.truth);
+  const metadata = usePlayground((state) => state.view.metadata);
   const nowUs = useCoarseNow(HALF_SECOND_US);
   const chips: Chip[] = [];
   const { stage } = words;
@@ -37,7 +37,7 @@ export function useChips(broker: BrokerView, look: BrokerLook): readonly Chip[] 
   if (broker.process === 'stopping') chips.push({ text: stage.chips.stopping, color: 'var(--dirty)' });
   if (broker.recovering) chips.push({ text: stage.chips.recovering, icon: 'disk', color: 'var(--dirty)' });
   if (broker.isController && look !== 'dead')
-    chips.push(controllerChip(words, truth.controller === broker.brokerId || !truth.known));
+    chips.push(controllerChip(words, metadata.controller === broker.brokerId || !metadata.known));
   if (links.some((link) => link.slow && (link.a === broker.host || link.b === broker.host)))
     chips.push({ text: stage.chips.slow, icon: 'clock', color: 'var(--dirty)' });
   if (broker.rack !== null)

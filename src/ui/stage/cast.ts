@@ -25,7 +25,7 @@ export function castKeeper(): (state: PlaygroundState) => Cast {
     const isSeen = kept !== null && seen?.partitions === view.partitions && seen.chosen === chosen;
     const next: Cast = {
       brokers: view.brokers.map(({ host, brokerId }) => ({ host, brokerId })),
-      servers: view.ensemble.servers.map((row) => row.host),
+      servers: view.quorum.servers.map((row) => row.host),
       producers: view.producers.map(({ host }) => ({ host, height: PRODUCER_HEIGHT })),
       consumers: view.consumers.map((row) => ({
         host: row.host,

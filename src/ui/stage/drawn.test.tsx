@@ -177,8 +177,8 @@ const cardsAndStrip = (layout: StageLayout): ReactNode => (
 test.each([DESK, PHONE])(
   'a leader whose death is not noticed has a grey crown, and who believes in it is not pink, at $width',
   (size) => {
-    const { all } = draw(size, cardsAndStrip, ({ truth, partitions }) => ({
-      truth: { ...truth, liveBrokers: [1, 2, 3] },
+    const { all } = draw(size, cardsAndStrip, ({ metadata, partitions }) => ({
+      metadata: { ...metadata, liveBrokers: [1, 2, 3] },
       partitions: partitions.map((row) => (row.key === 'orders-0' ? { ...row, leader: 1, leaderEpoch: 3 } : row)),
     }));
     expect(all('svg')[0]?.textContent).toContain('not noticed yet: 1 is silent');
@@ -225,9 +225,9 @@ test('the narrowest card has one count: of those out of sync, where there are an
 });
 
 test('on a phone a broker without a replica is not said to believe, and an ensemble without a quorum is not counted', () => {
-  const { all } = draw(PHONE, cardsAndStrip, ({ brokers, ensemble }) => ({
+  const { all } = draw(PHONE, cardsAndStrip, ({ brokers, quorum }) => ({
     brokers: brokers.map((row) => (row.brokerId === 3 ? { ...row, replicas: [] } : row)),
-    ensemble: { ...ensemble, inQuorumCount: 0 },
+    quorum: { ...quorum, inQuorumCount: 0 },
   }));
   expect(all('[data-host=b3]')[0]?.textContent).toMatch(/role:no replica$/);
   expect(all('svg')[0]?.textContent).toMatch(/^ZooKeeperno quorum/);
@@ -321,9 +321,9 @@ test('a dead broker’s narrow tank has its partition below it, and no saved hig
 });
 
 test('no cable of a dead broker has a live colour, though all still believe in it', () => {
-  const { all } = draw(DESK, cables, ({ brokers, truth }) => ({
+  const { all } = draw(DESK, cables, ({ brokers, metadata }) => ({
     links: [],
-    truth: { ...truth, liveBrokers: [1, 2, 3] },
+    metadata: { ...metadata, liveBrokers: [1, 2, 3] },
     brokers: brokers.map((row) => (row.brokerId === 3 ? { ...row, process: 'killed' } : row)),
   }));
   const live = all('path[stroke="var(--fetch)"], path[stroke="var(--produce)"], path[stroke="var(--control)"]').map(
@@ -511,7 +511,7 @@ test('running, dead, paused, cut off, zombie and recovering differ by shape and 
     [/killed/, (view) => with2(view, { process: 'killed' })],
     [/paused/, (view) => with2(view, { process: 'paused' })],
     [/cut off/, () => ({ links: cut })],
-    [/zombie/, ({ truth }) => ({ truth: { ...truth, liveBrokers: [3] } })],
+    [/zombie/, ({ metadata }) => ({ metadata: { ...metadata, liveBrokers: [3] } })],
     [/recover/, (view) => with2(view, { process: 'starting', recovering: true })],
   ];
   const cardOf2 = (layout: StageLayout): ReactNode =>

@@ -19,7 +19,7 @@ export interface FieldMark extends Rect {
 /** Rows of a bar: fewer than in a tank, so that a few records show. */
 const ROWS = 16;
 
-type FieldView = Pick<View, 'brokers' | 'partitions' | 'truth'>;
+type FieldView = Pick<View, 'brokers' | 'partitions' | 'metadata'>;
 
 /** The marks of a broker. A place whose replica it has not been told of stays empty. */
 export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], view: FieldView): FieldMark[] {
@@ -43,7 +43,7 @@ export function marksSince(
   if (
     was === undefined ||
     before.view.partitions !== view.partitions ||
-    brokerLook(was, before.view.truth) !== brokerLook(broker, view.truth)
+    brokerLook(was, before.view.metadata) !== brokerLook(broker, view.metadata)
   )
     return null;
   const known = changesSince.get(before.view.brokers);
@@ -98,7 +98,7 @@ const brokersById = remember((brokers: readonly BrokerView[]) => new Map(brokers
 function marker(broker: BrokerView, view: FieldView): (place: Rect & { readonly key: string }) => FieldMark | null {
   const partitions = partitionsByKey(view.partitions);
   const brokers = brokersById(view.brokers);
-  const isDead = brokerLook(broker, view.truth) === 'dead';
+  const isDead = brokerLook(broker, view.metadata) === 'dead';
   return ({ key, x, y, width, height }) => {
     const replica = replicaOn(broker, key);
     const partition = partitions.get(key);

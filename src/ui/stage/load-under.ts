@@ -7,17 +7,23 @@ interface Shown {
   readonly field: ReplicaField | null;
   readonly partitions: readonly StagePartition[];
   readonly focus: string | null;
+  readonly brokers: readonly { readonly host: string; readonly brokerId: number }[];
 }
 
 /** What a drag from an element carries: a replica, else an end of the machine's cables. Without a point, as by keyboard, of many replicas the one in focus. */
-export function loadUnder(target: Element, at: Point | null, { field, partitions, focus }: Shown): Load | null {
+export function loadUnder(
+  target: Element,
+  at: Point | null,
+  { field, partitions, focus, brokers }: Shown,
+): Load | null {
   const host = target.closest<SVGElement>('[data-host]')?.dataset['host'];
   if (host === undefined) return null;
   const tank = target.closest<SVGElement>('[data-partition]')?.dataset['partition'];
   if (tank !== undefined) return { kind: 'replica', host, key: tank };
   const hit = target.closest('[data-field]')?.querySelector('.hit') ?? null;
-  if (hit === null || field === null) return { kind: 'cable', host };
-  const places = fieldPlaces(field, { brokerId: Number(host.slice(1)), partitions });
+  const brokerId = brokers.find((broker) => broker.host === host)?.brokerId;
+  if (hit === null || field === null || brokerId === undefined) return { kind: 'cable', host };
+  const places = fieldPlaces(field, { brokerId, partitions });
   const place =
     at === null
       ? places.find((one) => one.key === focus)

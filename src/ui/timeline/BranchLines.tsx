@@ -13,6 +13,7 @@ const MOST_NAME = 230;
 
 /** Other futures: a dashed line down from where each parts from the open one, with its name at the end, which leads there. Those that are not drawn are counted. */
 export function BranchLines(span: Span) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const words = useWords();
   const { branches, openBranch, comparedWith } = usePlayground((state) => state.time);
@@ -40,7 +41,7 @@ export function BranchLines(span: Span) {
       </svg>
       {seen.map(({ branch, fromUs, toUs }, i) => {
         const end = Math.max(placeOf(span, fromUs) + 26, placeOf(span, toUs));
-        const name = branchName(words, branch);
+        const name = branchName(servers, words, branch);
         const text = fitText(name, NAME, { width: Math.min(MOST_NAME, Math.max(60, x1 - x0)), measure });
         const width = measure(text, NAME) + 12;
         const left = end + 8 + width > x1 + x0 - 8 ? end - width - 8 : end + 6;

@@ -20,8 +20,12 @@ const TONES: Readonly<Record<MarkerTone, string>> = {
 export const Marks = memo(function Marks({ window, x0, x1 }: Span) {
   const events = usePlayground((state) => state.course ?? state.view.events);
   const language = usePlayground((state) => state.preferences.language);
+  const servers = usePlayground((state) => state.view.run.servers);
   const size = usePlayground(labelSize);
-  const marks = useMemo(() => gatherMarks(events, language, { window, x0, x1 }), [events, language, window, x0, x1]);
+  const marks = useMemo(
+    () => gatherMarks(servers, events, language, { window, x0, x1 }),
+    [servers, events, language, window, x0, x1],
+  );
   const { labels, partings } = useMemo(() => {
     const wishes = marks.map((mark) => ({
       x: mark.x,

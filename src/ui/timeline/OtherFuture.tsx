@@ -16,6 +16,7 @@ export function OtherFuture() {
 }
 
 function Other() {
+  const servers = usePlayground((state) => state.view.run.servers);
   const page = usePage();
   const words = useWords();
   const { session, store } = page.playground;
@@ -37,12 +38,12 @@ function Other() {
   return (
     <section
       className={seesOther ? 'other-future seen' : 'other-future'}
-      aria-label={branch === null ? words.time.compare : branchName(words, branch)}
+      aria-label={branch === null ? words.time.compare : branchName(servers, words, branch)}
     >
       <div className="other-heading">
         <header>
-          <b className="here">{open === null ? '' : words.time.hereIs(branchName(words, open))}</b>
-          <b className="there">{branch === null ? '' : words.time.thereIs(branchName(words, branch))}</b>
+          <b className="here">{open === null ? '' : words.time.hereIs(branchName(servers, words, open))}</b>
+          <b className="there">{branch === null ? '' : words.time.thereIs(branchName(servers, words, branch))}</b>
           <button type="button" className="btn switch" onClick={turn}>
             {seesOther ? words.time.seeThis : words.time.seeOther}
           </button>
@@ -60,7 +61,7 @@ function Other() {
           {differences === null || differences.length === 0 ? <li>{words.time.same}</li> : null}
           {(differences ?? []).slice(0, MOST_DIFFERENCES).map((one) => (
             <li key={JSON.stringify([one.type, 'key' in one ? one.key : 'host' in one ? one.host : ''])}>
-              {differenceText(words, one)}
+              {differenceText(servers, words, one)}
             </li>
           ))}
         </ul>

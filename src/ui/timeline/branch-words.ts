@@ -1,19 +1,22 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { Difference, Led } from '../../projection/compare/differences.ts';
-import { brokerIdOf, idList } from '../../projection/narration/words.ts';
+import { idList } from '../../projection/narration/words.ts';
 import type { Branch } from '../../runtime/api/time.ts';
 import { writeCommand } from '../../scenario/links/write-command.ts';
 import type { Dictionary } from '../i18n/en.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** A branch as the reader called it, or by what parts it from where it came from. */
-export function branchName(words: Dictionary, { name, parent, firstCommand }: Branch): string {
+export function branchName(servers: Servers, words: Dictionary, { name, parent, firstCommand }: Branch): string {
   if (name !== '') return name;
   if (parent === null) return words.time.trunk;
-  return firstCommand === null ? words.time.whatIfNothing : words.time.whatIf(commandText(words, firstCommand));
+  return firstCommand === null
+    ? words.time.whatIfNothing
+    : words.time.whatIf(commandText(servers, words, firstCommand));
 }
 
 /** What somebody did, in a few words; the rest as links write it. */
-function commandText(words: Dictionary, command: Command): string {
+function commandText(servers: Servers, words: Dictionary, command: Command): string {
   const { did } = words.time;
   switch (command.type) {
     case 'killProcess':
@@ -22,9 +25,9 @@ function commandText(words: Dictionary, command: Command): string {
     case 'resumeProcess':
     case 'powerOff':
     case 'start':
-      return did[command.type](machineName(words, command.machine));
+      return did[command.type](machineName(servers, words, command.machine));
     case 'cutLink':
-      return did.cutLink(machineName(words, command.from), machineName(words, command.to));
+      return did.cutLink(machineName(servers, words, command.from), machineName(servers, words, command.to));
     case 'siteReload':
       return did.siteReload;
     default:
@@ -32,13 +35,13 @@ function commandText(words: Dictionary, command: Command): string {
   }
 }
 
-function machineName({ stage }: Dictionary, host: string): string {
-  const brokerId = brokerIdOf(host);
+function machineName(servers: Servers, { stage }: Dictionary, host: string): string {
+  const brokerId = brokerIdOf(servers, host);
   return brokerId === null ? host : stage.broker(brokerId);
 }
 
 /** What two futures differ in, as a sentence. */
-export function differenceText(words: Dictionary, one: Difference): string {
+export function differenceText(servers: Servers, words: Dictionary, one: Difference): string {
   const { time, stage } = words;
   const broker = (id: number | null): string => (id === null || id < 0 ? time.nobody : stage.broker(id));
   const led = ({ leader, leaderEpoch }: Led): string =>
@@ -48,7 +51,7 @@ export function differenceText(words: Dictionary, one: Difference): string {
       const [here, there] = [one.here, one.there].map((process) =>
         process === null ? time.absent : stage.processes[process],
       );
-      return time.difference.process(machineName(words, one.host), here ?? '', there ?? '');
+      return time.difference.process(machineName(servers, words, one.host), here ?? '', there ?? '');
     }
     case 'controller':
       return time.difference.controller(broker(one.here), broker(one.there));

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { EventView, ToldEvent } from '../../projection/view.ts';
 import { gatherMarks } from './gather-marks.ts';
+import { servers } from '../../testing/servers.ts';
 
 const KILLED: ToldEvent = { type: 'ProcessKilled' };
 const RESUMED: ToldEvent = { type: 'ProcessResumed', waitingInputs: 0 };
@@ -8,10 +9,9 @@ const RESUMED: ToldEvent = { type: 'ProcessResumed', waitingInputs: 0 };
 /** A microsecond is a pixel. */
 function marksOf(width: number, ...events: readonly (readonly [atUs: number, host: string, event: ToldEvent])[]) {
   const views = events.map(([atUs, host, event], id): EventView => ({ id, atUs, host, event }));
-  return gatherMarks(views, 'en', { window: { fromUs: 0, toUs: width }, x0: 0, x1: width }).map(({ x, label }) => [
-    x,
-    label,
-  ]);
+  return gatherMarks(servers, views, 'en', { window: { fromUs: 0, toUs: width }, x0: 0, x1: width }).map(
+    ({ x, label }) => [x, label],
+  );
 }
 
 test('marks that would lie on one another are one, at the moment of the weightiest', () => {

@@ -2,6 +2,7 @@ import { FAULT_WEIGHT, markerOf, type Marker } from '../../projection/narration/
 import type { Language } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
 import { placeOf, type Span } from './span.ts';
+import type { Servers } from '../../engine/metadata/hosts.ts';
 
 /** The width of the largest mark: those that stand closer are one. */
 const MERGE_PIXELS = 16;
@@ -25,11 +26,16 @@ export interface PlacedMark extends Marked {
 }
 
 /** Marks of which none lies on another. Faults that share one are all named or counted, as what follows comes of them together. */
-export function gatherMarks(events: readonly Happened[], language: Language, span: Span): PlacedMark[] {
+export function gatherMarks(
+  servers: Servers,
+  events: readonly Happened[],
+  language: Language,
+  span: Span,
+): PlacedMark[] {
   const groups: { head: Marked; x: number; readonly all: Marked[] }[] = [];
   for (const event of events) {
     if (event.atUs < span.window.fromUs || event.atUs > span.window.toUs) continue;
-    const marker = markerOf(language, event);
+    const marker = markerOf(servers, language, event);
     if (marker === null) continue;
     const next = { event, marker };
     const x = placeOf(span, event.atUs);

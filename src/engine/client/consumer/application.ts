@@ -2,11 +2,11 @@ import { mapGet } from '../../kernel/persistent-map.ts';
 import { below } from '../../kernel/random.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import type { ClientTrace } from '../trace.ts';
-import { worksOnRecords, type Application, type PolledRecord } from './application-state.ts';
-import type { Work } from './consumer-state.ts';
+import { worksOnRecords, type Application, type PolledRecord } from './state/application-state.ts';
+import type { Work } from './state/consumer-state.ts';
 import { allConsumed, sendCommit } from './group/commits.ts';
-import { isMember } from './group/group-member.ts';
-import { seekTo } from './put-partition.ts';
+import { isMember } from './state/group-member.ts';
+import { seekTo } from './state/put-partition.ts';
 
 /** The loop around the consumer, as most people write it: poll, process one record after another, commit, poll. */
 

@@ -1,10 +1,10 @@
 import { msToUs } from '../../kernel/units.ts';
 import { inFlightCount } from '../../network-client/network-client.ts';
 import { changeApplication, commitOutcome, giveBack } from './application.ts';
-import type { Work } from './consumer-state.ts';
+import type { Work } from './state/consumer-state.ts';
 import { closeFetchSessions } from './fetcher.ts';
 import { allConsumed } from './group/commits.ts';
-import { isMember } from './group/group-member.ts';
+import { isMember } from './state/group-member.ts';
 import { leaveGroup } from './group/leave-group.ts';
 import { giveUpPartitions, ownedPartitions } from './group/partitions.ts';
 

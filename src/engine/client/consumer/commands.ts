@@ -2,8 +2,8 @@ import { changed } from '../../kernel/mutable.ts';
 import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
 import type { Offset, PartitionId } from '../../kernel/units.ts';
 import { changeApplication } from './application.ts';
-import { copyConsumed, type Work } from './consumer-state.ts';
-import { putPartition, seekTo } from './put-partition.ts';
+import { copyConsumed, type Work } from './state/consumer-state.ts';
+import { putPartition, seekTo } from './state/put-partition.ts';
 
 /** What a person may ask of a consumer's application. */
 export type ConsumerCommand =

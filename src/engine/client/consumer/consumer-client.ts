@@ -19,22 +19,22 @@ import {
   type ConsumerConfig,
   type ConsumerState,
   type Work,
-} from './consumer-state.ts';
+} from './state/consumer-state.ts';
 import { onFetchFailed, onFetchResponse, onFetchWhileClosing, sendFetches } from './fetcher.ts';
 import { goOnWorking, beginWork, hasWork, nextApplicationWorkUs } from './application.ts';
-import { NEW_APPLICATION } from './application-state.ts';
+import { NEW_APPLICATION } from './state/application-state.ts';
 import { beginClose, goOnClosing } from './close.ts';
 import { obey, type ConsumerCommand } from './commands.ts';
-import { askCommittedOffsets } from './committed-offsets.ts';
-import { consumerSettings, groupSettings } from './consumer-settings.ts';
+import { askCommittedOffsets } from './group/committed-offsets.ts';
+import { consumerSettings, groupSettings } from './state/consumer-settings.ts';
 import { nextGroupWorkUs, onGroupRequestFailed, onGroupResponse } from './group/group-events.ts';
-import { isMember, isPendingRevocation, newGroupMember } from './group/group-member.ts';
+import { isMember, isPendingRevocation, newGroupMember } from './state/group-member.ts';
 import { keepHeartbeats } from './group/heartbeats.ts';
 import { checkPartitionCounts, pollCoordinator } from './group/poll-coordinator.ts';
-import { subscribedTopics } from './subscription.ts';
+import { subscribedTopics } from './state/subscription.ts';
 import { pollRecords } from './take-records.ts';
-import { doubtPosition, putPartition } from './put-partition.ts';
-import { onEpochEndOffsets, onListedOffsets, sendOffsetRequests } from './positions.ts';
+import { doubtPosition, putPartition } from './state/put-partition.ts';
+import { onEpochEndOffsets, onListedOffsets, sendOffsetRequests } from './state/positions.ts';
 
 export type { ConsumerConfig, ConsumerState };
 

@@ -1,5 +1,5 @@
 import { assert } from '../../kernel/assert.ts';
-import { copyConsumed, LEADER_ITSELF, type ConsumedPartition, type Work } from './consumer-state.ts';
+import { copyConsumed, LEADER_ITSELF, type ConsumedPartition, type Work } from './state/consumer-state.ts';
 import { changed } from '../../kernel/mutable.ts';
 import { mapDelete, mapEntries, mapGet, mapSet, mapValues } from '../../kernel/persistent-map.ts';
 import { msToUs } from '../../kernel/units.ts';
@@ -28,9 +28,9 @@ import type {
 import { takeLeaders } from '../shared/client-network.ts';
 import { partitionOf, requestUpdate, topicOf, type LeaderNews } from '../shared/metadata.ts';
 import { hasWork } from './application.ts';
-import { isPendingRevocation } from './group/group-member.ts';
+import { isPendingRevocation } from './state/group-member.ts';
 import { takeRecords } from './take-records.ts';
-import { doubtPosition, putPartition, stop } from './put-partition.ts';
+import { doubtPosition, putPartition, stop } from './state/put-partition.ts';
 import { goToReadReplica, returnToLeader, selectReadReplica } from './read-replica.ts';
 
 /** Fetcher: one Fetch a node at a time, for the partitions it leads that are ready. */

@@ -6,8 +6,8 @@ import type { ErrorName } from '../../protocol/errors.ts';
 import type { FetchResponsePartitionData } from '../../protocol/generated/fetch-response.ts';
 import { leaderOf, replicaIfOnline, requestUpdate } from '../shared/metadata.ts';
 import type { ClientTrace } from '../trace.ts';
-import { copyConsumed, LEADER_ITSELF, type ConsumedPartition, type Work } from './consumer-state.ts';
-import { putPartition } from './put-partition.ts';
+import { copyConsumed, LEADER_ITSELF, type ConsumedPartition, type Work } from './state/consumer-state.ts';
+import { putPartition } from './state/put-partition.ts';
 
 /** Which broker a partition is read from (KIP-392): the leader, or the closer replica that the leader named, for `metadata.max.age.ms`. */
 type Reason = Extract<ClientTrace, { type: 'ReadReplicaChanged' }>['reason'];

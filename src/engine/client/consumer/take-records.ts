@@ -13,9 +13,9 @@ import {
   producerId,
   readRecords,
 } from '../../protocol/record-batch.ts';
-import type { PolledRecord } from './application-state.ts';
-import { copyConsumed, type ConsumedPartition, type Fetched, type Work } from './consumer-state.ts';
-import { putPartition, stop } from './put-partition.ts';
+import type { PolledRecord } from './state/application-state.ts';
+import { copyConsumed, type ConsumedPartition, type Fetched, type Work } from './state/consumer-state.ts';
+import { putPartition, stop } from './state/put-partition.ts';
 
 /** FetchCollector.collectFetch: what poll() returns, at most `max.poll.records`, in the order in which it came. */
 export function pollRecords(work: Work, limit: number): PolledRecord[] {

@@ -1,7 +1,7 @@
 import type { TimedCommand } from '../../../engine/world/scenario.ts';
 import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
-import { ranOn } from '../ran-on.ts';
+import { ranOn } from '../../format/ran-on.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
 /** Names find room on a client's box. */

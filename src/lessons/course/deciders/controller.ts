@@ -1,6 +1,6 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
-import { ranOn } from '../ran-on.ts';
+import { ranOn } from '../../format/ran-on.ts';
 
 /** Two records a second; a pause of four seconds would be seen. */
 const FLOWED = 'acknowledged("producer-1") - opening(acknowledged("producer-1")) > 2 * now() - 8';

@@ -5,7 +5,7 @@ import { killTheLeader } from '../../../scenario/built-in/kill-the-leader.ts';
 import { playedFlow } from '../../../testing/played-flow.ts';
 import type { FileSpan } from '../../files/span.ts';
 import { FlowRecording } from '../recording.ts';
-import { spellMessage } from './open-message.ts';
+import { spellMessage } from '../open-message.ts';
 
 /** Collects one message of each kind from a run that covers cluster startup and a leader failure. */
 function messagesOfEachKind(): ReadonlyMap<string, WireMessage> {

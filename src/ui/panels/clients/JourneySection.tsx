@@ -1,6 +1,5 @@
 import { useEffect, useRef } from 'react';
 import type { JourneyStep, JourneyView, RecordWatch } from '../../../projection/clients/panel-view.ts';
-import { brokerIdOf } from '../../../projection/narration/words.ts';
 import { changeLook } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { usePanelWords } from '../../context/use-panel-words.ts';
@@ -8,6 +7,7 @@ import { Icon } from '../../components/Icon.tsx';
 import type { IconName } from '../../components/icons.ts';
 import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
+import { brokerIdOf, type Servers } from '../../../engine/metadata/hosts.ts';
 
 const US_PER_MS = 1000;
 const ICONS: Readonly<Record<JourneyStep['type'], IconName>> = {
@@ -64,6 +64,7 @@ function titleOf({ clients }: PanelDictionary, record: RecordWatch, journey: Jou
 }
 
 function Steps({ journey, words }: { readonly journey: JourneyView; readonly words: PanelDictionary }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { steps, isForgotten, transaction } = journey;
   const { clients } = words;
   const startUs = steps[0]?.atUs ?? 0;
@@ -77,7 +78,7 @@ function Steps({ journey, words }: { readonly journey: JourneyView; readonly wor
             <span className="step-mark" aria-hidden>
               <Icon name={ICONS[step.type]} size={12} />
             </span>
-            <span>{stepText(words, step)}</span>
+            <span>{stepText(servers, words, step)}</span>
             <span className="mono" title={clockText(step.atUs, 'millis')}>
               {i === 0 ? clockText(step.atUs, 'tenths') : sinceText(step.atUs - startUs)}
             </span>
@@ -102,8 +103,8 @@ function sinceText(us: number): string {
   return ms < GREATEST_IN_MS ? `+${ms} ms` : `+${(ms / 1000).toFixed(1)} s`;
 }
 
-function stepText({ clients, stage }: PanelDictionary, step: JourneyStep): string {
-  const broker = (host: string): string => stage.broker(brokerIdOf(host) ?? -1);
+function stepText(servers: Servers, { clients, stage }: PanelDictionary, step: JourneyStep): string {
+  const broker = (host: string): string => stage.broker(brokerIdOf(servers, host) ?? -1);
   switch (step.type) {
     case 'handedOver':
       return clients.steps.handedOver(step.client);

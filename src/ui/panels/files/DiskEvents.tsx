@@ -33,6 +33,7 @@ const SHOWN = 6;
 
 /** What happened to this disk lately, the newest first: what a power cut took, and what recovery made of the rest. */
 export function DiskEvents({ host }: { readonly host: string }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
   const events = usePlayground((state) => state.view.events);
@@ -41,8 +42,8 @@ export function DiskEvents({ host }: { readonly host: string }) {
     return own
       .slice(-SHOWN)
       .reverse()
-      .map((one) => ({ one, sentence: narrate(language, one) }));
-  }, [events, host, language]);
+      .map((one) => ({ one, sentence: narrate(servers, language, one) }));
+  }, [servers, events, host, language]);
   return (
     <div className="disk-events">
       <h3>{words.files.lately}</h3>

@@ -3,7 +3,7 @@ import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import { dockOf } from '../../../app/store/panels.ts';
 import { changeLook, type FilesLook } from '../../../app/store/playground-store.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
-import { brokerIdOf, byteSize } from '../../../projection/narration/words.ts';
+import { byteSize } from '../../../projection/narration/words.ts';
 import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
@@ -16,6 +16,7 @@ import { DiskNote } from './DiskNote.tsx';
 import { OpenFileButton } from './OpenFileButton.tsx';
 import { PageKey } from './PageKey.tsx';
 import { useDownload } from './use-download.ts';
+import { brokerIdOf } from '../../../engine/metadata/hosts.ts';
 
 const NONE: readonly string[] = [];
 
@@ -105,16 +106,17 @@ function PanelHead({
   readonly files: readonly FileStatus[];
   readonly onClose: (() => void) | null;
 }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const words = useWords();
   const brokers = usePlayground((state) => state.view.brokers);
-  const servers = usePlayground((state) => state.view.ensemble.servers);
+  const members = usePlayground((state) => state.view.quorum.servers);
   const download = useDownload();
   const dataBytes = files.reduce((sum, file) => sum + file.dataEnd, 0);
   const atRisk = files.reduce((sum, file) => sum + unwrittenBytes(file), 0);
   const folder = look.path === null || !look.path.includes('/') ? '' : look.path.slice(0, look.path.lastIndexOf('/'));
   const sum = look.dropped === null ? words.files.sum(files.length, byteSize(dataBytes)) : words.files.staysHere;
-  const hosts = [...brokers.map((row) => row.host), ...servers.map((row) => row.host)];
+  const hosts = [...brokers.map((row) => row.host), ...members.map((row) => row.host)];
   return (
     <div className="files-top">
       <header className="files-head">
@@ -133,7 +135,7 @@ function PanelHead({
           >
             {look.dropped === null ? null : <option value="">{look.dropped.name}</option>}
             {hosts.map((host) => {
-              const brokerId = brokerIdOf(host);
+              const brokerId = brokerIdOf(servers, host);
               return (
                 <option key={host} value={host}>
                   {brokerId === null ? host : words.stage.broker(brokerId)}

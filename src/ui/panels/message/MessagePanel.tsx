@@ -1,7 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
-import type { OpenedMessage } from '../../../projection/flow/bytes/open-message.ts';
+import type { OpenedMessage } from '../../../projection/flow/open-message.ts';
 import type { FileSpan } from '../../../projection/files/span.ts';
-import { brokerIdOf } from '../../../projection/narration/words.ts';
 import { tellFact } from '../../../projection/why/tell-why.ts';
 import type { WhyStep } from '../../../projection/why/why-view.ts';
 import { selectMessage, showInFlow } from '../../../app/show-message.ts';
@@ -21,6 +20,7 @@ import { nameOf } from '../files/span-text.ts';
 import { useLitSpans } from '../files/use-lit-spans.ts';
 import { showEvent, showMessage } from '../why/show-step.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
+import { brokerIdOf, type Servers } from '../../../engine/metadata/hosts.ts';
 
 /** One message, opened: who sent it when, every field, and every byte. */
 export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
@@ -98,6 +98,7 @@ function partsOf(spans: readonly FileSpan[]): ReadonlySet<string> {
 }
 
 function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const words = usePanelWords();
   const view = usePlayground((state) => state.look.view);
@@ -113,7 +114,9 @@ function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
         <small>{formText(words, opened)}</small>
       </h2>
       <dl>
-        <Row name={text.route}>{words.flow.route(hostName(words, message.from), hostName(words, message.to))}</Row>
+        <Row name={text.route}>
+          {words.flow.route(hostName(servers, words, message.from), hostName(servers, words, message.to))}
+        </Row>
         <Row name={text.time}>{timeText(words, opened)}</Row>
         {opened.number === null ? null : (
           <Row name={opened.version === null ? 'xid' : text.number}>{opened.number}</Row>
@@ -148,11 +151,12 @@ function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
 
 /** A sentence that leads to its event. */
 function Cause({ step }: { readonly step: WhyStep }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const language = usePlayground((state) => state.preferences.language);
   return (
     <button type="button" className="message-cause" onClick={() => showEvent(playground, step)}>
-      <Told sentence={tellFact(language, step.fact)} />
+      <Told sentence={tellFact(servers, language, step.fact)} />
     </button>
   );
 }
@@ -175,8 +179,8 @@ function Way({ text, onPress }: { readonly text: string; readonly onPress: () =>
 }
 
 /** Brokers by their ids, as everywhere on the page. */
-function hostName({ stage }: Dictionary, host: string): string {
-  const brokerId = brokerIdOf(host);
+function hostName(servers: Servers, { stage }: Dictionary, host: string): string {
+  const brokerId = brokerIdOf(servers, host);
   return brokerId === null ? host : stage.broker(brokerId);
 }
 

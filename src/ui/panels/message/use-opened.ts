@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { OpenedMessage } from '../../../projection/flow/bytes/open-message.ts';
+import type { OpenedMessage } from '../../../projection/flow/open-message.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
 
 const SECOND_US = 1_000_000;

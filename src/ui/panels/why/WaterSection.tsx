@@ -26,10 +26,10 @@ export function WaterSection({
   const topics = usePlayground((state) => state.view.topics);
   const configs = usePlayground((state) => state.view.configs);
   const run = usePlayground((state) => state.view.run);
-  const liveBrokers = usePlayground((state) => state.view.truth.liveBrokers);
+  const liveBrokers = usePlayground((state) => state.view.metadata.liveBrokers);
   const now = useMemo(
     () => ({
-      facts: waterFacts({ brokers, topics, configs, run, truth: { liveBrokers } }, partition),
+      facts: waterFacts({ brokers, topics, configs, run, metadata: { liveBrokers } }, partition),
       offset: waterOf(rows, partition),
     }),
     [brokers, topics, configs, run, liveBrokers, partition, rows],

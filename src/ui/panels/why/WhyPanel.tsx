@@ -10,6 +10,7 @@ import { showEvent, showMessage } from './show-step.ts';
 
 /** The answer to Why?: a few sentences from what is so back to what it came from. Each leads to its event, and to the message that brought it. */
 export function WhyPanel() {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const words = useWords();
   const why = usePlayground((state) => state.why);
@@ -33,7 +34,7 @@ export function WhyPanel() {
         <Icon name="search" size={15} />
         <h2 ref={heading} tabIndex={-1}>
           {answer?.subject.type === 'event' ? <small>{words.why.label}</small> : null}
-          {answer === null ? words.why.label : <Told sentence={tellSubject(language, answer.subject)} />}
+          {answer === null ? words.why.label : <Told sentence={tellSubject(servers, language, answer.subject)} />}
         </h2>
         <button type="button" className="btn icon ghost small" aria-label={words.why.close} onClick={close}>
           <Icon name="cross" size={13} />
@@ -93,10 +94,11 @@ function Answer({ answer }: { readonly answer: WhyAnswer }) {
 }
 
 function Step({ step, isLast }: { readonly step: WhyStep; readonly isLast: boolean }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
-  const sentence = tellFact(language, step.fact);
+  const sentence = tellFact(servers, language, step.fact);
   const { event, message } = step;
   return (
     <li className={isLast ? 'now' : undefined}>

@@ -115,6 +115,7 @@ function useLasts(differs: boolean): boolean {
 }
 
 function Facts({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHead }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const words = usePanelWords();
   const { fields } = words.znodes;
   const { stat } = row;
@@ -133,7 +134,7 @@ function Facts({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHea
       : [
           [
             fields.owner,
-            words.znodes.sessionOf(clientName(words, session?.client ?? null), stat.ephemeralOwner),
+            words.znodes.sessionOf(clientName(servers, words, session?.client ?? null), stat.ephemeralOwner),
           ] as const,
         ]),
   ];
@@ -147,6 +148,7 @@ function Facts({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHea
 
 /** How long an ephemeral has still to live if its owner is silent from now on. */
 function SessionEnd({ session }: { readonly session: SessionRow }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const words = usePanelWords();
   const { expiresUs } = session;
   const seconds = usePlayground((state) =>
@@ -156,12 +158,13 @@ function SessionEnd({ session }: { readonly session: SessionRow }) {
     <p className="note">
       {seconds === null
         ? words.znodes.sessionStays
-        : words.znodes.sessionEnds(clientName(words, session.client), seconds)}
+        : words.znodes.sessionEnds(clientName(servers, words, session.client), seconds)}
     </p>
   );
 }
 
 function Watchers({ row }: { readonly row: ZnodeRow | null }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const words = usePanelWords();
   const watchers = row?.watchers ?? [];
   const section = useRef<HTMLElement>(null);
@@ -176,7 +179,7 @@ function Watchers({ row }: { readonly row: ZnodeRow | null }) {
         <ul className="stack plain-list">
           {watchers.map((watcher) => (
             <li key={`${watcher.client} ${watcher.list}`}>
-              <span>{`${clientName(words, watcher.client)}: ${words.znodes.watches[watcher.list]}`}</span>
+              <span>{`${clientName(servers, words, watcher.client)}: ${words.znodes.watches[watcher.list]}`}</span>
               <span className="dim">{words.znodes.through(watcher.server)}</span>
             </li>
           ))}
@@ -193,6 +196,7 @@ function Transaction({
   readonly transaction: TransactionRow;
   readonly onChoose: (path: string) => void;
 }) {
+  const servers = usePlayground((state) => state.view.run.servers);
   const words = usePanelWords();
   // That the controller's epoch is still its own is checked by each of its writes.
   const steps = transaction.steps.filter((step) => step.type !== 'check');
@@ -200,7 +204,7 @@ function Transaction({
     <li title={zxidText(transaction.zxid)}>
       <span className="mono">{clockText(transaction.atUs, 'millis')}</span>
       <span>
-        {clientName(words, transaction.client)}{' '}
+        {clientName(servers, words, transaction.client)}{' '}
         {(steps.length === 0 ? transaction.steps : steps).map((step, i) => (
           <Step key={i} step={step} onChoose={onChoose} />
         ))}

@@ -14,7 +14,7 @@ import { ZnodeTree } from './ZnodeTree.tsx';
 export function ZnodesPanel() {
   const { playground } = usePage();
   const words = usePanelWords();
-  const host = usePlayground((state) => state.look.znodes.host ?? firstToAsk(state.view.ensemble.servers));
+  const host = usePlayground((state) => state.look.znodes.host ?? firstToAsk(state.view.quorum.servers));
   const chosen = usePlayground((state) => state.look.znodes.path);
   const partition = usePlayground(focusPartition);
   const znodes = usePlayground((state) => (state.znodes?.head.host === host ? state.znodes : null));
@@ -54,7 +54,7 @@ function firstToAsk(servers: readonly { readonly host: string; readonly process:
 function ServerPicks({ host }: { readonly host: string | null }) {
   const { playground } = usePage();
   const words = usePanelWords();
-  const servers = usePlayground((state) => state.view.ensemble.servers);
+  const servers = usePlayground((state) => state.view.quorum.servers);
   return (
     <div className="seg znode-servers" role="radiogroup" aria-label={words.znodes.servers}>
       {servers.map((server) => (

@@ -1,12 +1,12 @@
-import { brokerIdOf } from '../../../projection/narration/words.ts';
 import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
+import { brokerIdOf, type Servers } from '../../../engine/metadata/hosts.ts';
 
 /** Epoch and counter, as ZooKeeper prints them: `0x10000004d`. */
 export function zxidText(zxid: number): string {
   return `0x${zxid.toString(16)}`;
 }
 
-export function clientName(words: PanelDictionary, client: string | null): string {
-  const brokerId = client === null ? null : brokerIdOf(client);
+export function clientName(servers: Servers, words: PanelDictionary, client: string | null): string {
+  const brokerId = client === null ? null : brokerIdOf(servers, client);
   return client === null ? words.znodes.unknownClient : brokerId === null ? client : words.stage.broker(brokerId);
 }

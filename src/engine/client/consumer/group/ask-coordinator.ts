@@ -6,7 +6,7 @@ import { errorMessage } from '../../../protocol/error-messages.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
 import { LATEST_VERSIONS, type ApiName, type RequestBodies } from '../../../protocol/generated/apis.ts';
 import type { ClientTrace } from '../../trace.ts';
-import type { Generation, MemberWork } from './group-member.ts';
+import type { Generation, MemberWork } from '../state/group-member.ts';
 
 type GroupApi = Extract<
   ApiName,

@@ -1,6 +1,6 @@
 import { isRetriable, type ErrorName } from '../../../protocol/errors.ts';
 import { memberFacts, retryUs, traceMember } from './ask-coordinator.ts';
-import { changeMember, type Commit, type MemberWork } from './group-member.ts';
+import { changeMember, type Commit, type MemberWork } from '../state/group-member.ts';
 
 /** `thrown`: the exception that the application gets, where it has a name of its own. The positions were not committed. Whoever has the partitions next reads from the last commit that was. */
 export function failCommit(work: MemberWork, commit: Commit, error: ErrorName, thrown: string = error): void {

@@ -9,10 +9,16 @@ import {
 } from '../../../protocol/generated/offset-commit-request.ts';
 import type { OffsetCommitResponse } from '../../../protocol/generated/offset-commit-response.ts';
 import { partitionKey } from '../../assignors/assignor.ts';
-import { copyConsumed } from '../consumer-state.ts';
-import { putPartition } from '../put-partition.ts';
+import { copyConsumed } from '../state/consumer-state.ts';
+import { putPartition } from '../state/put-partition.ts';
 import { askCoordinator, failConsumer, generationTag, memberFacts, traceMember } from './ask-coordinator.ts';
-import { changeMember, isSameGeneration, type Commit, type CommittedOffset, type MemberWork } from './group-member.ts';
+import {
+  changeMember,
+  isSameGeneration,
+  type Commit,
+  type CommittedOffset,
+  type MemberWork,
+} from '../state/group-member.ts';
 import { endCommit, failCommit } from './commit-outcome.ts';
 import { loseCoordinator, onExpelled, requestRejoin } from './membership.ts';
 

@@ -1,11 +1,11 @@
 import type { InstantUs } from '../../../kernel/units.ts';
 import type { ResponseFrame } from '../../../protocol/wire.ts';
 import type { RequestEvent } from '../../shared/client-network.ts';
-import { COORDINATOR_TAG, onCoordinatorFound, onCoordinatorNotFound } from './coordinator-lookup.ts';
-import { onCommittedOffsets } from '../committed-offsets.ts';
+import { COORDINATOR_TAG, onCoordinatorFound, onCoordinatorNotFound } from '../state/coordinator-lookup.ts';
+import { onCommittedOffsets } from './committed-offsets.ts';
 import { memberFacts, traceMember } from './ask-coordinator.ts';
 import { onCommitted } from './commits.ts';
-import { changeMember, type MemberWork } from './group-member.ts';
+import { changeMember, type MemberWork } from '../state/group-member.ts';
 import { nextHeartbeatWorkUs, onHeartbeat, renewSession } from './heartbeats.ts';
 import { onJoined, onSynced } from './join-group.ts';
 import { loseCoordinator } from './membership.ts';

@@ -12,7 +12,7 @@ import { newTestCluster, type TestCluster } from '../../shared/test-cluster.ts';
 import type { ClientTrace } from '../../trace.ts';
 import type { ConsumerCommand } from '../commands.ts';
 import { consumerClient, type ConsumerConfig, type ConsumerState } from '../consumer-client.ts';
-import { decodeAssignment, encodeAssignment, encodeSubscription } from './consumer-protocol.ts';
+import { decodeAssignment, encodeAssignment, encodeSubscription } from '../state/consumer-protocol.ts';
 import { newTestCoordinator, type TestCoordinator } from './test-coordinator.ts';
 
 type Cluster = TestCluster<ConsumerState, ConsumerCommand>;

@@ -10,10 +10,10 @@ import type { SyncGroupResponse } from '../../../protocol/generated/sync-group-r
 import type { Subscription } from '../../assignors/assignor.ts';
 import { ASSIGNORS } from '../../assignors/assignors.ts';
 import { wantTopic } from '../../shared/metadata.ts';
-import { subscribedTopics } from '../subscription.ts';
+import { subscribedTopics } from '../state/subscription.ts';
 import { askCoordinator, failConsumer, generationTag, memberFacts, traceMember } from './ask-coordinator.ts';
-import { decodeSubscription, encodeAssignment, encodeSubscription } from './consumer-protocol.ts';
-import { changeMember, enter, type MemberWork } from './group-member.ts';
+import { decodeSubscription, encodeAssignment, encodeSubscription } from '../state/consumer-protocol.ts';
+import { changeMember, enter, type MemberWork } from '../state/group-member.ts';
 import { beginHeartbeats } from './heartbeats.ts';
 import { loseCoordinator, onExpelled, requestRejoin, retryRebalance } from './membership.ts';
 import { ownedPartitions } from './partitions.ts';

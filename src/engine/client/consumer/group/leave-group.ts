@@ -1,6 +1,6 @@
 import { leaveGroupRequest, leaveGroupRequestMemberIdentity } from '../../../protocol/generated/leave-group-request.ts';
 import { askCoordinator, generationTag, memberFacts, traceMember } from './ask-coordinator.ts';
-import type { MemberWork } from './group-member.ts';
+import type { MemberWork } from '../state/group-member.ts';
 import { resetGeneration } from './membership.ts';
 import { isOfNextGeneration, leaveNextGroup } from './next-generation.ts';
 

@@ -2,12 +2,12 @@ import { changed } from '../../../kernel/mutable.ts';
 import { mapValues } from '../../../kernel/persistent-map.ts';
 import { msToUs } from '../../../kernel/units.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
-import { forgetCoordinator } from './coordinator-lookup.ts';
-import { copyConsumed } from '../consumer-state.ts';
-import { putPartition } from '../put-partition.ts';
+import { forgetCoordinator } from '../state/coordinator-lookup.ts';
+import { copyConsumed } from '../state/consumer-state.ts';
+import { putPartition } from '../state/put-partition.ts';
 import { memberFacts, retryUs, traceMember } from './ask-coordinator.ts';
 import { failCommit } from './commit-outcome.ts';
-import { changeMember, enter, NO_GENERATION, type MemberWork } from './group-member.ts';
+import { changeMember, enter, NO_GENERATION, type MemberWork } from '../state/group-member.ts';
 
 /** Ways to fall out of step with a group, and back to the beginning of a rebalance (AbstractCoordinator). */
 

@@ -4,13 +4,13 @@ import { errorName, isRetriable, type ErrorName } from '../../../protocol/errors
 import { consumerGroupHeartbeatRequest } from '../../../protocol/generated/consumer-group-heartbeat-request.ts';
 import type { ConsumerGroupHeartbeatResponse } from '../../../protocol/generated/consumer-group-heartbeat-response.ts';
 import { partitionKey, type TopicPartition } from '../../assignors/assignor.ts';
-import { lookUpCoordinator, nextLookupUs } from './coordinator-lookup.ts';
+import { lookUpCoordinator, nextLookupUs } from '../state/coordinator-lookup.ts';
 import { requestUpdate } from '../../shared/metadata.ts';
-import { subscribedTopics } from '../subscription.ts';
+import { subscribedTopics } from '../state/subscription.ts';
 import { askCoordinator, failConsumer, generationTag, memberFacts, retryUs, traceMember } from './ask-coordinator.ts';
 import { maybeAutoCommit, sendCommit } from './commits.ts';
-import { changeMember, enter, NO_GENERATION, type GroupMember, type MemberWork } from './group-member.ts';
-import type { NextGeneration } from './next-generation-state.ts';
+import { changeMember, enter, NO_GENERATION, type GroupMember, type MemberWork } from '../state/group-member.ts';
+import type { NextGeneration } from '../state/next-generation-state.ts';
 import { loseCoordinator } from './membership.ts';
 import { giveUpPartitions, ownedPartitions, takePartitions } from './partitions.ts';
 

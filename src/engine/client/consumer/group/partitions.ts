@@ -1,11 +1,11 @@
 import { changed } from '../../../kernel/mutable.ts';
 import { mapDelete, mapGet, mapValues } from '../../../kernel/persistent-map.ts';
 import { partitionKey, type TopicPartition } from '../../assignors/assignor.ts';
-import { worksOnRecords } from '../application-state.ts';
-import { newPartition } from '../consumer-state.ts';
-import { putPartition } from '../put-partition.ts';
+import { worksOnRecords } from '../state/application-state.ts';
+import { newPartition } from '../state/consumer-state.ts';
+import { putPartition } from '../state/put-partition.ts';
 import { memberFacts, traceMember } from './ask-coordinator.ts';
-import type { MemberWork } from './group-member.ts';
+import type { MemberWork } from '../state/group-member.ts';
 
 /** SubscriptionState.assignedPartitions. */
 export function ownedPartitions(work: MemberWork): TopicPartition[] {

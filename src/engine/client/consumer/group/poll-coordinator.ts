@@ -1,11 +1,11 @@
 import { mapGet } from '../../../kernel/persistent-map.ts';
 import { msToUs, type InstantUs } from '../../../kernel/units.ts';
 import { partitionKey } from '../../assignors/assignor.ts';
-import { lookUpCoordinator, nextLookupUs } from './coordinator-lookup.ts';
+import { lookUpCoordinator, nextLookupUs } from '../state/coordinator-lookup.ts';
 import { failConsumer } from './ask-coordinator.ts';
 import { maybeAutoCommit, sendCommit } from './commits.ts';
-import { decodeAssignment } from './consumer-protocol.ts';
-import { changeMember, type GroupMember, type MemberWork } from './group-member.ts';
+import { decodeAssignment } from '../state/consumer-protocol.ts';
+import { changeMember, type GroupMember, type MemberWork } from '../state/group-member.ts';
 import { assignAsLeader, onJoined, sendJoinGroup } from './join-group.ts';
 import { requestRejoin } from './membership.ts';
 import { isOfNextGeneration, pollMembership } from './next-generation.ts';

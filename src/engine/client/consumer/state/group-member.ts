@@ -3,10 +3,10 @@ import { stepChart } from '../../../kernel/chart.ts';
 import type { InstantUs } from '../../../kernel/units.ts';
 import type { JoinGroupResponse } from '../../../protocol/generated/join-group-response.ts';
 import type { TopicPartition } from '../../assignors/assignor.ts';
-import { worksOnRecords } from '../application-state.ts';
+import { worksOnRecords } from './application-state.ts';
 import { newCoordinatorLookup, type CoordinatorLookup } from './coordinator-lookup.ts';
-import type { GroupSettings } from '../consumer-settings.ts';
-import type { ConsumerState, Work } from '../consumer-state.ts';
+import type { GroupSettings } from './consumer-settings.ts';
+import type { ConsumerState, Work } from './consumer-state.ts';
 import { NEXT_GENERATION, type NextGeneration } from './next-generation-state.ts';
 
 /** AbstractCoordinator.MemberState. */

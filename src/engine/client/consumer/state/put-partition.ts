@@ -1,7 +1,7 @@
-import { changed } from '../../kernel/mutable.ts';
-import { mapSet } from '../../kernel/persistent-map.ts';
-import type { Offset } from '../../kernel/units.ts';
-import { partitionOf } from '../shared/metadata.ts';
+import { changed } from '../../../kernel/mutable.ts';
+import { mapSet } from '../../../kernel/persistent-map.ts';
+import type { Offset } from '../../../kernel/units.ts';
+import { partitionOf } from '../../shared/metadata.ts';
 import { copyConsumed, LEADER_ITSELF, type ConsumedPartition, type Work } from './consumer-state.ts';
 
 /** Replaces one assigned partition's state. */

@@ -1,19 +1,19 @@
-import type { Mutable } from '../../kernel/mutable.ts';
-import type { PersistentMap } from '../../kernel/persistent-map.ts';
-import type { Scope } from '../../kernel/scope.ts';
-import type { SystemEffect } from '../../kernel/system.ts';
-import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../kernel/units.ts';
-import type { FetchResponseAbortedTransaction } from '../../protocol/generated/fetch-response.ts';
-import type { FetchSessionHandler } from '../../network-client/fetch-session-handler.ts';
-import type { NetworkClientState } from '../../network-client/network-client.ts';
-import type { WireMessage } from '../../protocol/wire.ts';
-import type { Configs } from '../shared/client-configs.ts';
-import type { ClientMetadata } from '../shared/metadata.ts';
-import type { TopicPartition } from '../assignors/assignor.ts';
-import type { ClientTrace } from '../trace.ts';
+import type { Mutable } from '../../../kernel/mutable.ts';
+import type { PersistentMap } from '../../../kernel/persistent-map.ts';
+import type { Scope } from '../../../kernel/scope.ts';
+import type { SystemEffect } from '../../../kernel/system.ts';
+import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../../kernel/units.ts';
+import type { FetchResponseAbortedTransaction } from '../../../protocol/generated/fetch-response.ts';
+import type { FetchSessionHandler } from '../../../network-client/fetch-session-handler.ts';
+import type { NetworkClientState } from '../../../network-client/network-client.ts';
+import type { WireMessage } from '../../../protocol/wire.ts';
+import type { Configs } from '../../shared/client-configs.ts';
+import type { ClientMetadata } from '../../shared/metadata.ts';
+import type { TopicPartition } from '../../assignors/assignor.ts';
+import type { ClientTrace } from '../../trace.ts';
 import type { Application } from './application-state.ts';
 import type { ConsumerSettings } from './consumer-settings.ts';
-import type { GroupMember } from './group/group-member.ts';
+import type { GroupMember } from './group-member.ts';
 
 export interface ConsumerConfig {
   readonly clientId: string;

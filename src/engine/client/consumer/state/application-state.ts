@@ -1,4 +1,4 @@
-import type { InstantUs, LeaderEpoch, Offset, PartitionId } from '../../kernel/units.ts';
+import type { InstantUs, LeaderEpoch, Offset, PartitionId } from '../../../kernel/units.ts';
 
 /** Where a partition is read next. */
 export interface ReadPlace {

@@ -1,22 +1,22 @@
-import { changed } from '../../kernel/mutable.ts';
-import { mapGet, mapLeast, mapValues } from '../../kernel/persistent-map.ts';
-import { errorName, isRetriable, type ErrorName } from '../../protocol/errors.ts';
+import { changed } from '../../../kernel/mutable.ts';
+import { mapGet, mapLeast, mapValues } from '../../../kernel/persistent-map.ts';
+import { errorName, isRetriable, type ErrorName } from '../../../protocol/errors.ts';
 import {
   offsetFetchRequest,
   offsetFetchRequestOffsetFetchRequestGroup,
   type OffsetFetchRequestOffsetFetchRequestTopics,
-} from '../../protocol/generated/offset-fetch-request.ts';
+} from '../../../protocol/generated/offset-fetch-request.ts';
 import type {
   OffsetFetchResponse,
   OffsetFetchResponseOffsetFetchResponsePartitions,
-} from '../../protocol/generated/offset-fetch-response.ts';
-import { copyConsumed, type ConsumedPartition } from './consumer-state.ts';
-import { askCoordinator, failConsumer, retryUs } from './group/ask-coordinator.ts';
-import type { MemberWork } from './group/group-member.ts';
-import { loseCoordinator } from './group/membership.ts';
-import { takeEpoch } from '../shared/client-network.ts';
-import { partitionOf } from '../shared/metadata.ts';
-import { putPartition } from './put-partition.ts';
+} from '../../../protocol/generated/offset-fetch-response.ts';
+import { copyConsumed, type ConsumedPartition } from '../state/consumer-state.ts';
+import { askCoordinator, failConsumer, retryUs } from './ask-coordinator.ts';
+import type { MemberWork } from '../state/group-member.ts';
+import { loseCoordinator } from './membership.ts';
+import { takeEpoch } from '../../shared/client-network.ts';
+import { partitionOf } from '../../shared/metadata.ts';
+import { putPartition } from '../state/put-partition.ts';
 
 /** ConsumerCoordinator.initWithCommittedOffsetsIfNeeded: partitions that are new to this member begin where its group has committed. */
 export function askCommittedOffsets(work: MemberWork): void {

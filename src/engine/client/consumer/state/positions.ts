@@ -1,24 +1,24 @@
 import { copyConsumed } from './consumer-state.ts';
-import { changed } from '../../kernel/mutable.ts';
-import { mapGet, mapLeast, mapSet, mapValues } from '../../kernel/persistent-map.ts';
-import { msToUs } from '../../kernel/units.ts';
-import type { NodeAddress, QueuedRequest } from '../../network-client/contract.ts';
-import { queueRequest, type NetworkResult } from '../../network-client/network-client.ts';
-import { errorName } from '../../protocol/errors.ts';
-import { LATEST_VERSIONS } from '../../protocol/frames.ts';
+import { changed } from '../../../kernel/mutable.ts';
+import { mapGet, mapLeast, mapSet, mapValues } from '../../../kernel/persistent-map.ts';
+import { msToUs } from '../../../kernel/units.ts';
+import type { NodeAddress, QueuedRequest } from '../../../network-client/contract.ts';
+import { queueRequest, type NetworkResult } from '../../../network-client/network-client.ts';
+import { errorName } from '../../../protocol/errors.ts';
+import { LATEST_VERSIONS } from '../../../protocol/frames.ts';
 import {
   listOffsetsRequest,
   listOffsetsRequestListOffsetsPartition,
   listOffsetsRequestListOffsetsTopic,
-} from '../../protocol/generated/list-offsets-request.ts';
-import type { ListOffsetsResponse } from '../../protocol/generated/list-offsets-response.ts';
+} from '../../../protocol/generated/list-offsets-request.ts';
+import type { ListOffsetsResponse } from '../../../protocol/generated/list-offsets-response.ts';
 import {
   offsetForLeaderEpochRequest,
   offsetForLeaderEpochRequestOffsetForLeaderPartition,
   offsetForLeaderEpochRequestOffsetForLeaderTopic,
-} from '../../protocol/generated/offset-for-leader-epoch-request.ts';
-import type { OffsetForLeaderEpochResponse } from '../../protocol/generated/offset-for-leader-epoch-response.ts';
-import { leaderOf, partitionOf, requestUpdate } from '../shared/metadata.ts';
+} from '../../../protocol/generated/offset-for-leader-epoch-request.ts';
+import type { OffsetForLeaderEpochResponse } from '../../../protocol/generated/offset-for-leader-epoch-response.ts';
+import { leaderOf, partitionOf, requestUpdate } from '../../shared/metadata.ts';
 import { putPartition, stop } from './put-partition.ts';
 import type { ConsumerSettings } from './consumer-settings.ts';
 import type { AskedPartition, ConsumedPartition, Work } from './consumer-state.ts';

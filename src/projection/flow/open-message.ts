@@ -1,16 +1,16 @@
-import type { Codecs } from '../../../engine/kernel/codecs.ts';
-import type { InstantUs } from '../../../engine/kernel/units.ts';
-import { encodeFrame } from '../../../engine/protocol/frames.ts';
-import type { WireMessage } from '../../../engine/protocol/wire.ts';
-import type { World } from '../../../engine/world/world-state.ts';
-import { messageOf } from '../../messages.ts';
-import type { MessageView } from '../../view.ts';
-import type { WhyStep } from '../../why/why-view.ts';
-import type { Fate } from '../flow-view.ts';
-import { fateOf } from '../project-flow.ts';
-import type { SentMessage } from '../recording.ts';
-import { kafkaSpans } from './kafka-spans.ts';
-import { zooKeeperBytes, type SpelledMessage } from './zookeeper-bytes.ts';
+import type { Codecs } from '../../engine/kernel/codecs.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import { encodeFrame } from '../../engine/protocol/frames.ts';
+import type { WireMessage } from '../../engine/protocol/wire.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { messageOf } from '../messages.ts';
+import type { MessageView } from '../view.ts';
+import type { WhyStep } from '../why/why-view.ts';
+import type { Fate } from './flow-view.ts';
+import { fateOf } from './project-flow.ts';
+import type { SentMessage } from './recording.ts';
+import { kafkaSpans } from './bytes/kafka-spans.ts';
+import { zooKeeperBytes, type SpelledMessage } from './bytes/zookeeper-bytes.ts';
 
 /** The details shown in the message inspector. */
 export interface OpenedMessage extends SpelledMessage {

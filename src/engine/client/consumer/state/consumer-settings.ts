@@ -1,6 +1,6 @@
-import type { RebalanceProtocol } from '../assignors/assignor.ts';
-import { assignorsOf } from '../assignors/assignors.ts';
-import { configNumber, configText, CONSUMER_DEFAULTS } from '../shared/client-configs.ts';
+import type { RebalanceProtocol } from '../../assignors/assignor.ts';
+import { assignorsOf } from '../../assignors/assignors.ts';
+import { configNumber, configText, CONSUMER_DEFAULTS } from '../../shared/client-configs.ts';
 import type { ConsumerConfig } from './consumer-state.ts';
 
 /** The configs of a consumer as numbers and choices. */
