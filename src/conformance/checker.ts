@@ -1,30 +1,30 @@
-/** One file of the folder that is checked. */
+/** A file in the directory being checked. */
 export interface GoldenFile {
-  /** Below the folder, with `/` between names. */
+  /** The path relative to that directory, separated by `/`. */
   readonly path: string;
   readonly bytes: Uint8Array;
-  /** Another file of the folder; null when there is none or it cannot be read. */
+  /** Reads another file of the directory. Returns null if it is missing or unreadable. */
   readonly other: (path: string) => Uint8Array | null;
-  /** Paths of the files in the same part of the folder, this one included, sorted. */
+  /** Returns the sorted paths of this file and its siblings. */
   readonly beside: () => readonly string[];
 }
 
-/** Where a checker says what it found. */
+/** Collects a checker's results. */
 export interface Report {
   readonly pass: () => void;
-  /** `place` tells where in the file: `[3].crc`. */
+  /** Reports a failure. `place` is its location in the file, such as `[3].crc`. */
   readonly fail: (place: string, problem: string) => void;
-  /** What was left out, and why; counts neither way. */
+  /** Reports a skipped check, which counts as neither a pass nor a failure. */
   readonly note: (text: string) => void;
 }
 
-/** Checks the files that it knows by their path. */
+/** Checks the files whose path it recognizes. */
 export interface Checker {
   readonly knows: (path: string) => boolean;
   readonly check: (file: GoldenFile, report: Report) => void;
 }
 
-/** A file or a part of it that is not what its name promises. Caught for each place, so that one damaged row stands alone. */
+/** A malformed file or entry. It is caught per check, so that one bad row does not affect the others. */
 export class BadInput extends Error {
   constructor(message: string) {
     super(message);
@@ -32,7 +32,7 @@ export class BadInput extends Error {
   }
 }
 
-/** Runs one check: passes when nothing was found, fails with the first problem or with whatever was thrown. */
+/** Runs one check, which fails if it returns a message or throws. */
 export function checkPlace(report: Report, place: string, check: () => string | null): void {
   let problem: string | null;
   try {
@@ -44,7 +44,7 @@ export function checkPlace(report: Report, place: string, check: () => string | 
   else report.fail(place, problem);
 }
 
-/** The first difference of a list of `[what, expected, actual]`, in words; null when all agree. */
+/** Describes the first mismatch in a list of `[what, expected, actual]`, or returns null. */
 export function firstDifference(pairs: readonly (readonly [string, unknown, unknown])[]): string | null {
   for (const [what, expected, actual] of pairs) {
     const [wanted, found] = [show(expected), show(actual)];

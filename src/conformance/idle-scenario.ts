@@ -1,6 +1,6 @@
 import type { ClusterSpec, Scenario } from '../engine/world/scenario.ts';
 
-/** A cluster in Kafka's own timing that nobody uses: no topics, no clients, nothing to come. What `cluster` says is otherwise. */
+/** Returns a scenario with Kafka's timing and no topics, clients or commands. `cluster` overrides its fields. */
 export function idleScenario(name: string, cluster: Partial<ClusterSpec>): Scenario {
   return {
     format: 1,

@@ -4,7 +4,10 @@ import { isTransactional } from './fault-generator.ts';
 import { LASTING } from './operator.ts';
 import { PAYER, transactionStateOf } from './producers.ts';
 
-/** Exactly once: offsets that go with a transaction count with it or not at all. Each one of a seed is another number, so each can be followed. */
+/**
+ * The group whose offsets are committed in transactions to check exactly-once delivery. Each offset in a run is unique,
+ * so that it can be tracked.
+ */
 const GROUP = 'copiers';
 const EVERY_MS = 250;
 
@@ -12,7 +15,10 @@ function copiesOffsets(seed: number): boolean {
   return isTransactional(seed) && (seed % 5 === 2 || seed % 5 === 3);
 }
 
-/** How a seed is played on. In some, the transactional producer adds one offset to each transaction, and is started anew when it has been fenced, as applications are. */
+/**
+ * Returns the function that advances a seed's run. For some seeds it adds an offset to each transaction and restarts
+ * the producer after fencing, as an application would.
+ */
 export function copyingPlay(player: Player, seed: number): (untilMs: number) => void {
   let stateBefore: string | undefined;
   return (untilMs) => {
@@ -35,7 +41,7 @@ export function copyingPlay(player: Player, seed: number): (untilMs: number) => 
   };
 }
 
-/** Offsets by what became of their transaction, and those that the group's coordinator made count. */
+/** The offsets of open and aborted transactions, and those that the group coordinator applied. */
 export interface CopiedOffsets {
   readonly open: number[];
   readonly aborted: number[];

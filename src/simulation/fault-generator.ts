@@ -9,11 +9,11 @@ import { PAYER } from './producers.ts';
 import { rolesOf } from '../engine/machine/runner.ts';
 import type { ConsumerSpec, ProducerSpec } from '../engine/world/command-fields.ts';
 
-/** Trouble by chance: a small cluster, and what happens to it, both functions of the seed. */
+/** The time at which fault injection starts. The seed determines both the cluster and its faults. */
 export const TROUBLE_STARTS_MS = 22_000;
 const BROKERS = ['b1', 'b2', 'b3'];
 
-/** Servers, those that were added too; what happens to clients is in `members.ts` and `producers.ts`. */
+/** Returns all servers, including added ones. Client faults are in `members.ts` and `producers.ts`. */
 function machinesOf(world: World): readonly string[] {
   return world.runners
     .filter((_, rank) => !rolesOf(world.surroundings, rank).includes('client'))
@@ -59,7 +59,7 @@ export function troubledScenario(seed: number, features: FeatureSwitches = {}): 
       ],
       producers: [
         { name: 'all', config: producer('all', LASTING) },
-        // In every other seed it writes to the topic that comes and goes.
+        // For odd seeds, this producer writes to the topic that is repeatedly deleted and recreated.
         {
           name: 'other',
           config: seed % 2 === 0 ? producer('1', LASTING) : producer(seed % 4 === 1 ? 'all' : '1', FLEETING),
@@ -78,7 +78,7 @@ export function troubledScenario(seed: number, features: FeatureSwitches = {}): 
   };
 }
 
-/** In every third seed transactions come and go, some of them aborted, and the reader waits for their ends. */
+/** Returns true for every third seed, which runs committed and aborted transactions with a read_committed consumer. */
 export function isTransactional(seed: number): boolean {
   return seed % 3 === 1;
 }
@@ -92,20 +92,26 @@ function committedOnly(config: ConsumerSpec): ConsumerSpec {
   return { ...config, configs: { ...config.configs, 'isolation.level': 'read_committed' } };
 }
 
-/** By Kafka's default a client that meets no error looks for new partitions every five minutes. */
+/** By default, a client without errors discovers new partitions only every five minutes. */
 const SOON_HEARS_OF_PARTITIONS = { 'metadata.max.age.ms': '15000' };
 
-/** A follower that is sent more at once than `segment.bytes` fails for good (RecordBatchTooLargeException in UnifiedLog.append). */
+/**
+ * A follower that receives more than `segment.bytes` at once fails permanently (RecordBatchTooLargeException in
+ * UnifiedLog.append).
+ */
 const FETCHES_LESS_THAN_A_SEGMENT = { 'replica.fetch.max.bytes': '1000' };
 
-/** Whoever deletes a topic that is still written finds it again, made anew by its producer; the counts let also the lasting one come to be that way. */
+/**
+ * A producer recreates a topic that is deleted while in use. These defaults also suit the stable topic if it is
+ * auto-created.
+ */
 const CLIENTS_CREATE_TOPICS = {
   'auto.create.topics.enable': 'true',
   'num.partitions': '3',
   'default.replication.factor': '3',
 };
 
-/** Most seeds as production is set up; some with what makes losses possible, which the checker must then name. */
+/** Most seeds use production settings. Some allow data loss, which the checker must then explain. */
 function topicConfigs(seed: number): Record<string, string> {
   const safety = {
     'min.insync.replicas': seed % 3 === 0 ? '1' : '2',
@@ -114,7 +120,7 @@ function topicConfigs(seed: number): Record<string, string> {
   return seed % 6 === 1 ? { ...safety, ...COMPACTED } : safety;
 }
 
-/** Segments roll and are cleaned within a run. */
+/** These settings make segments roll and get compacted within a run. */
 const COMPACTED = {
   'cleanup.policy': 'compact',
   'segment.bytes': '1500',
@@ -122,19 +128,22 @@ const COMPACTED = {
   'delete.retention.ms': '5000',
 };
 
-/** Batches are opened, kept and recoded in the midst of trouble; replicas must agree on them byte for byte. */
+/**
+ * Varies the codec, so that batches are decompressed and recompressed under faults while replicas must stay
+ * byte-identical.
+ */
 function codecOf(seed: number): string {
   return ['none', 'gzip', 'snappy', 'lz4', 'zstd'][(seed >> 1) % 5] ?? 'none';
 }
 
-/** Brokers of every fourth seed have two disks, which fail one by one. */
+/** For every fourth seed, brokers have two disks that fail independently. */
 const LOG_DIRS = ['/data-1', '/data-2'];
 
 function hasTwoDisks(seed: number): boolean {
   return seed % 4 === 2;
 }
 
-/** The next piece of trouble; null when chance chose something that makes no sense now. */
+/** Returns the next random fault, or null if the chosen one does not apply now. */
 export function nextTrouble(world: World, dice: Dice): Command | null {
   const machines = machinesOf(world);
   const machine = machines[dice.below(machines.length)] as string;
@@ -171,7 +180,7 @@ export function nextTrouble(world: World, dice: Dice): Command | null {
   }
 }
 
-/** One of a broker's disks fails, or works again; the broker looks at it again only after a restart. */
+/** Fails or heals one of a broker's disks. The broker uses a healed disk only after a restart. */
 function breakOrHeal(world: World, machine: string, dice: Dice): Command {
   const dir = LOG_DIRS[dice.below(LOG_DIRS.length)] as string;
   return { type: failedDirs(world, machine).includes(dir) ? 'healDisk' : 'failDisk', machine, dir };
@@ -181,7 +190,7 @@ function failedDirs(world: World, machine: string): readonly string[] {
   return (runnerOf(world, machine)?.state.disk.faults?.failedDirs ?? []).map((folder) => `/${folder}`);
 }
 
-/** A broker that runs without one of its log dirs. */
+/** Returns whether a broker is running with an offline log dir. */
 function lacksDir(world: World, machine: string): boolean {
   const process = runnerOf(world, machine)?.state.process.state;
   return process?.kind === 'kafka' && (process.state.broker?.logDirs.offline.length ?? 0) > 0;
@@ -201,7 +210,7 @@ function isLinkCut(world: World, from: string, to: string): boolean {
   return a !== undefined && b !== undefined && from !== to && isCut(a, b);
 }
 
-/** Everything whole and started again. */
+/** Returns the commands that heal all faults and restart all servers. */
 export function healing(world: World): Command[] {
   const commands: Command[] = [];
   const machines = machinesOf(world);

@@ -7,7 +7,7 @@ import { brokerHost } from '../engine/metadata/hosts.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import type { ConsumerSpec } from '../engine/world/command-fields.ts';
 
-/** A consumer group in the midst of trouble: who is in it, and what happens to its members. All functions of the seed. */
+/** The consumer group whose members and faults are derived from the seed. */
 export const GROUP = 'billing';
 
 const ASSIGNORS = ['RangeAssignor', 'RoundRobinAssignor', 'StickyAssignor', 'CooperativeStickyAssignor'];
@@ -18,8 +18,8 @@ export interface NamedConsumer {
 }
 
 /**
- * Two or three members that all read the topic that lasts; each fourth group commits before it processes. Where the coordinator assigns (KIP-848) none is static: one that
- * was killed could not come back before its session is over (UNRELEASED_INSTANCE_ID), and its program would end.
+ * Returns two or three members that read the stable topic. Every fourth group commits before processing. KIP-848
+ * members are never static, because a killed one would exit with UNRELEASED_INSTANCE_ID until its old session expired.
  */
 export function groupOf(
   seed: number,
@@ -40,7 +40,7 @@ export function groupOf(
       group: GROUP,
       configs: {
         'auto.offset.reset': 'earliest',
-        // More would take them longer than max.poll.interval.ms after a long pause.
+        // A larger backlog after a long pause would exceed max.poll.interval.ms.
         'max.poll.records': '20',
         'partition.assignment.strategy': strategy,
         'group.protocol': groupProtocol,
@@ -56,7 +56,7 @@ export function membersOf(world: World): readonly string[] {
   return world.runners.map((runner) => runner.environment.spec.host).filter((host) => host.startsWith('member-'));
 }
 
-/** The next thing that happens to a member; null when it makes no sense now. */
+/** Returns the next random fault for a member, or null if it does not apply now. */
 export function nextMemberTrouble(world: World, dice: Dice): Command | null {
   const members = membersOf(world);
   const machine = members[dice.below(members.length)] as string;
@@ -85,13 +85,13 @@ export function nextMemberTrouble(world: World, dice: Dice): Command | null {
   }
 }
 
-/** In either direction. */
+/** Returns whether the link is cut in either direction. */
 export function isLinkCut(world: World, from: string, to: string): boolean {
   const [a, b] = [runnerOf(world, from), runnerOf(world, to)];
   return a !== undefined && b !== undefined && (isCut(a, b) || isCut(b, a));
 }
 
-/** Everybody is back, reads, and reaches every broker. */
+/** Returns the commands that restart, resume and reconnect all members. */
 export function healMembers(world: World): Command[] {
   const commands: Command[] = [];
   for (const machine of membersOf(world)) {
@@ -108,8 +108,9 @@ export function healMembers(world: World): Command[] {
 }
 
 /**
- * The machine of a static member that leads the group and was away when the topic grew: it comes back to the assignment there is and takes the partitions there are now for those that
- * were assigned (ConsumerCoordinator.onLeaderElected with skipAssignment), so nobody has the new ones (see the README).
+ * Returns the host of a static group leader that was down when the topic gained partitions. On its return it assumes
+ * that the existing assignment covers them (ConsumerCoordinator.onLeaderElected with skipAssignment), so they stay
+ * unassigned.
  */
 export function forgetfulLeader(world: World): string | null {
   const members = membersOf(world).flatMap((host) => {
@@ -123,7 +124,10 @@ export function forgetfulLeader(world: World): string | null {
   return leader?.group.assignedCounts?.some(lacks) === true ? leader.host : null;
 }
 
-/** The machine of a broker that still leads a partition of `__consumer_offsets` which was moved away from it: nobody tells it (see the README). */
+/**
+ * Returns the host of a broker that still leads a `__consumer_offsets` partition because it was never notified of its
+ * reassignment.
+ */
 export function formerCoordinator(world: World): string | null {
   const { partitions } = clusterImage(world);
   for (const { environment, state } of world.runners) {

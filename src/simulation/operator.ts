@@ -5,7 +5,7 @@ import type { PartitionView } from '../projection/view.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 
-/** Numbers by chance for one seed. */
+/** A pseudo-random number generator for one seed. */
 export interface Dice {
   below(bound: number): number;
 }
@@ -16,15 +16,15 @@ export function diceOf(seed: number, purpose: 'trouble' | 'operator' | 'members'
   return { below: (bound) => drawAt(key, n++) % bound };
 }
 
-/** This topic is always there, with three replicas, and is written and read all the time. */
+/** The stable topic, which always exists with three replicas and is continuously written and read. */
 export const LASTING = 'orders';
-/** This one comes and goes, and comes again under the same name. */
+/** The churned topic, which is repeatedly deleted and recreated. */
 export const FLEETING = 'carts';
-/** With six keys each of four partitions has one at least. */
+/** With six keys, each of four partitions gets at least one. */
 const MOST_PARTITIONS = 4;
 const ADDED_BROKER = 4;
 
-/** What an operator does to topics in the midst of trouble; null when chance chose something that makes no sense now. */
+/** Returns the next random admin operation, or null if the chosen one does not apply now. */
 export function nextOperation(world: World, dice: Dice): Command | null {
   const { topics, partitions } = clusterImage(world);
   const fleeting = topics.find((one) => one.topic === FLEETING);
@@ -52,7 +52,7 @@ export function nextOperation(world: World, dice: Dice): Command | null {
         ? null
         : { type: 'electLeaders', electionType: 'PREFERRED', topic: chosen.topic, partition: chosen.partition };
     case 10:
-      // Nobody would ask this of a topic whose records count.
+      // Unclean elections are only requested for the topic whose records are expendable.
       return chosen?.topic === FLEETING
         ? { type: 'electLeaders', electionType: 'UNCLEAN', topic: FLEETING, partition: chosen.partition }
         : null;
@@ -65,14 +65,15 @@ export function nextOperation(world: World, dice: Dice): Command | null {
   }
 }
 
-/** Once all is well: the topic that was deleted, under its old name; null while it is there. */
+/** Returns the command that recreates the churned topic after healing, or null if it exists. */
 export function revival(world: World, dice: Dice): Command | null {
   return clusterImage(world).topics.some((one) => one.topic === FLEETING) ? null : creation(dice);
 }
 
 /**
- * A deletion that began while a partition was being moved waits for the move, and the move for a leader, whom nobody elects for a topic that goes: so it stands when
- * the controller has changed since (KafkaController.fetchTopicDeletionsInProgress). It goes on when a broker with one of the replicas starts: this one's machine.
+ * Returns the host to restart to unblock a stuck topic deletion, or null. After a controller failover, a deletion can
+ * wait for a reassignment that needs a leader, which is never elected for a topic being deleted
+ * (KafkaController.fetchTopicDeletionsInProgress). It resumes when a broker with one of the replicas starts.
  */
 export function stuckDeletion(world: World): string | null {
   const { partitions, pendingDeletions: deletions } = clusterImage(world);
@@ -91,7 +92,7 @@ function creation(dice: Dice): Command {
   };
 }
 
-/** To other brokers, or the same ones in another order; a topic that lasts keeps its three replicas. */
+/** Returns a reassignment to random brokers. The stable topic keeps three replicas. */
 function reassignment(world: World, { topic, partition }: PartitionView, dice: Dice): Command {
   const brokers = [1, 2, 3, ADDED_BROKER].filter((id) => runnerOf(world, brokerHost(id)) !== undefined);
   const replicas: number[] = [];

@@ -26,13 +26,13 @@ import { brokerHost } from '../engine/metadata/hosts.ts';
 
 const ROUNDS = 14;
 const SHUTDOWN_MS = 40_000;
-/** Enough for a producer that closes until `delivery.timeout.ms` is over. */
+/** This is enough for a producer that takes `delivery.timeout.ms` to close. */
 const MOST_PASSES = 8;
 const RESTART_MS = 1000;
 const HEAL_MS = 75_000;
-/** Longer than any member's session. */
+/** This is longer than any member's session timeout. */
 const SESSION_MS = 60_000;
-/** At the end every partition must have been written and read this lately. */
+/** Every partition must have been written and read within this time before the end. */
 const LATELY_US = 20_000_000;
 const LAST_LINES = 25;
 
@@ -40,13 +40,13 @@ export interface SeedReport {
   readonly seed: number;
   readonly hash: string;
   readonly commands: readonly Command[];
-  /** What is not as it must be: broken invariants, then what healing did not bring back. */
+  /** The invariant violations, followed by the liveness failures after healing. */
   readonly problems: readonly string[];
   /** Losses that faults explain, by kind. */
   readonly losses: readonly string[];
   /** Partitions whose replicas may differ, because a leader wrote one epoch twice. */
   readonly rewritten: readonly string[];
-  /** A topic came again under its old name. */
+  /** Whether a topic was recreated under the same name. */
   readonly remade: boolean;
   readonly copied: CopiedOffsets;
   readonly lastLines: readonly string[];
@@ -57,7 +57,7 @@ export interface SeedOptions extends Pick<PlayerOptions, 'cut' | 'sink' | 'onTra
   readonly features?: FeatureSwitches;
 }
 
-/** Plays one seed: set-up, trouble, healing; then says everything that is not as it must be. */
+/** Runs one seed through setup, fault injection and healing, and reports all failures. */
 export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
   const { lineCount = LAST_LINES, features = {}, ...playing } = options;
   const lines: TraceRecord[] = [];
@@ -92,7 +92,7 @@ export function playSeed(seed: number, options: SeedOptions = {}): SeedReport {
   };
 }
 
-/** The whole run of a seed on a new player; gives the commands that it took. */
+/** Runs a seed's faults and healing on a new player and returns the accepted commands. */
 function trouble(player: Player, seed: number): Command[] {
   const dice = diceOf(seed);
   const operator = diceOf(seed, 'operator');
@@ -116,7 +116,8 @@ function trouble(player: Player, seed: number): Command[] {
     }
     playOn((atMs += pauseMs));
   }
-  // Who was on the way down when everything healed is started once it is down; who has to stop for its disk's sake is on the way down.
+  // Repeat the healing, because a process that is still shutting down, or must restart to regain a disk, can only be
+  // started later.
   for (let pass = 0, stops = true; pass < 2 || (stops && pass < MOST_PASSES); pass++) {
     if (pass > 0) playUntil(player, (atMs += SHUTDOWN_MS));
     const cures = [...healing(player.world), ...healMembers(player.world), ...healProducers(player.world)];
@@ -126,11 +127,11 @@ function trouble(player: Player, seed: number): Command[] {
       isProducerClosing(player.world);
   }
   take(revival(player.world, operator));
-  // Where the coordinator assigns, a member whose first answer got lost joins again as another one, and the partitions of the first are nobody's until its session is over
-  // (KIP-1082 mends that in 4.0).
+  // Under KIP-848, a member whose first response is lost rejoins with a new id, and the old id's partitions are unread
+  // until its session expires. KIP-1082 fixes this in 4.0.
   const hasLostMembers = player.world.scenario.cluster.features?.consumerGroupProtocol === true;
   playOn((atMs += HEAL_MS + (hasLostMembers ? SESSION_MS : 0)));
-  // A transaction that ran out of time in the trouble may be found out only now.
+  // The producer may only now discover that its transaction timed out during the faults.
   if (transactionStateOf(player.world, PAYER) === 'FATAL_ERROR') {
     give(player, { type: 'killProcess', machine: PAYER });
     playUntil(player, (atMs += RESTART_MS));
@@ -150,7 +151,7 @@ function trouble(player: Player, seed: number): Command[] {
 interface Progress {
   readonly written: Map<string, number>;
   readonly read: Map<string, number>;
-  /** By members of the group. */
+  /** The time of the last read by a group member, per partition. */
   readonly readInGroup: Map<string, number>;
   /** When a transaction was last committed. */
   committedUs: number;
@@ -167,7 +168,10 @@ function noteProgress(last: Progress, { event, id }: TraceRecord): void {
     );
 }
 
-/** After healing everybody leads, is in sync, holds the same records and every promised one; writing, reading and transactions go on. */
+/**
+ * Checks that after healing all partitions have leaders, replicas are in sync with the same acknowledged records, and
+ * writes, reads and transactions make progress.
+ */
 function unhealed(player: Player, last: Progress): string[] {
   const { partitions, pendingDeletions: deletions } = clusterImage(player.world);
   const lasting = partitions.filter((part) => part.topic === LASTING);
@@ -184,7 +188,7 @@ function unhealedPayer(
   last: Progress,
   lasting: readonly PartitionView[],
 ): string[] {
-  // A partition whose followers have failed for good takes no marker, and the next transaction waits for that.
+  // A partition whose followers failed permanently cannot commit a marker, which blocks the next transaction.
   if (lasting.some((part) => part.isr.length === 1 && ghosts.lostTails.rewritten.has(presentKey(ghosts, part))))
     return [];
   return isTransactional(world.scenario.seed) && last.committedUs < world.nowUs - LATELY_US
@@ -198,7 +202,8 @@ function unhealedPartition(player: Player, last: Progress, part: PartitionView):
   if (leader === null || leader < 0) return [`${key} has no leader after healing`];
   const since = player.world.nowUs - LATELY_US;
   const problems: string[] = [];
-  // A follower whose log is longer than what its leader wrote anew in the same epoch fails for good: Kafka needs an operator there.
+  // A follower fails permanently if its log is longer than the leader's rewritten epoch. Kafka needs an operator in
+  // that case.
   if (!ghosts.lostTails.rewritten.has(presentKey(ghosts, part))) {
     const able = replicas.filter((id) => !hasLogOfDeletedTopic(player, id, part));
     if (able.length === replicas.length && part.adding.length + part.removing.length > 0)
@@ -221,8 +226,8 @@ function unhealedPartition(player: Player, last: Progress, part: PartitionView):
 }
 
 /**
- * The topic was deleted and made anew, and this broker has a log of the one before: it answers INCONSISTENT_TOPIC_ID for good, and an operator has to remove
- * the folder (KIP-516). The README says how such a log comes to be left behind.
+ * Returns whether a broker still has the log of a deleted topic that was recreated. It returns INCONSISTENT_TOPIC_ID
+ * until an operator removes the directory (KIP-516).
  */
 function hasLogOfDeletedTopic(player: Player, brokerId: number, { key, topic }: PartitionView): boolean {
   const process = runnerOf(player.world, brokerHost(brokerId))?.state.process.state;
@@ -232,7 +237,7 @@ function hasLogOfDeletedTopic(player: Player, brokerId: number, { key, topic }: 
   return topicId !== null && uuidToBase64(topicId) !== player.checker.ghosts.topics.ids.get(topic)?.at(-1);
 }
 
-/** Replicas in sync must agree as far as all of them have it committed, but for what was written twice in one epoch. */
+/** Checks that in-sync replicas agree on their common committed range, except in a rewritten epoch. */
 function differing(player: Player, part: PartitionView): string[] {
   const { ghosts } = player.checker;
   const logs = part.isr.map((id) => batchesOf(player, id, part.key));
@@ -250,7 +255,7 @@ function differing(player: Player, part: PartitionView): string[] {
   return differs ? [`the replicas of ${part.key} differ after healing`] : [];
 }
 
-/** By the bytes in the leader's log, not by what the trace told. */
+/** Checks the leader's actual log, rather than the trace, for missing acknowledged records. */
 function lackingPromised(checker: Checker, part: PartitionView, leader: readonly ShadowBatch[]): string[] {
   const key = presentKey(checker.ghosts, part);
   const held = new Map(leader.map((batch) => [batch.baseOffset, batch.crc]));
@@ -266,7 +271,10 @@ function lackingPromised(checker: Checker, part: PartitionView, leader: readonly
     : [`the leader of ${part.key} lacks the acknowledged record at offset ${missing.baseOffset} after healing`];
 }
 
-/** However far each replica's cleaner has come: of every key they must hold the same newest record that is committed. Those of aborted transactions one may have removed already. */
+/**
+ * Checks that replicas have the same latest committed record for each key, regardless of cleaner progress. Aborted
+ * records may already have been removed.
+ */
 function differentlyCleaned(player: Player, part: PartitionView): string[] {
   const { key, isr } = part;
   const { ghosts } = player.checker;
@@ -291,7 +299,7 @@ function differentlyCleaned(player: Player, part: PartitionView): string[] {
     : [`the replicas of ${key} hold other newest records after healing: ${newest.join(' | ')}`];
 }
 
-/** The committed batches in a broker's own log. */
+/** Returns the committed batches in a broker's log. */
 function batchesOf(player: Player, brokerId: number, key: string): ShadowBatch[] {
   const process = runnerOf(player.world, brokerHost(brokerId))?.state.process.state;
   const partition =

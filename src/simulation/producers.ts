@@ -4,14 +4,17 @@ import { isLinkCut } from './members.ts';
 import type { Dice } from './operator.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 
-/** Producers in the midst of trouble: killed, stopped and paused with records under way, and cut off from brokers, also so that only the answers get lost. */
+/** The name of the transactional producer. */
 export const PAYER = 'payer';
 
 function producersOf(world: World): readonly string[] {
   return (world.scenario.cluster.producers ?? []).map(({ name }) => name);
 }
 
-/** The next thing that happens to a producer, to the transactional one as often as to the others together; null when it makes no sense now. */
+/**
+ * Returns the next random producer fault, or null if it does not apply now. The transactional producer is chosen as
+ * often as the others together.
+ */
 export function nextProducerTrouble(world: World, dice: Dice): Command | null {
   const producers = producersOf(world);
   const chosen = producers.includes(PAYER) ? [...producers, PAYER] : producers;
@@ -35,7 +38,10 @@ export function nextProducerTrouble(world: World, dice: Dice): Command | null {
   }
 }
 
-/** Every producer runs and reaches every broker. One that was fenced is killed, to be started anew the next time, as applications are. */
+/**
+ * Returns the commands that restart and reconnect all producers. A fenced one is killed so that the next pass restarts
+ * it, as an application would.
+ */
 export function healProducers(world: World): Command[] {
   const commands: Command[] = [];
   for (const machine of producersOf(world)) {
@@ -51,7 +57,7 @@ export function healProducers(world: World): Command[] {
   return commands;
 }
 
-/** close() waits for the records that are under way. */
+/** Returns whether a producer is in close(), waiting for records in flight. */
 export function isProducerClosing(world: World): boolean {
   return producersOf(world).some((machine) => {
     const process = runnerOf(world, machine)?.state.process.state;

@@ -1,4 +1,4 @@
-/** Seeds that once failed, and why: they stay. */
+/** The seeds that once failed, with the reason. They stay in the suite as regression tests. */
 export const STORIES: { readonly [seed: number]: string } = {
   6: 'a broker was still stopping when everything healed, and nobody started it afterwards',
   33: 'a leader lost its tail and went on in the same epoch; a longer follower failed for good',
@@ -16,5 +16,5 @@ export const STORIES: { readonly [seed: number]: string } = {
   265: 'a producer heard that it was fenced only after everything had healed, and nobody started it anew',
 };
 
-/** Their stories happened to producers without trouble of their own; with it they would be other runs. */
+/** These seeds were found before producer faults existed, and would be different runs with them. */
 export const SPARES_PRODUCERS: ReadonlySet<number> = new Set([6, 33, 50, 64, 77, 85, 139, 215, 234, 490]);

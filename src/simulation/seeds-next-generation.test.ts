@@ -3,7 +3,7 @@ import { playSeed } from './play-seed.ts';
 import { sampleOfTier } from '../testing/tiers.ts';
 
 test.each(sampleOfTier([1, 2, 3, 4, 6, 7], 2))(
-  'seed %i with a group whose coordinator assigns: trouble heals, and reading goes on',
+  'seed %i with a KIP-848 group recovers from faults and keeps consuming',
   (seed) => {
     let reconciled = 0;
     const report = playSeed(seed, {

@@ -12,11 +12,11 @@ const RULES: readonly (readonly [string, FeatureSwitches])[] = [
   ['2.6', BEFORE_KIP_497],
 ];
 
-/** By the older rules logs may part and acknowledged records be lost: that is their lesson, and the checker explains it. */
+/** Under legacy rules, diverging logs and lost records are expected, and the checker explains them. */
 const TAUGHT = /differ after healing|lacks the acknowledged record|hold other newest records/;
 
 test.each(sampleOfTier(RULES, 2))(
-  'by the rules of %s trouble heals, and whatever breaks is explained',
+  'recovers from faults and explains all losses under the rules of %s',
   (_, features) => {
     expect(playSeed(8, { features }).problems.filter((problem) => !TAUGHT.test(problem))).toEqual([]);
   },

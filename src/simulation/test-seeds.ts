@@ -4,7 +4,7 @@ import { playSeed, type SeedReport } from './play-seed.ts';
 import { PAYER } from './producers.ts';
 import { STORIES } from './regression-seeds.ts';
 
-/** The tests of some seeds. They are in several files because a file is played by one thread. */
+/** Registers the tests for a range of seeds. The ranges are in separate files so that they run in parallel. */
 export function demandSeeds(from: number, to: number): void {
   const reports: SeedReport[] = [];
   testEachSeed(seedRange(from, to), (report) => reports.push(report));
@@ -45,7 +45,7 @@ export function demandSeeds(from: number, to: number): void {
   });
 }
 
-/** Nothing when all is well; else what is wrong, how to play it again, and the last lines of the trace. */
+/** Returns a failure message with the replay command and the last trace lines, or an empty string on success. */
 export function complaintOf(report: SeedReport): string {
   if (report.problems.length === 0) return '';
   const story = STORIES[report.seed];
@@ -68,7 +68,7 @@ export function testEachSeed(seeds: readonly number[], onReport: (report: SeedRe
     const report = playSeed(seed, { onTrace: (record) => lastOfKind.set(record.event.type, record) });
     onReport(report);
     expect(complaintOf(report)).toBe('');
-    // The history packs records as JSON, and a trace is saved so.
+    // Trace records must survive JSON, which the history and saved traces use.
     const records = [...lastOfKind.values()];
     expect(JSON.parse(JSON.stringify(records))).toEqual(records);
   });

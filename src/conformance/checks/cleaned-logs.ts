@@ -20,12 +20,14 @@ const CONFIG = resolveLogConfig(
   { 'cleanup.policy': 'compact', 'segment.bytes': '2048', 'index.interval.bytes': '512' },
 );
 
-/** Whether there is a recording of the same log before a real cleaner ran. */
+/** Returns whether the file is a cleaned log with a recording from before the real cleaner ran. */
 export function isCleanedLog({ path }: GoldenFile): boolean {
   return AFTER.test(path);
 }
 
-/** Our cleaner over the log as it was before: this file must come out, byte for byte, and no other segment. */
+/**
+ * Runs our cleaner on the uncleaned log and checks that it produces the same segments and exactly this file's bytes.
+ */
 export function cleanedAgain(file: GoldenFile): string | null {
   const [, stem = '', name = ''] = AFTER.exec(file.path) ?? [];
   const logs = file.beside().filter((path) => path.endsWith('.log'));
@@ -52,7 +54,7 @@ function folderBefore(file: GoldenFile, folder: string): FileTree {
   return files;
 }
 
-/** When the recorded cleaner ran: its tombstones' delete horizon tells. */
+/** Derives the time of the recorded cleaning from its tombstones' delete horizon. */
 function cleaningMs(file: GoldenFile, logs: readonly string[]): number {
   for (const path of logs) {
     const bytes = file.other(path) ?? new Uint8Array();

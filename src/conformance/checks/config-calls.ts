@@ -23,7 +23,7 @@ import {
 import type { RequestFrameOf } from '../../engine/protocol/wire.ts';
 import { BadInput, checkPlace, firstDifference, type Checker } from '../checker.ts';
 
-/** A call of an admin client with what a real broker answered; the first line tells that broker's file. */
+/** An admin call with a real broker's response. The file's first line holds that broker's static configs. */
 interface RecordedCall {
   readonly call: 'createTopic' | 'alter' | 'replace' | 'describe';
   readonly topic?: string;
@@ -36,7 +36,7 @@ interface RecordedCall {
 }
 type Answer = Readonly<Record<string, string | null>>;
 
-/** `configs/calls.jsonl`: one after another, each finds what those before it left. */
+/** Replays `configs/calls.jsonl` in order, so that each call sees the effects of the earlier ones. */
 export const configCallsChecker: Checker = {
   knows: (path) => path.endsWith('configs/calls.jsonl'),
   check(file, report) {
@@ -59,7 +59,7 @@ const RESOURCES: Readonly<Record<string, number>> = { TOPIC: 2, BROKER: 4, CLIEN
 const OPERATIONS = ['SET', 'DELETE', 'APPEND', 'SUBTRACT'];
 const HEADER = { kind: 'request', version: 0, correlationId: 0, clientId: 'admin', sizeBytes: 0 } as const;
 
-/** The part of a broker that knows configs, without a cluster around it: what is altered is in force at once. */
+/** A broker's config handling without a cluster. Changes take effect immediately. */
 class ConfiguredBroker {
   private readonly topics = new Map<string, ConfigTexts>();
   private sources: BrokerConfigSources;
@@ -162,7 +162,9 @@ function refusal(error: ErrorName, message: string | null): Answer {
   return { error: exceptionName(error), message: message ?? errorMessage(error) };
 }
 
-/** Each config in one line: `5000 DYNAMIC_TOPIC_CONFIG LONG {DYNAMIC_TOPIC_CONFIG:retention.ms=5000}`. */
+/**
+ * Formats each config on one line, such as `5000 DYNAMIC_TOPIC_CONFIG LONG {DYNAMIC_TOPIC_CONFIG:retention.ms=5000}`.
+ */
 function described({ results }: DescribeConfigsResponse): Answer {
   const [result] = results;
   if (result === undefined) return {};

@@ -12,7 +12,9 @@ interface Definition {
   readonly broker?: readonly (readonly [string, number])[];
 }
 
-/** Every config that Kafka defines is known here with its type, default, valid values, what may change while a broker runs, and its stand-ins. */
+/**
+ * Checks that every Kafka config is defined here with the same type, default, valid values, update mode and synonyms.
+ */
 export const configDefinitionsChecker: Checker = {
   knows: (path) => path.endsWith('configs/definitions.jsonl'),
   check(file, report) {

@@ -5,13 +5,13 @@ import { runTool } from '../../kafka-tools/commands/run-tool.ts';
 import { BadInput, checkPlace, type Checker } from '../checker.ts';
 import { recordedCommands, type RecordedCommand } from './recorded-commands.ts';
 
-/** The recording has names for the random part of member ids; the tool's columns are as wide as the ids were. */
+/** The recording has placeholders for the UUIDs in member ids, but the column widths reflect the real ids. */
 const UUID_NAME = /<uuid-(\d+)>/g;
 const UUID = /0000000(\d)-0000-4000-8000-000000000000/g;
 
 /**
- * What `kafka-consumer-groups` printed: the groups are read from its tables, and ours must print the same of them. A table of
- * Kafka 3.9.1 for `--reset-offsets` has no line ends; ours has.
+ * Rebuilds groups from recorded `kafka-consumer-groups` tables and checks that we print the same. Kafka 3.9.1's
+ * `--reset-offsets` table has no line breaks, but ours does.
  */
 export const groupsToolChecker: Checker = {
   knows: (path) => /(^|\/)cli\/groups\.txt$/.test(path),
@@ -59,7 +59,7 @@ function printedOf({ typed: [line = ''], printed }: RecordedCommand, group: Grou
   return `${before}\n${rows.join('')}`;
 }
 
-/** One broker leads all: the recording does not say who did. */
+/** One broker leads all partitions, because the recording does not name the leaders. */
 const LEADER = 1;
 
 function partitionOf({ key, topic, partition }: GroupOffsetView): PartitionView {
@@ -77,7 +77,7 @@ function partitionOf({ key, topic, partition }: GroupOffsetView): PartitionView 
   };
 }
 
-/** The group as it was when `command` was given: the last table of its offsets tells, and what a later report adds to it. */
+/** Returns the group at the time of `command`, based on its latest offsets table and any later reports. */
 function groupAt({ typed: [line = ''], printed }: RecordedCommand, before: GroupView | null): GroupView | null {
   const rows = printed.slice(printed.findIndex((text) => text.startsWith('GROUP ')) + 1).map((row) => row.split(/ +/));
   if (line.includes('--state') && before !== null)

@@ -23,13 +23,15 @@ const CONTEXT: StepContext = {
   ...SOUND_DISK,
 };
 
-/** What one consumer is given from the first offset on, as `offset:value`, and the end offset that it is told. */
+/**
+ * The records that a consumer receives from the first offset on, as `offset:value`, and the end offset that it sees.
+ */
 export interface IsolatedRead {
   readonly records: readonly string[];
   readonly endOffset: number;
 }
 
-/** Our log recovers these `.log` files, by name, and answers fetches with its aborted transactions; our consumer takes from the answers what its application may see. */
+/** Recovers our log from these `.log` files and reads it with our consumer at the given isolation level. */
 export function readIsolated(segments: ReadonlyMap<string, Uint8Array>, isolation: string): IsolatedRead {
   const log = committedLog(segments);
   const config = {

@@ -1,9 +1,9 @@
 import { BadInput, type GoldenFile } from '../checker.ts';
 
-/** A JSON object whose fields are asked for one by one. */
+/** A JSON object whose fields are validated on access. */
 export type Row = Readonly<Record<string, unknown>>;
 
-/** The objects of a file that holds a JSON array of them. */
+/** Parses a file that holds a non-empty JSON array. */
 export function rowsOf(file: GoldenFile): readonly unknown[] {
   const value = parseJson(file.bytes);
   if (!Array.isArray(value)) throw new BadInput('not a JSON array');
@@ -53,7 +53,7 @@ export function arrayField(row: Row, name: string): readonly unknown[] {
   return value as readonly unknown[];
 }
 
-/** Bytes written as hex digits. */
+/** Reads a field of hex-encoded bytes. */
 export function hexField(row: Row, name: string): Uint8Array {
   return fromHex(textField(row, name), name);
 }

@@ -3,7 +3,7 @@ import { BadInput } from '../checker.ts';
 
 type Structs = ReadonlyMap<string, readonly FieldSchema[]>;
 
-/** A message in the words of Kafka's toString, from the table of fields: `FetchRequestData(clusterId=null, replicaId=-1, ...)`. */
+/** Formats a message from its schema like Kafka's toString: `FetchRequestData(clusterId=null, replicaId=-1, ...)`. */
 export function kafkaText(schema: MessageSchema, value: unknown): string {
   const structs = new Map<string, readonly FieldSchema[]>();
   collect(structs, schema.fields);

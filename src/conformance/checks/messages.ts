@@ -4,7 +4,7 @@ import { parseVersions } from '../../engine/protocol/generate/schema.ts';
 import { BadInput, checkPlace, firstDifference, type Checker } from '../checker.ts';
 import { asRow, rowsOf, textField, type Row } from './json.ts';
 
-/** The generated code as one type: what is asked of it here is the same for each message. */
+/** The interface that all generated messages share. */
 interface AnyMessage {
   readonly codec: MessageCodec<unknown>;
   readonly create: () => object;
@@ -12,7 +12,7 @@ interface AnyMessage {
 
 const GENERATED = ALL_MESSAGES as unknown as Readonly<Record<string, AnyMessage>>;
 
-/** The table of fields: each message has its codec with the same versions, and its defaults come back at each of them. */
+/** Checks that each schema has a codec with the same versions, and that its defaults round-trip in each version. */
 export const messagesChecker: Checker = {
   knows: (path) => path === 'messages.json',
   check: (file, report) => {

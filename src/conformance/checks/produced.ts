@@ -6,8 +6,8 @@ import { BadInput, checkPlace, firstDifference, type Checker, type GoldenFile } 
 import { readIsolated } from './isolated-read.ts';
 
 /**
- * What was sent into each recorded topic: the records of its logs must be these, in this order, whatever their codec; and what consumers
- * were given of the transactional one must be what our log and our consumer give.
+ * Checks that each recorded topic's logs hold the produced records in order, for any codec, and that our consumer reads
+ * the transactional topic as the real ones did.
  */
 export const producedChecker: Checker = {
   knows: (path) => path === 'segments/produced.json',
@@ -72,7 +72,10 @@ function recordsOf(segments: ReadonlyMap<string, Uint8Array>): readonly Sent[] {
   return found;
 }
 
-/** The `.log` files by name, in their order. The dumps beside this file name them. A log that was cleaned later is called after its state. */
+/**
+ * Returns a topic's `.log` files in order, found through their dumps. A compacted log's directory has a suffix for its
+ * state.
+ */
 function segmentsOf(file: GoldenFile, topic: string): ReadonlyMap<string, Uint8Array> {
   const folder = topic === 'g-compact-0' ? 'g-compact-0-before' : topic;
   const prefix = `segments/${folder}.`;

@@ -35,7 +35,9 @@ import {
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
-/** Batches without codec and markers: fields, records, and the same bytes again. Compressed ones: their headers. */
+/**
+ * Checks the fields, records and re-encoding of recorded batches. Compressed batches are not compared byte for byte.
+ */
 export const recordBatchesChecker: Checker = {
   knows: (path) => path === 'vectors/record-batches.json',
   check: (file, report) => {
@@ -114,7 +116,7 @@ function checkRecords(row: Row, batch: Uint8Array): string | null {
   ]);
 }
 
-/** Compressors differ in their bytes: ours must open to the same records under the same header. */
+/** Checks that our compressed batch has the same header and records, because compressors produce different bytes. */
 function checkOwnBytes(
   own: Uint8Array,
   expected: { readonly batch: Uint8Array; readonly wanted: readonly object[] },

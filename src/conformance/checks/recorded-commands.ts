@@ -1,15 +1,15 @@
-/** One command of a recorded terminal, with what it printed. */
+/** A command from a recorded terminal session, with its output. */
 export interface RecordedCommand {
-  /** Of its `$` line, from 1. */
+  /** The 1-based number of its `$` line. */
   readonly line: number;
-  /** Command lines as they were typed; several when the recording joins them by ` / `. */
+  /** The command lines as typed. There are several if the recording joins them with ` / `. */
   readonly typed: readonly string[];
-  /** What the recorder noted behind the command: `again`, `shop-0 to [3,2]`. */
+  /** The recorder's note after the command, such as `again` or `shop-0 to [3,2]`. */
   readonly note: string;
   readonly printed: readonly string[];
 }
 
-/** A terminal as `cli/*.txt` has it: `$ command`, what it printed, an empty line. */
+/** Parses a `cli/*.txt` session, in which `$ command` is followed by its output and an empty line. */
 export function recordedCommands(text: string): readonly RecordedCommand[] {
   const lines = text.split('\n');
   const starts = lines.flatMap((line, i) => (line.startsWith('$ ') ? [i] : []));
@@ -21,7 +21,7 @@ export function recordedCommands(text: string): readonly RecordedCommand[] {
   });
 }
 
-/** `tool --a --b / --c` is `tool --a --b` and `tool --a --c`. */
+/** Expands `tool --a --b / --c` to `tool --a --b` and `tool --a --c`. */
 function separately(command: string): readonly string[] {
   const [first = '', ...others] = command.split(' / ');
   const common = first.slice(0, first.lastIndexOf(' '));

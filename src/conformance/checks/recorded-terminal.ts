@@ -5,12 +5,12 @@ import type { ToolAnswer, ToolRun, ToolSite } from '../../kafka-tools/commands/t
 import type { RecordedCluster } from '../timelines/recorded-cluster.ts';
 import type { RecordedCommand } from './recorded-commands.ts';
 
-/** A person is no faster than this. */
+/** The minimum pause between commands typed by a person. */
 const BETWEEN_COMMANDS_MS = 2000;
 const ANSWER_LIMIT_MS = 70_000;
 const FILLER = 'filler';
 
-/** The terminal of a recording: its commands are given to a cluster of ours, which is first brought to where the recorded one evidently was. */
+/** Replays a recorded terminal session against our cluster, first recreating the state that the output implies. */
 export class RecordedTerminal {
   private readonly cluster: RecordedCluster;
   private readonly site: ToolSite;
@@ -24,7 +24,7 @@ export class RecordedTerminal {
     this.commands = commands;
   }
 
-  /** What our cluster makes the tools print; null for a tool that is not known here. */
+  /** Returns the tools' output on our cluster, or null for an unsupported tool. */
   run(recorded: RecordedCommand): readonly string[] | null {
     this.cluster.run(BETWEEN_COMMANDS_MS);
     this.prepare(recorded);
@@ -46,7 +46,7 @@ export class RecordedTerminal {
     return step.value;
   }
 
-  /** The recording tells the plan in a note, as its file is not there. */
+  /** Adds the reassignment plan from the note, because the recording lacks the plan file. */
   private withPlan(typed: string, note: string): string {
     const told = [...note.matchAll(/([\w.-]+)-(\d+) to \[([\d,]+)\]/g)].map(
       ([, topic = '', partition, replicas = '']) => ({
@@ -71,7 +71,7 @@ export class RecordedTerminal {
     return { ok: true, text: done()?.text ?? '' };
   }
 
-  /** Where replicas come to lie is chance in Kafka: they are put where the recording describes them. */
+  /** Uses the recorded replica assignment, because Kafka's placement is random. */
   private placed(command: Command): Command {
     if (command.type !== 'createTopic' || command.partitionCount === undefined) return command;
     const described = this.commands
@@ -89,7 +89,7 @@ export class RecordedTerminal {
     return { ...rest, assignment };
   }
 
-  /** What was there already, or was done from another terminal, shows in what the command printed. */
+  /** Recreates the state that the output implies but that predates the recording or came from another terminal. */
   private prepare({ typed, printed }: RecordedCommand): void {
     const [line = ''] = typed;
     if (line.includes('--list')) for (const topic of printed) this.ensureTopic(topic);
@@ -117,7 +117,7 @@ export class RecordedTerminal {
     this.give({ type: 'createTopic', topic, partitionCount: 1, replicationFactor: this.site.brokerIds.length });
   }
 
-  /** Sets those of `name=value` that the topic has no value of its own for. */
+  /** Sets the `name=value` configs that the topic does not override yet. */
   private ensureConfigs(topic: string, configs: readonly string[]): void {
     const answer = this.give({ type: 'describeConfigs', topic });
     const missing = configs

@@ -7,7 +7,7 @@ import { kafkaText } from './kafka-text.ts';
 
 const LENGTH_PREFIX_BYTES = 4;
 
-/** Recorded requests: header, fields as Kafka prints them, and the same bytes again. */
+/** Checks the header, printed fields and re-encoding of recorded requests. */
 export const requestsChecker: Checker = {
   knows: (path) => path === 'vectors/requests.json',
   check: (file, report) => {
@@ -26,7 +26,7 @@ function schemasOf(file: GoldenFile): readonly MessageSchema[] | null {
     const value = parseJson(bytes);
     return Array.isArray(value) ? (value as readonly MessageSchema[]) : null;
   } catch (error) {
-    // The checker of messages.json tells what is wrong with it.
+    // The messages.json checker reports this error.
     if (error instanceof BadInput) return null;
     throw error;
   }

@@ -20,7 +20,7 @@ import { checkPlace, firstDifference, hexOf, type Checker, type GoldenFile } fro
 const INDEX_FILE = /^segments\/([^/]+)\/(\d{20})\.(index|timeindex|txnindex|snapshot)$/;
 const TEXT_FILE = /^segments\/[^/]+\/(leader-epoch-checkpoint|partition\.metadata)$/;
 
-/** How the recorded topics were set up, where that decides which batches are indexed. */
+/** The recorded topics' configs that affect which batches are indexed. */
 const CONFIGS: Readonly<Record<string, ConfigTexts>> = {
   'g-txn-0': {},
   'g-compact-0-before': { 'index.interval.bytes': '512' },
@@ -28,7 +28,10 @@ const CONFIGS: Readonly<Record<string, ConfigTexts>> = {
 };
 const USUAL_CONFIG: ConfigTexts = { 'index.interval.bytes': '1024' };
 
-/** Indexes, transaction indexes and producer snapshots: decoded and encoded again, and rebuilt from nothing but the `.log` files of their folder. */
+/**
+ * Checks that indexes, transaction indexes and producer snapshots round-trip and can be rebuilt from the `.log` files
+ * alone.
+ */
 export const segmentIndexChecker: Checker = {
   knows: (path) => INDEX_FILE.test(path),
   check: (file, report) => {
@@ -48,7 +51,7 @@ export const segmentIndexChecker: Checker = {
   },
 };
 
-/** Checkpoints and metadata of a partition: read and written again. */
+/** Checks that a partition's checkpoint and metadata files round-trip. */
 export const segmentTextChecker: Checker = {
   knows: (path) => TEXT_FILE.test(path),
   check: (file, report) => {
@@ -93,7 +96,7 @@ function epochsAgain(bytes: Uint8Array, path: string): { ok: true; text: string 
 
 const DIR = 'recovered-0';
 
-/** The folder after an unclean start that found its `.log` files and nothing else. */
+/** Returns the directory after an unclean start with only its `.log` files. */
 function recoveredFolder(file: GoldenFile, topicPartition: string): FileTree {
   let files = emptyTree();
   for (const path of logsBeside(file))
@@ -120,7 +123,10 @@ function logsBeside(file: GoldenFile): readonly string[] {
   return file.beside().filter((path) => path.endsWith('.log'));
 }
 
-/** Recovery notes the largest timestamp of every segment; the recorded active one had not been closed, so it may lack that entry. */
+/**
+ * Compares a rebuilt index. The recorded active segment was never closed, so its time index may lack the last entry
+ * that recovery adds.
+ */
 function differenceOf(
   file: GoldenFile,
   found: { readonly kind: string; readonly base: string; readonly rebuilt: Uint8Array },

@@ -33,7 +33,7 @@ import { checkPlace, firstDifference, type Checker } from '../checker.ts';
 const LOG_FILE = /^segments\/([^/]+)\/(\d{20})\.log$/;
 const DUMP_FILE = /^segments\/[^/]+\.\d{20}\.dump\.txt$/;
 
-/** A segment's `.log`, batch by batch and record by record, against what kafka-dump-log printed of it. */
+/** Compares each batch and record of a `.log` file with the output of kafka-dump-log. */
 export const segmentLogChecker: Checker = {
   knows: (path) => LOG_FILE.test(path),
   check: (file, report) => {
@@ -67,7 +67,7 @@ export const segmentLogChecker: Checker = {
   },
 };
 
-/** With all the records that were sent: the cleaner leaves gaps and delete horizons. */
+/** Returns whether a batch is unchanged by the cleaner, which leaves gaps and delete horizons. */
 function isAsWritten(batch: Uint8Array): boolean {
   return !hasDeleteHorizon(batch) && recordCount(batch) === lastOffsetDelta(batch) + 1;
 }
@@ -98,7 +98,7 @@ function encodedAgain(batch: Uint8Array): string | null {
   ]);
 }
 
-/** Dumps are read together with their logs; one whose log is missing has nothing to be held against. */
+/** Checks that each dump has its log. The log's checker compares the contents. */
 export const segmentDumpChecker: Checker = {
   knows: (path) => DUMP_FILE.test(path),
   check: (file, report) => {
@@ -107,7 +107,7 @@ export const segmentDumpChecker: Checker = {
   },
 };
 
-/** The lines of the dump: a batch's own line, then those of its records. */
+/** Groups dump lines into a batch line followed by its record lines. */
 function groupByBatch(lines: readonly string[]): readonly (readonly string[])[] {
   const groups: string[][] = [];
   for (const line of lines) {
@@ -117,7 +117,7 @@ function groupByBatch(lines: readonly string[]): readonly (readonly string[])[] 
   return groups;
 }
 
-/** A whole batch by its length field; null when the bytes end before, or the length cannot be. */
+/** Returns the batch at a position, or null if it is truncated or has an invalid length. */
 function batchAt(bytes: Uint8Array, position: number): Uint8Array | null {
   const rest = bytes.subarray(position);
   if (rest.length < LOG_OVERHEAD_BYTES) return null;

@@ -7,7 +7,7 @@ import { BadInput, checkPlace, type Checker } from '../checker.ts';
 const SITE = { bootstrapServer: '127.0.0.1:9091', brokerIds: [1, 2, 3], time: '<time>', view: EMPTY_VIEW };
 const SHAPE = { brokerIds: SITE.brokerIds, zookeeperServers: 3, controller: null, topics: [] };
 
-/** What Kafka's command-line tools printed for topics and configs: each command is given to a cluster of ours, and must print the same. */
+/** Runs recorded topic and config commands on our cluster and compares the output with that of Kafka's tools. */
 export const toolsChecker: Checker = {
   knows: (path) => /(^|\/)cli\/(topics|configs|broker-configs)\.txt$/.test(path),
   check(file, report) {

@@ -112,7 +112,7 @@ function checkEncoding(name: string, expected: Uint8Array, encoding: Encoding): 
   ]);
 }
 
-/** The engine's numbers end at 2^53: what lies beyond must be refused, not rounded. */
+/** Checks that a value beyond 2^53, the engine's limit, is rejected rather than rounded. */
 function checkBeyond(text: string, varlong: Uint8Array, report: Report): string | null {
   try {
     return `${text} lies beyond 2^53 and was read as ${readVarlong({ bytes: varlong, at: 0 })}`;

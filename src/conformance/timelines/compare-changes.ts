@@ -1,7 +1,7 @@
 import type { Report } from '../checker.ts';
 import type { ZnodeChange, ZnodeData } from './timeline.ts';
 
-/** Something that was done to the cluster, in recorded and in played time. */
+/** An action on the cluster, with its recorded and replayed times. */
 export interface Cause {
   readonly recordedMs: number;
   readonly playedMs: number;
@@ -12,23 +12,30 @@ export interface Changes {
   readonly recorded: readonly ZnodeChange[];
   readonly played: readonly ZnodeChange[];
   readonly causes: readonly Cause[];
-  /** Played time at which the recording ended; what comes later was not seen by it. */
+  /** The replay time that corresponds to the end of the recording. Later changes were not observed. */
   readonly endMs: number;
 }
 
-/** The recording looked every 25 ms on a small shared machine: what was written over at once may not be in it. */
+/**
+ * The recorder polled every 25 ms on a small shared machine, so it may have missed values that lasted less than this.
+ */
 const FLEETING_MS = 400;
-/** `golden/README.md`: 1.5 s where nothing has to be waited for, more where a JVM starts; a session's end hangs on when it was last heard of. */
+/**
+ * The timing tolerances: 1.5 s for immediate changes, more for a JVM start, and most for a session expiry, which
+ * depends on the last heartbeat.
+ */
 const QUICK_MS = 1500;
 const START_MS = 5000;
 const WAITED_MS = 9000;
-/** Whoever waited this long waited for a time-out. */
+/** A delay this long is attributed to a timeout. */
 const TIMEOUT_MS = 5000;
-/** Two recorded changes so far apart must come in this order; of brokers that start at once either may be the faster. */
+/** Recorded changes this far apart must keep their order. Brokers that start together get more slack. */
 const ORDER_MS = 200;
 const STARTED_ORDER_MS = 2000;
 
-/** Holds every recorded change against those that came when it was played: the same, in the same order, in about the time, and no others. */
+/**
+ * Checks that the replay has the recorded znode changes in the same order and at about the same times, and no others.
+ */
 export function compareChanges(changes: Changes, report: Report): void {
   const paths = [...new Set(changes.recorded.map((change) => change.path))];
   const matches: { readonly recorded: ZnodeChange; readonly played: ZnodeChange }[] = [];
@@ -47,7 +54,10 @@ interface Match {
   readonly played: ZnodeChange;
 }
 
-/** The recorded changes of one path are a part of the played ones, and what is not among them was written over at once. */
+/**
+ * Checks that a path's recorded changes are a subsequence of the replayed ones, and that the extra ones were
+ * short-lived.
+ */
 function matchPath(
   path: string,
   recorded: readonly ZnodeChange[],
@@ -101,7 +111,10 @@ function checkFleeting(
   report.fail(path, `was ${JSON.stringify(change.data)} at ${Math.round(change.ms)} ms, which was not recorded`);
 }
 
-/** Equal as data; epochs of controllers count from the first, and who of several wins the race for `/controller` is chance. */
+/**
+ * Compares znode data. Controller epochs are relative to the first, and the winner of the race for `/controller` is
+ * ignored.
+ */
 function agrees(
   path: string,
   data: { readonly recorded: ZnodeData; readonly played: ZnodeData },
@@ -113,7 +126,7 @@ function agrees(
   return canonical(data.recorded) === canonical(data.played);
 }
 
-/** A state znode also names the controller's epoch, which is compared at `/controller_epoch`. */
+/** Returns canonical JSON without the controller epoch, which is compared at `/controller_epoch`. */
 function canonical(data: ZnodeData): string {
   return JSON.stringify(data, (key, value: unknown) => {
     if (key === 'controller_epoch') return undefined;
@@ -122,7 +135,7 @@ function canonical(data: ZnodeData): string {
   });
 }
 
-/** How long after what was done last it came, here and there. */
+/** Compares the recorded and replayed delays since the latest action. */
 function checkTime(match: Match, changes: Changes, report: Report): void {
   const cause = changes.causes.findLast((one) => one.recordedMs <= match.recorded.ms);
   if (cause === undefined) return;
@@ -137,7 +150,7 @@ function checkTime(match: Match, changes: Changes, report: Report): void {
     );
 }
 
-/** Changes of different znodes keep their order where the recording could tell it. */
+/** Checks the order of changes to different znodes where the recording is precise enough. */
 function checkOrder(matches: readonly Match[], changes: Changes, report: Report): void {
   const inOrder = [...matches].sort((a, b) => a.recorded.ms - b.recorded.ms);
   for (const [index, match] of inOrder.entries()) {

@@ -7,12 +7,15 @@ interface DescribedPartition {
   readonly isr: readonly number[];
 }
 
-/** A recorded `TopicDescription`, as Java prints it, beside what our admin client says of the topic; null when both say the same of each partition. */
+/** Compares a recorded Java `TopicDescription` with our admin client's output. Returns null if all partitions match. */
 export function descriptionProblem(recorded: string, found: string): string | null {
   return firstDifference([['partitions', recordedPartitions(recorded), foundPartitions(found)]]);
 }
 
-/** `(partition=0, leader=127.0.0.1:9092 (id: 2 rack: r2), replicas=..., isr=..., elr=N/A, ...)`: nodes count by their ids. */
+/**
+ * Parses `(partition=0, leader=127.0.0.1:9092 (id: 2 rack: r2), replicas=..., isr=..., elr=N/A, ...)` and keeps only
+ * the node ids.
+ */
 function recordedPartitions(text: string): readonly DescribedPartition[] {
   const parts = text.matchAll(/\(partition=(\d+), leader=(.*?), replicas=(.*?), isr=(.*?), elr=/g);
   return [...parts].map(([, partition, leader = '', replicas = '', isr = '']) => ({
@@ -27,7 +30,7 @@ function idsIn(nodes: string): readonly number[] {
   return [...nodes.matchAll(/\(id: (\d+)/g)].map(([, id]) => Number(id));
 }
 
-/** `Partition: 0	Leader: 2	Replicas: 2,3	Isr: 2,3`, a line each. */
+/** Parses lines such as `Partition: 0 Leader: 2 Replicas: 2,3 Isr: 2,3`. */
 function foundPartitions(text: string): readonly DescribedPartition[] {
   const lines = text.matchAll(/\tPartition: (\d+)\tLeader: (\S+)\tReplicas: ([\d,]*)\tIsr: ([\d,]*)/g);
   return [...lines].map(([, partition, leader, replicas = '', isr = '']) => ({

@@ -1,10 +1,10 @@
 import { firstDifference } from '../checker.ts';
 import { numberOf, textOf, type Timeline, type TimelineLine } from './timeline.ts';
 
-/** Files by name: the text of small ones, `140 bytes` of others. */
+/** Maps file names to the text of small files, or to a size such as `140 bytes`. */
 export type Files = Readonly<Record<string, string>>;
 
-/** What a checkpoint file of a broker said from a time on. */
+/** The contents of a broker's checkpoint file from a given time on. */
 export interface CheckpointVersion {
   readonly ms: number;
   readonly broker: number;
@@ -12,11 +12,11 @@ export interface CheckpointVersion {
   readonly text: string;
 }
 
-/** How often a broker writes them: when in such an interval it does was chance in the recording. */
+/** The checkpoint intervals. Their phase in the recording was arbitrary. */
 const INTERVAL_MS: Readonly<Record<string, number>> = { 'replication-offset-checkpoint': 5000 };
 export const LONGEST_INTERVAL_MS = 60_000;
 
-/** Whether the recorded brokers deleted segments of a partition for their age, which hung on when they looked. */
+/** Returns whether retention deleted a partition's segments in the recording, which depended on when the check ran. */
 export function hasAgedOut(timeline: Timeline, partition: string): boolean {
   return timeline.lines.some(
     (line) =>
@@ -26,7 +26,10 @@ export function hasAgedOut(timeline: Timeline, partition: string): boolean {
   );
 }
 
-/** The files of a partition's folder beside the recorded ones; null when they agree. A snapshot tells of idempotent producers what ours are not yet. */
+/**
+ * Compares a partition directory with the recorded one and returns null if they match. For idempotent producers, a
+ * snapshot only has to exist.
+ */
 export function folderProblem(recorded: Files, found: Files, producers: 'plain' | 'idempotent'): string | null {
   const comparable = (files: Files): Files =>
     Object.fromEntries(
@@ -39,8 +42,8 @@ export function folderProblem(recorded: Files, found: Files, producers: 'plain' 
 }
 
 /**
- * A checkpoint as it was read once, beside all that ours said about that time: it must name the partitions that one of them names, and of each
- * an offset that ours had come to by then. A broker that died may have written its last one a while before.
+ * Compares a recorded checkpoint with our versions up to about that time. It must list the same partitions as one of
+ * them, with offsets that ours had reached. A dead broker's last checkpoint may be older.
  */
 export function checkpointProblem(line: TimelineLine, versions: readonly CheckpointVersion[]): string | null {
   const file = textOf(line, 'file');
@@ -64,7 +67,7 @@ export function checkpointProblem(line: TimelineLine, versions: readonly Checkpo
   return `${file}: expected ${textOfOffsets(recorded)}, got ${around.map(textOfOffsets).join('; then ')}`;
 }
 
-/** `orders 0 12` as partition to offset, in order of partitions: Kafka's order is that of a hash map. */
+/** Parses entries such as `orders 0 12` and sorts them by partition, because Kafka writes them in hash order. */
 function offsetsOf(entries: readonly string[]): ReadonlyMap<string, number> {
   return new Map(
     entries

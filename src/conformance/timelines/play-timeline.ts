@@ -18,13 +18,13 @@ import {
   type ZnodeData,
 } from './timeline.ts';
 
-/** How much longer than recorded an answer may take: a session that ends up to 9 s later, and a little. */
+/** The extra time allowed for a response, which covers a session that expires up to 9 s later. */
 const ANSWER_SLACK_MS = 12_000;
 const ADMIN_LIMIT_MS = 70_000;
 
 /**
- * Plays a recorded timeline's causes against a cluster of ours and holds what follows against it: answers to clients line by line, then every
- * change of a znode in order. What a line was caused by is done when the line before it was over, as the recording was made.
+ * Replays a timeline's actions on our cluster and compares the client responses and then the znode changes. As in the
+ * recording, each action starts when the previous line has finished.
  */
 export function playTimeline(timeline: Timeline, report: Report): void {
   const player = new TimelinePlayer(timeline, report);
@@ -39,7 +39,7 @@ class TimelinePlayer {
   private readonly running = new Set<string>();
   private readonly causes: Cause[] = [];
   private readonly notes = new Set<string>();
-  /** With the times at which they were played: what they say is compared when all is over. */
+  /** The checkpoint lines with their replay times, which are compared at the end. */
   private readonly checkpoints: TimelineLine[] = [];
 
   constructor(timeline: Timeline, report: Report) {
@@ -55,7 +55,7 @@ class TimelinePlayer {
       const startMs = this.cluster.nowMs;
       const gapMs = Math.max(0, line.ms - previousMs);
       this.playLine(line, gapMs);
-      // Whatever was faster than recorded waits, so that what goes on in the cluster keeps its pace.
+      // Wait if the replay was faster than the recording, so that background activity keeps pace.
       const leftMs = startMs + gapMs - this.cluster.nowMs;
       if (leftMs > 0) this.cluster.run(leftMs);
       previousMs = line.ms;
@@ -151,7 +151,7 @@ class TimelinePlayer {
     this.causes.push({ recordedMs: line.ms, playedMs: this.cluster.nowMs, isStart: line.event === 'start' });
   }
 
-  /** A command that must make sense at this moment. */
+  /** Issues a command and reports a failure if it is rejected. */
   private give(line: TimelineLine, command: Command): void {
     this.caused(line);
     const given = this.cluster.command(command);
@@ -169,7 +169,7 @@ class TimelinePlayer {
     this.give(line, { type, machine });
   }
 
-  /** Where replicas came to lie is chance in Kafka; they are put where the recording has them. */
+  /** Creates a topic with the recorded assignment, because Kafka's placement is random. */
   private createTopic(line: TimelineLine): void {
     const topic = textOf(line, 'topic');
     const given =
@@ -223,7 +223,7 @@ class TimelinePlayer {
     this.admin(line, command, result === 'ok' ? null : { error: result, message: null });
   }
 
-  /** An admin client's call and its answer: done, or refused in Kafka's words. */
+  /** Issues an admin call and compares its success or error with the recording. */
   private admin(
     line: TimelineLine,
     command: Command,
@@ -253,7 +253,7 @@ class TimelinePlayer {
     );
   }
 
-  /** A call of the admin client that was refused; one that timed out is not answered for as long as it was not. */
+  /** Replays a failed admin call. One that timed out must get no response for as long as in the recording. */
   private refusedCall(line: TimelineLine, gapMs: number): void {
     const error = textOf(line, 'error');
     const command = this.commandOfRefused(line);
@@ -291,12 +291,12 @@ class TimelinePlayer {
       topic: fields['createTopic'],
       partitionCount: Number(fields['partitions'] ?? 1),
       replicationFactor: Number(fields['rf'] ?? 1),
-      // The line does not tell the config that was refused, its message does.
+      // The line does not name the rejected config, but its message does.
       ...(refusedConfig === null ? {} : { configs: { [refusedConfig[2] ?? '']: refusedConfig[1] ?? '' } }),
     };
   }
 
-  /** One record of the producer that the line names; its answer is waited for. */
+  /** Sends one record from the line's producer and waits for the result. */
   private produce(line: TimelineLine, gapMs: number): void {
     const client = typeof line.fields['producer'] === 'string' ? line.fields['producer'] : 'p';
     const topic = textOf(line, 'topic');
@@ -331,7 +331,7 @@ class TimelinePlayer {
     this.running.add(client);
   }
 
-  /** What a broker has in a partition's folder at that moment. */
+  /** Compares a broker's partition directory with the recording. */
   private compareFolder(line: TimelineLine): void {
     const { files } = line.fields;
     if (typeof files !== 'object' || files === null) throw new BadInput(`line ${line.line}: "files" must be an object`);
@@ -345,7 +345,7 @@ class TimelinePlayer {
     this.check(line, folderProblem(files as Files, found, isIdempotent ? 'idempotent' : 'plain'));
   }
 
-  /** What an admin client is told of topics: a field for each. */
+  /** Compares the admin client's topic descriptions, one per field. */
   private describe(line: TimelineLine): void {
     for (const [topic, description] of Object.entries(line.fields)) {
       if (typeof description !== 'string') throw new BadInput(`line ${line.line}: "${topic}" must be a text`);
@@ -356,7 +356,10 @@ class TimelinePlayer {
     }
   }
 
-  /** Of a read that found nothing the reader had not connected in time; a log's beginning may have aged out in the recording. */
+  /**
+   * Compares the committed records. An empty read means that the recorder had not connected in time, and the start of
+   * the recorded log may have expired.
+   */
   private read(line: TimelineLine): void {
     const records = line.fields['records'];
     if (!Array.isArray(records)) throw new BadInput(`line ${line.line}: "records" must be a list`);
@@ -369,7 +372,10 @@ class TimelinePlayer {
   }
 }
 
-/** What is sent again by an idempotent producer is in the log once. `Simplified:` until producers are idempotent, such a one sends each record once. */
+/**
+ * Prevents duplicates from a recorded idempotent producer. `Simplified:` it is replayed as a producer that sends each
+ * record only once.
+ */
 function sendOnce(configs: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const deliveryMs = configs['delivery.timeout.ms'];
   return configs['enable.idempotence'] === 'true' && deliveryMs !== undefined
@@ -378,8 +384,8 @@ function sendOnce(configs: Readonly<Record<string, string>>): Readonly<Record<st
 }
 
 /**
- * How long before its answer a record was sent: the recording tells the answer only, and what was done before it may have been waited for. A
- * record that nobody else has to copy is answered at once, one that expired was sent that long before, and one that all must have may have waited.
+ * Estimates how long before its result a record was sent, because only the result was recorded. acks=0 and acks=1
+ * complete quickly, an expired record was sent one delivery timeout earlier, and acks=all may have waited.
  */
 function leadMs(line: TimelineLine, producer: RecordedProducer | undefined): number {
   const deliveryMs = Number(producer?.configs['delivery.timeout.ms'] ?? 120_000);
@@ -404,7 +410,7 @@ function ackProblem(line: TimelineLine, acked: Acked | undefined, failed: Failed
   return firstDifference([['offset', line.fields['offset'] ?? offset, offset]]);
 }
 
-/** Messages with times in them differ from run to run. */
+/** Compares a failed send with the recording, ignoring messages that contain times. */
 function refusalProblem(line: TimelineLine, acked: Acked | undefined, failed: Failed | undefined): string | null {
   if (failed === undefined)
     return acked === undefined ? 'no answer in time' : `acknowledged at offset ${acked.baseOffset}`;
@@ -427,7 +433,7 @@ function topicsOf(timeline: Timeline): readonly string[] {
   return [...new Set([...named, ...changed])];
 }
 
-/** The cluster that a timeline tells of: its brokers, its ensemble, who was the controller when it began. */
+/** Infers the brokers, ensemble and initial controller from a timeline. */
 function shapeOf(timeline: Timeline): ConstructorParameters<typeof RecordedCluster>[0] {
   const ids = new Set([1, 2, 3]);
   let zookeeperServers = 3;

@@ -21,11 +21,14 @@ import { idleScenario } from '../idle-scenario.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { clusterImage, committedTree } from '../../engine/world/cluster-image.ts';
 
-/** A cluster as the recordings had it: brokers with racks, an ensemble, Kafka's own times, and someone who looks at its znodes all the time. */
+/**
+ * The layout of a recorded cluster: brokers with racks and a ZooKeeper ensemble, with Kafka's default timeouts and
+ * continuously watched znodes.
+ */
 export interface ClusterShape {
   readonly brokerIds: readonly number[];
   readonly zookeeperServers: number;
-  /** Who is to be the controller; null: whoever comes first. */
+  /** The broker that should become controller, or null for whichever wins the election. */
   readonly controller: number | null;
   /** Topics whose znodes are watched. */
   readonly topics: readonly string[];
@@ -42,7 +45,7 @@ export class RecordedCluster {
   private readonly shape: ClusterShape;
   private readonly seen = new Map<string, string>();
   private sinceUs = 0;
-  /** All that the brokers' checkpoints said, from the start on. */
+  /** Every version of the brokers' checkpoint files since the start. */
   readonly checkpoints: CheckpointVersion[] = [];
   private readonly images = new Map<string, FileImage>();
 
@@ -58,12 +61,12 @@ export class RecordedCluster {
     this.look();
   }
 
-  /** Milliseconds since the cluster stood. */
+  /** Milliseconds since the cluster finished starting. */
   get nowMs(): number {
     return (this.world.nowUs - this.sinceUs) / 1000;
   }
 
-  /** The wanted controller's broker starts alone, the others when it is elected. */
+  /** Starts the desired controller alone, then starts the other brokers once it is elected. */
   private startWith(controller: number | null): void {
     const others = this.shape.brokerIds.filter((id) => controller !== null && id !== controller);
     this.run(1);
@@ -85,7 +88,7 @@ export class RecordedCluster {
     this.noteCheckpoints();
   }
 
-  /** Runs until this holds, at most so long; says whether it came to hold. */
+  /** Runs until the condition holds or the time is up, and returns whether it holds. */
   runUntil(limitMs: number, holds: () => boolean): boolean {
     const untilUs = this.world.nowUs + limitMs * 1000;
     while (this.world.nowUs < untilUs) {
@@ -95,7 +98,7 @@ export class RecordedCluster {
     return holds();
   }
 
-  /** Gives a command now; its number, or why it makes no sense. */
+  /** Issues a command now. Returns its id, or the reason it was rejected. */
   command(
     command: Command,
   ): { readonly ok: true; readonly id: number } | { readonly ok: false; readonly reason: string } {
@@ -107,7 +110,7 @@ export class RecordedCluster {
     return runnerOf(this.world, machine)?.state.process.status === 'running';
   }
 
-  /** What was traced since the cluster stood. */
+  /** Returns the trace events of one type since the cluster finished starting. */
   traced<Type extends TraceRecord['event']['type']>(
     type: Type,
   ): readonly Extract<TraceRecord['event'], { type: Type }>[] {
@@ -116,13 +119,13 @@ export class RecordedCluster {
     );
   }
 
-  /** `offset:epoch:value` of every committed record of a partition, as its leader has them. */
+  /** Returns `offset:epoch:value` for every committed record in the partition leader's log. */
   committedRecords(topic: string, partition: number): readonly string[] {
     const state = this.znode(`/brokers/topics/${topic}/partitions/${partition}/state`) as { leader?: number } | null;
     return this.recordsOf(state?.leader ?? -1, `${topic}-${partition}`);
   }
 
-  /** Whether all replicas in sync have the same committed records, partition by partition. */
+  /** Checks for each partition that all in-sync replicas have the same committed records. */
   comparedReplicas(): readonly { readonly partition: string; readonly problem: string | null }[] {
     return clusterImage(this.world).partitions.flatMap(({ key, topic, isr }) => {
       if (!this.shape.topics.includes(topic)) return [];
@@ -154,7 +157,7 @@ export class RecordedCluster {
     return found;
   }
 
-  /** The files of a partition's folder. */
+  /** Returns the files in a partition's directory. */
   filesOf(broker: number, partition: string): Files {
     const files = this.diskOf(broker);
     const prefix = `${partition}/`;
@@ -167,7 +170,7 @@ export class RecordedCluster {
     return runnerOf(this.world, brokerHost(broker))?.state.disk.cache ?? emptyTree();
   }
 
-  /** Notes what checkpoints say, when one was written anew. */
+  /** Records the contents of each checkpoint file that was rewritten. */
   private noteCheckpoints(): void {
     for (const broker of this.shape.brokerIds) {
       const files = this.diskOf(broker);
@@ -209,7 +212,9 @@ export class RecordedCluster {
     return ['/brokers/ids', '/controller', '/controller_epoch', ...topics];
   }
 
-  /** What a znode says, without times and topic ids; null: it is not there, or there is nobody to ask. */
+  /**
+   * Returns a znode's data without timestamps and topic ids, or null if the znode is missing or no server is available.
+   */
   private znode(path: string): ZnodeData {
     const tree = committedTree(this.world);
     const node = tree === null ? undefined : mapGet(tree.nodes, path);
@@ -225,7 +230,7 @@ export class RecordedCluster {
   }
 }
 
-/** The text of a small file, the size of another. */
+/** Returns the text of a checkpoint or metadata file, and the size of any other file. */
 function contentOf(files: FileTree, path: string): string {
   const isText = path.endsWith('checkpoint') || path.endsWith('partition.metadata');
   return isText ? utf8Decode(readFile(files, path) ?? EMPTY_BYTES) : `${mapGet(files, path)?.sizeBytes ?? 0} bytes`;

@@ -1,12 +1,12 @@
 import { BadInput } from '../checker.ts';
 
-/** One line of a recorded timeline: what was done, what a client was told, or what a znode said from then on. */
+/** One line of a recorded timeline: an action, a result that a client received, or a znode change. */
 export interface TimelineLine {
-  /** Place in the file, from 1. */
+  /** The 1-based line number in the file. */
   readonly line: number;
   readonly ms: number;
   readonly event: string;
-  /** All other fields, as they stand there. */
+  /** All other fields, unchanged. */
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
@@ -15,13 +15,13 @@ export interface Timeline {
   readonly lines: readonly TimelineLine[];
 }
 
-/** What a `producer` line says of how one is set; texts and numbers are Kafka's configs by other names. */
+/** The settings from a `producer` line, translated to Kafka config names. */
 export interface RecordedProducer {
   readonly name: string;
   readonly configs: Readonly<Record<string, string>>;
 }
 
-/** Reads JSON lines; anything that is no object with `ms` and `event` is BadInput with its line. */
+/** Parses JSON lines. Throws an error with the line number for anything that is not an object with `ms` and `event`. */
 export function parseTimeline(name: string, text: string): Timeline {
   const lines: TimelineLine[] = [];
   for (const [index, row] of text.split('\n').entries()) {
@@ -79,7 +79,7 @@ const CONFIG_NAMES: Readonly<Record<string, string>> = {
   retries: 'retries',
 };
 
-/** What a watched znode says, with what differs from run to run taken out; null: it is not there. */
+/** The data of a watched znode without the fields that vary between runs, or null if the znode does not exist. */
 export type ZnodeData = object | number | readonly number[] | null;
 
 export interface ZnodeChange {
@@ -88,7 +88,7 @@ export interface ZnodeChange {
   readonly data: ZnodeData;
 }
 
-/** The recorded changes of znodes; `znode-gone` is a change to nothing. */
+/** Returns the recorded znode changes. A `znode-gone` event becomes a change to null. */
 export function recordedChanges(timeline: Timeline): readonly ZnodeChange[] {
   return timeline.lines.flatMap((line) => {
     if (line.event === 'znode') return [{ ms: line.ms, path: textOf(line, 'path'), data: line.fields['data'] ?? null }];
@@ -96,7 +96,7 @@ export function recordedChanges(timeline: Timeline): readonly ZnodeChange[] {
   });
 }
 
-/** The first recorded data of a path; undefined where it is never named. */
+/** Returns the first recorded data of a path, or undefined if the path never appears. */
 export function firstData(timeline: Timeline, path: string): ZnodeData | undefined {
   return recordedChanges(timeline).find((change) => change.path === path)?.data;
 }

@@ -1,6 +1,6 @@
 import type { BrokerId, LeaderEpoch, Offset, PartitionId } from '../kernel/units.ts';
 
-/** A consumer as a member of its group, in its own belief: `generation` is -1 and `memberId` empty while it has none. */
+/** A consumer's own view of its membership. `generation` is -1 and `memberId` is empty until they are assigned. */
 interface ByMember {
   readonly client: string;
   readonly group: string;
@@ -16,10 +16,10 @@ export interface OneRecord {
   readonly value: string;
 }
 
-/** `auto`: in poll(), as `enable.auto.commit` says, or never. */
+/** When offsets are committed. `auto` means in poll() if `enable.auto.commit` is on, and otherwise never. */
 export type CommitTime = 'auto' | 'beforeProcessing' | 'afterProcessing';
 
-/** What members of groups do and are told; partitions are named as in `orders-0`. */
+/** The trace events of group members. Partitions have names such as `orders-0`. */
 export type MemberTrace =
   | ({ readonly type: 'CoordinatorFound'; readonly host: string } & ByMember)
   | ({ readonly type: 'GroupJoining'; readonly reason: string } & ByMember)
@@ -29,19 +29,19 @@ export type MemberTrace =
       readonly protocol: string;
       readonly memberCount: number;
     } & ByMember)
-  /** `added` are those that it did not have before. */
+  /** `added` lists the newly assigned partitions. */
   | ({
       readonly type: 'PartitionsAssigned';
       readonly partitions: readonly string[];
       readonly added: readonly string[];
-      /** Its application tells of each record that it has worked on; another one is done with all that it is given at once. */
+      /** Whether the application traces each processed record. Otherwise records are consumed instantly. */
       readonly works: boolean;
     } & ByMember)
-  /** Given up as agreed. */
+  /** The partitions were revoked in a rebalance. */
   | ({ readonly type: 'PartitionsRevoked'; readonly partitions: readonly string[] } & ByMember)
-  /** Gone with the membership: others may have had them for a while. */
+  /** The partitions were lost with the membership and may already have new owners. */
   | ({ readonly type: 'PartitionsLost'; readonly partitions: readonly string[] } & ByMember)
-  /** The coordinator knows this member, or its generation, no more. */
+  /** The coordinator no longer recognizes the member or its generation. */
   | ({ readonly type: 'GenerationLost'; readonly error: string } & ByMember)
   | ({ readonly type: 'GroupLeft'; readonly reason: string } & ByMember)
   | ({
@@ -50,13 +50,13 @@ export type MemberTrace =
       readonly offsets: readonly { readonly topic: string; readonly partition: PartitionId; readonly offset: Offset }[];
     } & ByMember)
   | ({ readonly type: 'CommitFailed'; readonly error: string } & ByMember)
-  /** poll() threw, and the program ended. */
+  /** poll() threw, and the process exited. */
   | ({ readonly type: 'ConsumerFailed'; readonly error: string; readonly message: string } & ByMember);
 
-/** Domain events of producers, consumers and the admin client. `client` is the client.id. */
+/** The trace events of producers, consumers and the admin client. `client` is the client.id. */
 export type ClientTrace =
   | MemberTrace
-  /** What the application did with a record that it works on; one that needs no work has no such event. */
+  /** The result of processing a record. It is emitted only by applications that simulate processing. */
   | ({ readonly type: 'RecordProcessed'; readonly commit: CommitTime } & OneRecord)
   | ({ readonly type: 'ProcessingFailed' } & OneRecord)
   | {
@@ -68,9 +68,9 @@ export type ClientTrace =
       readonly baseOffset: Offset;
       readonly recordCount: number;
       readonly values: readonly string[];
-      /** The broker that answered; with acks=0, the one that was sent to. */
+      /** The broker that responded or, with acks=0, the one that received the request. */
       readonly nodeId: number;
-      /** CRC of the batch in the request that was answered: an answer itself names only offsets. */
+      /** The CRC of the batch as sent. It identifies the batch, because the response has only offsets. */
       readonly sentCrc: number;
     }
   | {
@@ -92,9 +92,9 @@ export type ClientTrace =
       readonly attempt: number;
       readonly recordCount: number;
     }
-  /** An application has closed its producer and made another one, with other configs. */
+  /** The application replaced its producer to change its configs. */
   | { readonly type: 'ProducerReplaced'; readonly client: string }
-  /** The broker found a batch too large, and its records go out in pieces. */
+  /** The broker rejected a batch as too large, so it was split. */
   | {
       readonly type: 'BatchSplit';
       readonly client: string;
@@ -103,7 +103,7 @@ export type ClientTrace =
       readonly recordCount: number;
       readonly pieceCount: number;
     }
-  /** InitProducerId was answered. `transactionalId` null: an idempotent producer and no more. */
+  /** InitProducerId succeeded. `transactionalId` is null for a non-transactional producer. */
   | {
       readonly type: 'ProducerIdAssigned';
       readonly client: string;
@@ -111,7 +111,7 @@ export type ClientTrace =
       readonly producerId: number;
       readonly producerEpoch: number;
     }
-  /** Sequences of these partitions (`orders-0`) begin anew (KIP-360). */
+  /** The sequences of these partitions, such as `orders-0`, restart from 0 (KIP-360). */
   | {
       readonly type: 'ProducerEpochBumped';
       readonly client: string;
@@ -120,8 +120,8 @@ export type ClientTrace =
       readonly partitions: readonly string[];
     }
   /**
-   * Retriable: a call waited for max.block.ms in vain, and can be made again. Abortable: the transaction has to be aborted. Fatal: nothing can be sent any more, as of a
-   * producer that was fenced.
+   * A retriable error is a call that timed out after `max.block.ms`. An abortable error requires an abort. After a
+   * fatal error, such as fencing, nothing can be sent.
    */
   | {
       readonly type: 'ProducerFailed';
@@ -131,9 +131,9 @@ export type ClientTrace =
       readonly error: string;
       readonly message: string;
     }
-  /** What the application did, or was told when it was done. */
+  /** The transaction's progress as the application sees it. */
   | ({ readonly type: 'TransactionBegun' } & ClientTransaction)
-  /** The group's coordinator keeps them until the transaction ends: they count with its commit, and never after an abort. */
+  /** The group coordinator holds the offsets until the transaction ends and applies them only on commit. */
   | {
       readonly type: 'TransactionOffsetsSent';
       readonly client: string;
@@ -162,7 +162,7 @@ export type ClientTrace =
       readonly offset: Offset;
       readonly reason: string;
     }
-  /** KIP-392: from now on this partition is read from another broker. `reason`: why, if it is the leader again. */
+  /** The consumer switched to another broker for this partition (KIP-392). `reason` explains the switch. */
   | {
       readonly type: 'ReadReplicaChanged';
       readonly client: string;
@@ -189,7 +189,7 @@ export type ClientTrace =
       }[];
     }
   | { readonly type: 'CommandDone'; readonly client: string; readonly commandId: number; readonly text: string }
-  /** Kafka's error name and message, as its tools print them. Nothing was changed. */
+  /** The command failed without effect. The error name and message are those that Kafka's tools print. */
   | {
       readonly type: 'CommandRefused';
       readonly client: string;
@@ -198,7 +198,7 @@ export type ClientTrace =
       readonly message: string;
     };
 
-/** A transaction as its producer sees it; `partitions` are those that the coordinator was told of. */
+/** A transaction as its producer sees it. `partitions` are those added at the coordinator. */
 export interface ClientTransaction {
   readonly client: string;
   readonly transactionalId: string;

@@ -59,7 +59,7 @@ export interface TopicToCreate {
   readonly configs?: Readonly<Record<string, string>>;
 }
 
-/** What may be asked; the world's commands of these names have the same shape. */
+/** The commands that the admin client accepts. They have the same shape as the world commands with these names. */
 export type AdminCommand =
   | ({ readonly type: 'createTopic'; readonly commandId: number } & TopicToCreate)
   | {
@@ -82,7 +82,7 @@ export type AdminCommand =
       readonly partition: number;
     }
   | { readonly type: 'deleteTopic'; readonly commandId: number; readonly topic: string }
-  /** Replicas in order, the first is the preferred leader; null takes back the reassignment under way. */
+  /** The first replica is the preferred leader. Null cancels the reassignment in progress. */
   | {
       readonly type: 'alterPartitionReassignments';
       readonly commandId: number;
@@ -95,9 +95,9 @@ export type AdminCommand =
   | ({ readonly type: 'describeConfigs'; readonly commandId: number; readonly all?: boolean } & ConfiguredEntity)
   | ResetOffsets
   | { readonly type: 'listTopics'; readonly commandId: number }
-  /** The offset that the next committed record will have. */
+  /** Returns the offset of the next record to be committed. */
   | { readonly type: 'listOffsets'; readonly commandId: number; readonly topic: string; readonly partition: number }
-  /** Everything below an offset goes; -1 means all that is committed. */
+  /** Deletes all records below an offset. -1 means the high watermark. */
   | {
       readonly type: 'deleteRecords';
       readonly commandId: number;
@@ -106,22 +106,28 @@ export type AdminCommand =
       readonly beforeOffset: number;
     };
 
-/** ListOffsetsRequest: the end of the log. */
+/** The ListOffsetsRequest timestamp for the end of the log. */
 const LATEST_TIMESTAMP = -1;
 
-/** The call's name in KafkaAdminClient, as its messages have it. */
+/** Returns the call name that KafkaAdminClient uses in its messages. */
 export function callName(command: AdminCommand): string {
   if (command.type === 'alterConfig') return 'incrementalAlterConfigs';
   if (command.type === 'deleteTopic') return 'deleteTopics';
   return command.type === 'createTopic' ? 'createTopics' : command.type;
 }
 
-/** Tells the answers of calls apart; one command may make several topics. */
+/**
+ * Returns the tag that matches a response to its call. It includes the topic, because one command id may create
+ * several.
+ */
 export function tagOf(command: AdminCommand): string {
   return `${command.type}-${command.commandId}-${command.type === 'createTopic' ? command.topic : ''}`;
 }
 
-/** The request of a command; `timeoutMs` is how long the broker may take (`request.timeout.ms`). A description asks for configs first, then for what is moving. */
+/**
+ * Builds a command's next request. `timeoutMs` is the broker-side timeout (`request.timeout.ms`). Describing topics
+ * requests the configs first and then the reassignments.
+ */
 export function requestOf(
   command: AdminCommand,
   node: NodeAddress,
@@ -270,7 +276,7 @@ function reassignmentsRequest(timeoutMs: number) {
   return { api: 'ListPartitionReassignments', version: LATEST_VERSIONS.ListPartitionReassignments, body } as const;
 }
 
-/** What the broker made of it. */
+/** Extracts the error and message from a response. */
 export function verdictOf(frame: ResponseFrame): { readonly error: ErrorName; readonly message: string | null } {
   switch (frame.api) {
     case 'CreateTopics':
@@ -331,7 +337,7 @@ export function verdictOf(frame: ResponseFrame): { readonly error: ErrorName; re
   }
 }
 
-/** What Kafka's tool prints when all went well. */
+/** Returns the text that Kafka's tool prints on success. */
 export function doneText(command: AdminCommand, answer: ResponseFrame): string {
   switch (command.type) {
     case 'createTopic':
@@ -372,7 +378,7 @@ export function doneText(command: AdminCommand, answer: ResponseFrame): string {
   }
 }
 
-/** As `kafka-reassign-partitions --list` prints it. */
+/** Formats reassignments like `kafka-reassign-partitions --list`. */
 function listText(body: ListPartitionReassignmentsResponse): string {
   const lines = body.topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex, replicas, addingReplicas, removingReplicas }) => {

@@ -27,7 +27,7 @@ import { adminClient, type AdminConfig, type AdminState } from './admin-client.t
 
 type Cluster = TestCluster<AdminState, AdminCommand>;
 
-/** Two brokers, of which 1 is the controller by their metadata; `createTopics` says what each answers. */
+/** Starts two brokers with broker 1 as controller. `createTopics` supplies each broker's response. */
 function start(
   createTopics: (nodeId: number) => Answer,
   configs: Readonly<Record<string, string>> = {},
@@ -42,7 +42,7 @@ function start(
   };
   const hanging: number[] = [];
   const cluster = newTestCluster<AdminConfig, AdminState, AdminCommand>(adminClient, config, (request) => {
-    // Nothing overtakes a request that is not answered.
+    // An unanswered request blocks the later ones on its connection.
     if (hanging.includes(request.nodeId)) return { kind: 'silent' };
     if (request.frame.api !== 'CreateTopics') return brokers.handler(request);
     const answer = createTopics(request.nodeId);
@@ -64,8 +64,8 @@ const answered = (error: 'NONE' | 'NOT_CONTROLLER'): Answer => ({
   }),
 });
 
-describe('a call', () => {
-  test('goes to the controller, again after NOT_CONTROLLER', () => {
+describe('admin calls', () => {
+  test('sends a call to the controller and retries after NOT_CONTROLLER', () => {
     let asked = 0;
     const cluster = start(() => answered(asked++ === 0 ? 'NOT_CONTROLLER' : 'NONE'));
     create(cluster);
@@ -76,7 +76,7 @@ describe('a call', () => {
     expect(cluster.events.at(-1)?.event).toMatchObject({ type: 'CommandDone', text: 'Created topic payments.' });
   });
 
-  test('that nobody answers fails with how often it was tried, and since when', () => {
+  test('reports the attempt count and deadline when a call gets no response', () => {
     const cluster = start(() => ({ kind: 'silent' }), { 'request.timeout.ms': '100000' });
     create(cluster);
     cluster.runUntilMs(70_000);
@@ -90,7 +90,7 @@ describe('a call', () => {
     );
   });
 
-  test('for a topic of the set-up is made again when its time is over', () => {
+  test('retries a setup topic after its call times out', () => {
     let isReady = false;
     const cluster = start(() => answered(isReady ? 'NONE' : 'NOT_CONTROLLER'), {}, [
       { topic: 'payments', partitionCount: 1, replicationFactor: 1 },
@@ -104,7 +104,7 @@ describe('a call', () => {
     expect(cluster.events.at(-1)?.event).toMatchObject({ type: 'CommandDone', text: 'Created topic payments.' });
   });
 
-  test('that reaches no node says so', () => {
+  test('reports a timeout when no node is reachable', () => {
     const cluster = start(() => answered('NONE'));
     cluster.kill(1);
     cluster.kill(2);
@@ -120,7 +120,7 @@ describe('a call', () => {
     });
   });
 
-  test("about a topic's configuration asks any broker, and tells Kafka's refusal", () => {
+  test("sends topic config calls to any broker and reports Kafka's error", () => {
     const brokers = newTestBrokers([1, 2], 1);
     const config: AdminConfig = {
       clientId: 'admin',
@@ -141,7 +141,7 @@ describe('a call', () => {
       };
     });
     cluster.runUntilMs(100);
-    // The controller is gone: a call that needed it would wait.
+    // The controller is down, so a call that needed it would block.
     cluster.kill(1);
     cluster.command({
       type: 'alterConfig',
@@ -161,7 +161,7 @@ describe('a call', () => {
     ]);
   });
 
-  test("about one broker's configuration goes to that broker, and waits in vain for one that is not there", () => {
+  test('sends broker config calls to that broker and times out if it does not exist', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const config: AdminConfig = {
       clientId: 'admin',
@@ -210,7 +210,7 @@ describe('a call', () => {
     ]);
   });
 
-  test('that describes a topic reads metadata newer than the wish, the configs that are not defaults, and the replicas that come and go', () => {
+  test('describes a topic with fresh metadata, non-default configs and reassignments', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const config: AdminConfig = {
       clientId: 'admin',
@@ -234,7 +234,7 @@ describe('a call', () => {
       };
     });
     cluster.runUntilMs(100);
-    // What the client knows by now says that broker 1 leads.
+    // The client's cached metadata still names broker 1 as the leader.
     Object.assign(brokers.partitions[0] ?? {}, { leader: 2, leaderEpoch: 1 });
     cluster.command({ type: 'describeTopics', commandId: 1, topics: [TOPIC] });
     cluster.runUntilMs(5000);
@@ -248,7 +248,7 @@ describe('a call', () => {
     );
   });
 
-  test('that deletes records goes to the leader of their partition, and tells the low watermark', () => {
+  test('sends DeleteRecords to the partition leader and reports the low watermark', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const config: AdminConfig = {
       clientId: 'admin',

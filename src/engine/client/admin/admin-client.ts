@@ -44,7 +44,7 @@ export interface AdminConfig {
   readonly clientId: string;
   readonly bootstrap: readonly { readonly host: HostName; readonly port: number }[];
   readonly configs: Configs;
-  /** Created as soon as so many brokers are registered. */
+  /** The topics to create once `brokerCount` brokers are registered. */
   readonly setUp: { readonly brokerCount: number; readonly topics: readonly TopicToCreate[] };
 }
 
@@ -56,7 +56,7 @@ export interface AdminState {
   readonly setUpDone: boolean;
 }
 
-/** One command under way (KafkaAdminClient.Call). */
+/** A command in progress (KafkaAdminClient.Call). */
 export interface AdminCall {
   readonly command: AdminCommand;
   readonly givenUs: InstantUs;
@@ -64,7 +64,7 @@ export interface AdminCall {
   readonly attempts: number;
   readonly notBeforeUs: InstantUs;
   readonly sent: boolean;
-  /** A description takes several requests. */
+  /** The responses so far, for commands that take several requests. */
   readonly answers: readonly ResponseFrame[];
 }
 
@@ -85,11 +85,14 @@ const ADMIN_DEFAULTS = {
   'retry.backoff.ms': '100',
   'retry.backoff.max.ms': '1000',
 } as const;
-/** Commands of the scenario's set-up have no place in the run's list. */
+/** The command id for scenario setup, which is not part of the run's command list. */
 export const SET_UP_COMMAND = -1;
 const POLL_MS = 500;
 
-/** KafkaAdminClient: finds the controller, asks it, tries again until default.api.timeout.ms is over. */
+/**
+ * The admin client, which sends each call to the appropriate broker and retries until `default.api.timeout.ms` expires
+ * (KafkaAdminClient).
+ */
 export const adminClient: Machine<ProcessStart<AdminConfig>, AdminState, Input, Effect> = {
   init(start, context) {
     const { config } = start;
@@ -155,7 +158,7 @@ function addCall(work: Work, command: AdminCommand): void {
   work.state = { ...work.state, metadata: requestUpdate(metadata), calls: [...work.state.calls, call] };
 }
 
-/** Sends what can be sent, gives up what took too long, and sets the time for the next look. */
+/** Sends the ready calls, fails the expired ones and schedules the next poll. */
 function run(work: Work): void {
   setUp(work);
   keepMetadataFresh(work);
@@ -222,7 +225,10 @@ function advance(work: Work, call: AdminCall): void {
   );
 }
 
-/** The controller; for records the leader of their partition, for one broker's configs that broker, for what all know anyone (LeastLoadedBrokerOrActiveKController). */
+/**
+ * Picks the node for a call: the partition leader for records, the named broker for its configs, any broker for shared
+ * data (LeastLoadedBrokerOrActiveKController), and otherwise the controller.
+ */
 function nodeFor(work: Work, { command, answers }: AdminCall): NodeAddress | null {
   const { brokers, controllerId } = work.state.metadata;
   const byId = (id: number | undefined): NodeAddress | null => brokers.find((broker) => broker.nodeId === id) ?? null;
@@ -252,7 +258,10 @@ function nodeFor(work: Work, { command, answers }: AdminCall): NodeAddress | nul
   }
 }
 
-/** A call that no node was found for, whose node could not be reached, or has not answered (Call.handleTimeoutFailure). */
+/**
+ * Returns the timeout message for a call that had no node, could not be sent or got no response
+ * (Call.handleTimeoutFailure).
+ */
 function timeoutMessage(work: Work, call: AdminCall): string {
   const name = callName(call.command);
   if (!call.sent) return `Timed out waiting for a node assignment. Call: ${name}`;
@@ -274,7 +283,10 @@ function retryBackoffMs(work: Work, call: AdminCall): number {
   return exponentialBackoffMs(bounds, call.attempts, work.scope.context.draw('retry-backoff'));
 }
 
-/** A description reads the first metadata that was asked for after the command, whatever they lack, and ends there for a topic that they do not have. */
+/**
+ * Returns whether metadata requested after the command has arrived, even if it is incomplete. The call fails if a topic
+ * is missing from it.
+ */
 function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[]): boolean {
   const { metadata } = work.state;
   if (call.answers.length > 0) return true;
@@ -294,7 +306,7 @@ function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[
   return false;
 }
 
-/** The text of an answered call; null while a description still has to ask for more. */
+/** Returns the output of a completed call, or null if it needs another request. */
 function textOf(work: Work, call: AdminCall, frame: ResponseFrame): string | null {
   const { command } = call;
   if (command.type !== 'describeTopics') return doneText(command, frame);
@@ -316,10 +328,10 @@ function callOf(work: Work, tag: string): AdminCall | undefined {
   return work.state.calls.find((call) => call.sent && tagOf(call.command) === tag);
 }
 
-/** A request that timed out on the wire is not repeated by Kafka's admin client once its own time is over; a lost connection is. */
+/** Retries a call after a failed request. As in Kafka's admin client, retries stop at the call's deadline. */
 function onLost(work: Work, event: Extract<RequestEvent, { type: 'failed' }>): void {
   const call = callOf(work, event.tag);
-  // A node that refused the connection was not asked.
+  // A refused connection does not count as an attempt.
   if (call !== undefined) tryAgain(work, call, event.reason === 'refused' ? 0 : 1);
 }
 
@@ -346,7 +358,7 @@ function onAnswer(work: Work, tag: string, frame: ResponseFrame): void {
       verdict.error !== 'UNKNOWN_TOPIC_OR_PARTITION')
   )
     return tryAgain(work, call);
-  // A coordinator that moved, or is still reading its log, is looked for again.
+  // Rediscover a coordinator that has moved or is still loading.
   if (call.command.type === 'resetOffsets' && isRetriable(verdict.error))
     return tryAgain(work, { ...call, answers: [] }, 1, call);
   if (call.command.type === 'resetOffsets' && verdict.error === 'NONE') {
@@ -370,7 +382,7 @@ function finish(
   command: AdminCommand,
   outcome: { readonly text: string } | { readonly error: string; readonly message: string },
 ): void {
-  // The set-up after a restart finds its topics there: that is as it should be.
+  // After a restart, the setup topics are expected to exist already.
   if (command.commandId === SET_UP_COMMAND && 'error' in outcome && outcome.error === 'TopicExistsException') return;
   const facts = { client: work.state.config.clientId, commandId: command.commandId };
   work.scope.effects.push({
@@ -380,7 +392,7 @@ function finish(
         ? { type: 'CommandDone', ...facts, text: outcome.text }
         : { type: 'CommandRefused', ...facts, ...outcome },
   });
-  // Topics are made one after the other, so the last of many may need more than one call's time.
+  // Topics are created sequentially, so the last of many may need more than one call timeout.
   if (command.commandId === SET_UP_COMMAND && 'error' in outcome && outcome.error === 'TimeoutException')
     addCall(work, command);
 }

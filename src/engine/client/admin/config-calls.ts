@@ -16,23 +16,23 @@ import {
   type IncrementalAlterConfigsRequest,
 } from '../../protocol/generated/incremental-alter-configs-request.ts';
 
-/** Whose configs: one topic's, one broker's, or (`default`) the whole cluster's. Exactly one is named. */
+/** The target of a config call: exactly one of a topic, a broker or the cluster-wide `default`. */
 export interface ConfiguredEntity {
   readonly topic?: string;
   readonly broker?: number | 'default';
 }
 
-/** What is set, taken back, and added to and taken out of lists. */
+/** The configs to set or remove, and the list values to append or subtract. */
 export interface ConfigAlteration {
   readonly set?: Readonly<Record<string, string>>;
   readonly remove?: readonly string[];
   readonly append?: Readonly<Record<string, string>>;
   readonly subtract?: Readonly<Record<string, string>>;
-  /** Only asks whether it would be done. */
+  /** Validates the change without applying it. */
   readonly validateOnly?: boolean;
 }
 
-/** ConfigResource.Type and AlterConfigOp.OpType by number. */
+/** The ids of ConfigResource.Type and AlterConfigOp.OpType. */
 const TOPIC = 2;
 const BROKER = 4;
 const SET = 0;
@@ -75,7 +75,7 @@ export function describeRequest(entities: readonly ConfiguredEntity[]): Describe
   return describeConfigsRequest({ resources, includeSynonyms: true });
 }
 
-/** As `kafka-configs --alter` ends. */
+/** Returns the final message of `kafka-configs --alter`. */
 export function alteredText({ topic, broker }: ConfiguredEntity): string {
   if (topic !== undefined) return `Completed updating config for topic ${topic}.`;
   return broker === 'default'
@@ -83,7 +83,10 @@ export function alteredText({ topic, broker }: ConfiguredEntity): string {
     : `Completed updating config for broker ${broker}.`;
 }
 
-/** As `kafka-configs --describe` prints it: what was set for this very entity while the cluster runs, or with `all` everything that it goes by. */
+/**
+ * Formats configs like `kafka-configs --describe`: the entity's own dynamic configs, or all effective configs with
+ * `all`.
+ */
 export function configsText(entity: ConfiguredEntity, body: DescribeConfigsResponse, all: boolean): string {
   const { topic, broker } = entity;
   const own: DescribedConfig['source'] =

@@ -4,10 +4,10 @@ import type { DescribeConfigsResponse } from '../../protocol/generated/describe-
 import type { ListPartitionReassignmentsResponse } from '../../protocol/generated/list-partition-reassignments-response.ts';
 import { topicOf, type ClientMetadata, type PartitionMetadata } from '../shared/metadata.ts';
 
-/** Which partitions are reported; without it all are, with a line for the topic. */
+/** A partition filter. Without one, all partitions are listed after a topic summary line. */
 export type TopicReport = 'underReplicated' | 'unavailable' | 'underMinIsr' | 'atMinIsr';
 
-/** What a description is made of: metadata, and what two more requests answered. */
+/** The metadata and the two responses from which a topic description is built. */
 export interface TopicFacts {
   readonly metadata: ClientMetadata;
   readonly configs: DescribeConfigsResponse;
@@ -19,7 +19,7 @@ interface Moving {
   readonly removing: readonly number[];
 }
 
-/** A topic as `kafka-topics --describe` prints it (TopicCommand); null when the client knows no such topic. */
+/** Formats a topic like `kafka-topics --describe` (TopicCommand). Returns null for an unknown topic. */
 export function describeTopic(facts: TopicFacts, topic: string, report: TopicReport | null): string | null {
   const known = topicOf(facts.metadata, topic);
   const first = known?.partitions[0];
@@ -52,7 +52,7 @@ function movingOf(reassignments: ListPartitionReassignmentsResponse, topic: stri
   return found === undefined ? null : { adding: found.addingReplicas, removing: found.removingReplicas };
 }
 
-/** Replicas that are only there for a while do not count. */
+/** Returns the replication factor, excluding replicas that a reassignment is adding. */
 function replicationFactor({ replicas }: PartitionMetadata, move: Moving | null): number {
   return replicas.length - (move?.adding.length ?? 0);
 }

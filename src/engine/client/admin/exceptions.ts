@@ -9,7 +9,7 @@ const IRREGULAR: Readonly<Partial<Record<ErrorName, string>>> = {
   KAFKA_STORAGE_ERROR: 'KafkaStorageException',
 };
 
-/** The Java exception that Kafka's clients raise for an error, as their tools print it. */
+/** Returns the name of the Java exception that Kafka's clients throw for an error. */
 export function exceptionName(error: ErrorName): string {
   const words = error
     .toLowerCase()

@@ -16,8 +16,8 @@ function committed(player: Player, partition: number): number | null | undefined
   return group?.offsets.find((offset) => offset.partition === partition)?.committedOffset;
 }
 
-describe('resetting the offsets of a group', () => {
-  test('is refused while it has members, in the words of Kafka’s tool, and done once it has none; an offset stays within the log', () => {
+describe('resetting group offsets', () => {
+  test('fails while the group has members, then succeeds and clamps the offset to the log', () => {
     const answers: TraceRecord['event'][] = [];
     const player = newPlayer(
       { ...firstLook, commands: [{ atMs: 22_000, command: READER }] },

@@ -15,8 +15,9 @@ import {
 import type { ResponseFrame } from '../../protocol/wire.ts';
 
 /**
- * `kafka-consumer-groups --reset-offsets --execute` for one partition (ConsumerGroupCommand.resetOffsets). `Simplified:` whether a group of the next generation
- * protocol has members is not asked beforehand; its commit is refused.
+ * The equivalent of `kafka-consumer-groups --reset-offsets --execute` for one partition
+ * (ConsumerGroupCommand.resetOffsets). `Simplified:` a KIP-848 group is not checked for members first; its commit is
+ * rejected instead.
  */
 export interface ResetOffsets {
   readonly type: 'resetOffsets';
@@ -27,13 +28,16 @@ export interface ResetOffsets {
   readonly to: number | 'earliest' | 'latest';
 }
 
-/** ListOffsetsRequest: both ends of a log. */
+/** The ListOffsetsRequest timestamps for the end and start of a log. */
 const LATEST = -1;
 const EARLIEST = -2;
 const CONSUMER_GROUP = 0;
 const NO_GENERATION = -1;
 
-/** Who is asked next: anyone for the coordinator, that one for the group's state, the partition's leader for the ends of its log, and the coordinator to commit. */
+/**
+ * The steps of a reset: find the coordinator, get the group's state from it, get the log bounds from the partition
+ * leader, and commit.
+ */
 export type ResetStep = 'findCoordinator' | 'describe' | 'listEnd' | 'commit';
 
 export function resetStep({ to }: ResetOffsets, answers: readonly ResponseFrame[]): ResetStep {
@@ -42,12 +46,12 @@ export function resetStep({ to }: ResetOffsets, answers: readonly ResponseFrame[
   return answers.length - 2 < endsOf(to).length ? 'listEnd' : 'commit';
 }
 
-/** An offset that was named is kept within the log. */
+/** Returns the log bounds to look up. An explicit offset needs both, because it is clamped to the log. */
 function endsOf(to: ResetOffsets['to']): readonly number[] {
   return to === 'earliest' ? [EARLIEST] : to === 'latest' ? [LATEST] : [EARLIEST, LATEST];
 }
 
-/** Broker id; -1 before it is known. */
+/** Returns the coordinator's broker id, or -1 if it is not known yet. */
 export function coordinatorOf([found]: readonly ResponseFrame[]): number {
   return found?.api === 'FindCoordinator' ? (found.body.coordinators[0]?.nodeId ?? -1) : -1;
 }
@@ -112,7 +116,7 @@ const TABLE_WIDTHS = [30, 30, 10, 15] as const;
 
 export type ResetOutcome = { readonly text: string } | { readonly error: string; readonly message: string };
 
-/** What the tool prints in the end, or why it does nothing; null while there is more to ask. */
+/** Returns the tool's output or error, or null while more requests are needed. */
 export function resetOutcome(
   command: ResetOffsets,
   answers: readonly ResponseFrame[],

@@ -6,40 +6,43 @@ export interface TopicPartition {
   readonly partition: PartitionId;
 }
 
-/** What a member says of itself when it joins (ConsumerPartitionAssignor.Subscription). */
+/** The metadata that a member sends when it joins (ConsumerPartitionAssignor.Subscription). */
 export interface Subscription {
   readonly memberId: string;
-  /** `group.instance.id` of a static member, else null. */
+  /** The `group.instance.id` of a static member, or null. */
   readonly instanceId: string | null;
   readonly topics: readonly string[];
-  /** What it had when it joined; the sticky assignors leave it there as far as they can. */
+  /** The partitions that the member owned when it joined, which the sticky assignors try to preserve. */
   readonly owned: readonly TopicPartition[];
-  /** The generation in which it had that; -1 for a member that has never had any. */
+  /** The generation of the owned partitions, or -1 if the member never had any. */
   readonly generation: number;
 }
 
-/** Partitions by member id; every member has its entry. */
+/** The partitions by member id. Every member has an entry. */
 export type Assignment = Map<string, TopicPartition[]>;
 
-/** How many partitions each topic has that somebody subscribes to. Topics that nobody knows are missing. */
+/** The partition count of each subscribed topic. Unknown topics are omitted. */
 export type PartitionCounts = ReadonlyMap<string, number>;
 
 export type RebalanceProtocol = 'EAGER' | 'COOPERATIVE';
 
 /**
- * ConsumerPartitionAssignor: a pure function of what the group's leader was told, run by that leader.
- * `Simplified:` racks of members and replicas are not looked at (KIP-881).
+ * A pure assignment function that the group leader runs (ConsumerPartitionAssignor). `Simplified:` it ignores the racks
+ * of members and replicas (KIP-881).
  */
 export interface Assignor {
   readonly name: AssignorName;
-  /** Whether members may keep their partitions while they join (KIP-429). */
+  /** The supported rebalance protocols. `COOPERATIVE` lets members keep partitions while they rejoin (KIP-429). */
   readonly protocols: readonly RebalanceProtocol[];
   readonly assign: (partitionCounts: PartitionCounts, members: readonly Subscription[]) => Assignment;
 }
 
 export type AssignorName = 'range' | 'roundrobin' | 'sticky' | 'cooperative-sticky';
 
-/** AbstractPartitionAssignor.MemberInfo.compareTo: static members first, by their instance id. */
+/**
+ * Sorts static members first, by instance id, and then the others by member id
+ * (AbstractPartitionAssignor.MemberInfo.compareTo).
+ */
 export function compareMembers(a: Subscription, b: Subscription): number {
   if (a.instanceId !== null && b.instanceId !== null) return compareTexts(a.instanceId, b.instanceId);
   if (a.instanceId !== null) return -1;
@@ -62,7 +65,7 @@ export function partitionKey({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
-/** The topics that somebody subscribes to and that are known, in order of their names. */
+/** Returns the known subscribed topics, sorted by name. */
 export function subscribedTopics(partitionCounts: PartitionCounts, members: readonly Subscription[]): string[] {
   const topics = new Set<string>();
   for (const member of members) for (const topic of member.topics) if (partitionCounts.has(topic)) topics.add(topic);

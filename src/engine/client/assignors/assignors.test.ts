@@ -21,7 +21,7 @@ function assigned(
 }
 
 describe('assignors', () => {
-  it('range takes static members first, so a restart under a new member id changes nothing', () => {
+  it('range orders static members first, so a new member id changes nothing', () => {
     const members = [
       member('a', ['t']),
       member('z-2', ['t'], { instanceId: 'i1' }),
@@ -30,7 +30,7 @@ describe('assignors', () => {
     expect(assigned(rangeAssignor, { t: 4 }, members)).toEqual({ 'z-2': ['t-0', 't-1'], 'y-1': ['t-2'], a: ['t-3'] });
   });
 
-  it('roundrobin passes over members that do not subscribe', () => {
+  it('roundrobin skips members that are not subscribed to a topic', () => {
     const members = [member('c0', ['t0']), member('c1', ['t0', 't1']), member('c2', ['t0', 't1', 't2'])];
     expect(assigned(roundRobinAssignor, { t0: 1, t1: 2, t2: 3 }, members)).toEqual({
       c0: ['t0-0'],
@@ -39,7 +39,7 @@ describe('assignors', () => {
     });
   });
 
-  it('a partition that moves is left out until its owner has given it up', () => {
+  it('cooperative-sticky withholds a moving partition until its owner revokes it', () => {
     const owned = [0, 1, 2].map((partition) => ({ topic: 't', partition }));
     const first = [member('a', ['t'], { owned, generation: 1 }), member('b', ['t'])];
     expect(assigned(stickyAssignor, { t: 3 }, first)).toEqual({ a: ['t-0', 't-1'], b: ['t-2'] });
@@ -51,7 +51,7 @@ describe('assignors', () => {
     expect(assigned(cooperativeStickyAssignor, { t: 3 }, second)).toEqual({ a: ['t-0', 't-1'], b: ['t-2'] });
   });
 
-  it('a claim from an older generation is not believed, and two of the same are both void', () => {
+  it('ignores ownership from an older generation and conflicting claims from the same one', () => {
     const claim = [{ topic: 't', partition: 1 }];
     const older = [
       member('a', ['t'], { owned: claim, generation: 3 }),
@@ -62,7 +62,7 @@ describe('assignors', () => {
     expect(assigned(cooperativeStickyAssignor, { t: 2 }, same)).toEqual({ a: ['t-0'], b: [] });
   });
 
-  it('whatever members subscribe to, each partition has one owner that wants it, and the group is even', () => {
+  it('assigns each partition to one subscriber and stays balanced for random subscriptions', () => {
     for (let seed = 1; seed <= 60; seed++) {
       const key = streamKey({ seed, owner: 'assignors', purpose: 'groups' });
       let drawn = 0;
@@ -97,7 +97,7 @@ describe('assignors', () => {
         expect(keys.sort()).toEqual((before.get(memberId) ?? []).map(partitionKey).sort());
   });
 
-  it('500 members are served in one pass', () => {
+  it('balances 500 members', () => {
     const members = Array.from({ length: 500 }, (_, i) => member(`m${String(i).padStart(3, '0')}`, ['t']));
     const assignment = stickyAssignor.assign(new Map([['t', 1001]]), members);
     expect([...assignment.values()].map(({ length }) => length).sort((a, b) => b - a)).toEqual([
@@ -106,7 +106,7 @@ describe('assignors', () => {
     ]);
   });
 
-  it('the configured class names give the assignors in order of preference', () => {
+  it('resolves configured class names to assignors in order of preference', () => {
     const strategy =
       'class org.apache.kafka.clients.consumer.RangeAssignor,org.apache.kafka.clients.consumer.CooperativeStickyAssignor';
     expect(assignorsOf(strategy).map(({ name }) => name)).toEqual(['range', 'cooperative-sticky']);
@@ -118,14 +118,14 @@ function parse(key: string): { topic: string; partition: number } {
   return { topic, partition: Number(partition) };
 }
 
-/** Only topics that somebody subscribes to are assigned. */
+/** Only subscribed topics are assigned. */
 function known(counts: Record<string, number>, members: readonly Subscription[]): Record<string, number> {
   return Object.fromEntries(
     Object.entries(counts).filter(([topic]) => members.some(({ topics }) => topics.includes(topic))),
   );
 }
 
-/** Partitions that nobody has, that two have, or that went to somebody who does not want them. */
+/** Returns the partitions that are unassigned, assigned twice or assigned to a non-subscriber. */
 function misplaced(assignor: Assignor, counts: Record<string, number>, members: readonly Subscription[]): string[] {
   const wanted = known(counts, members);
   const result = assigned(assignor, wanted, members);
@@ -139,7 +139,7 @@ function misplaced(assignor: Assignor, counts: Record<string, number>, members: 
   return [...all.filter((key) => owners(key) !== 1), ...unwanted];
 }
 
-/** Members who have two less than another from whom they could take one. */
+/** Returns the members that could take a partition from a member with at least two more. */
 function couldHaveMore(result: Record<string, string[]>, members: readonly Subscription[]): Subscription[] {
   return members.filter(({ memberId, topics }) =>
     Object.values(result).some(

@@ -4,7 +4,7 @@ import { rangeAssignor } from './range.ts';
 import { roundRobinAssignor } from './round-robin.ts';
 import { stickyAssignor } from './sticky.ts';
 
-/** By the names that members vote with. */
+/** The available assignors. Members vote for them by name. */
 export const ASSIGNORS: readonly Assignor[] = [
   rangeAssignor,
   roundRobinAssignor,
@@ -19,7 +19,7 @@ const CLASS_NAMES: readonly (readonly [string, Assignor])[] = [
   ['CooperativeStickyAssignor', cooperativeStickyAssignor],
 ];
 
-/** The assignors of `partition.assignment.strategy`, a list of class names, in order of preference. */
+/** Resolves the class names in `partition.assignment.strategy` to assignors in order of preference. */
 export function assignorsOf(strategy: string): readonly Assignor[] {
   const names = strategy
     .split(',')

@@ -3,8 +3,9 @@ import { assignSticky, keysOf } from './sticky.ts';
 import { partitionKey } from './assignor.ts';
 
 /**
- * CooperativeStickyAssignor: the assignment of the sticky one without what another member still has. That member gives it up and all join again;
- * the second round hands it out. Whoever keeps its partitions never stops reading them (KIP-429).
+ * Computes the sticky assignment but withholds partitions that another member still owns (CooperativeStickyAssignor,
+ * KIP-429). That member revokes them and a second rebalance assigns them, while unaffected partitions are consumed
+ * without interruption.
  */
 export const cooperativeStickyAssignor: Assignor = {
   name: 'cooperative-sticky',
@@ -23,7 +24,7 @@ function assign(partitionCounts: PartitionCounts, members: readonly Subscription
   return assignment;
 }
 
-/** Partitions that are new to a member and that another one has to give up first. */
+/** Returns the newly assigned partitions that another member must revoke first. */
 function heldByOthers(members: readonly Subscription[], assignment: Assignment): ReadonlySet<string> {
   const added = new Set<string>();
   const revoked = new Set<string>();

@@ -1,10 +1,12 @@
 import { compareTexts } from '../../kernel/order.ts';
 import type { Assignment } from './assignor.ts';
 
-/** Who has how much, with the members always in order of that; a member is taken out while its partitions change. */
+/**
+ * An assignment with its members sorted by load. A member must be removed from the order while its partitions change.
+ */
 export interface MemberLoads {
   readonly assignment: Assignment;
-  /** Ids, the least loaded first, equal ones by id. */
+  /** The member ids, sorted by load and then by id. */
   readonly order: string[];
 }
 
@@ -20,13 +22,13 @@ export function addMember(loads: MemberLoads, memberId: string): void {
   loads.order.splice(placeOf(loads, memberId), 0, memberId);
 }
 
-/** To be called before its partitions change. */
+/** Removes a member from the order. Call it before changing the member's partitions. */
 export function removeMember(loads: MemberLoads, memberId: string): void {
   const place = placeOf(loads, memberId);
   if (loads.order[place] === memberId) loads.order.splice(place, 1);
 }
 
-/** The first in order that may have it. */
+/** Returns the least loaded eligible member, or null. */
 export function leastLoaded(loads: MemberLoads, mayHave: (memberId: string) => boolean): string | null {
   return loads.order.find(mayHave) ?? null;
 }

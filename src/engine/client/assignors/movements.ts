@@ -1,6 +1,6 @@
 import type { TopicPartition } from './assignor.ts';
 
-/** Which partitions have gone from whom to whom so far (AbstractStickyAssignor.PartitionMovements). */
+/** Tracks the partitions moved between members so far (AbstractStickyAssignor.PartitionMovements). */
 export interface Movements {
   readonly byPartition: Map<TopicPartition, Movement>;
 }
@@ -14,7 +14,7 @@ export function newMovements(): Movements {
   return { byPartition: new Map() };
 }
 
-/** The partition to move in place of this one: one of its topic that went the other way before, if there is any. */
+/** Returns the partition to move, preferring one of the same topic that previously moved in the opposite direction. */
 export function movementInstead(
   movements: Movements,
   partition: TopicPartition,
@@ -29,7 +29,7 @@ export function movementInstead(
   return found;
 }
 
-/** One that comes back to where it began has not moved. */
+/** Records a movement. A partition that returns to its original owner counts as not moved. */
 export function noteMovement({ byPartition }: Movements, partition: TopicPartition, { from, to }: Movement): void {
   const origin = byPartition.get(partition)?.from ?? from;
   byPartition.delete(partition);

@@ -9,7 +9,9 @@ import {
   type Subscription,
 } from './assignor.ts';
 
-/** RangeAssignor: each topic by itself is cut into as many stretches as it has subscribers; the first members get the longer ones. */
+/**
+ * Splits each topic into one range per subscriber, and gives the longer ranges to the first members (RangeAssignor).
+ */
 export const rangeAssignor: Assignor = { name: 'range', protocols: ['EAGER'], assign };
 
 function assign(partitionCounts: PartitionCounts, members: readonly Subscription[]): Assignment {

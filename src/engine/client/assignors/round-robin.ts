@@ -9,7 +9,7 @@ import {
   type Subscription,
 } from './assignor.ts';
 
-/** RoundRobinAssignor: all partitions of all topics are dealt around the circle of members; who does not subscribe to a topic is passed over. */
+/** Assigns all partitions to the members in turn, skipping those not subscribed to the topic (RoundRobinAssignor). */
 export const roundRobinAssignor: Assignor = { name: 'roundrobin', protocols: ['EAGER'], assign };
 
 function assign(partitionCounts: PartitionCounts, members: readonly Subscription[]): Assignment {

@@ -4,8 +4,8 @@ import type { Assignment, TopicPartition } from './assignor.ts';
 import type { Claims, Partitions, StickyResult } from './sticky.ts';
 
 /**
- * AbstractStickyAssignor.ConstrainedAssignmentBuilder: everybody subscribes to the same topics, so everybody gets `least` partitions, and `longer`
- * members one more. Each keeps of its own what fits; the rest is dealt to those who have too few.
+ * Assigns partitions when all subscriptions are equal (AbstractStickyAssignor.ConstrainedAssignmentBuilder). Each
+ * member keeps owned partitions up to its quota, some get one extra, and the rest go to members below their quota.
  */
 export function assignEvenly(partitions: Partitions, claims: Claims): StickyResult {
   const work = newWork(partitions, claims);
@@ -24,15 +24,15 @@ export function assignEvenly(partitions: Partitions, claims: Claims): StickyResu
 interface Work {
   readonly least: number;
   readonly most: number;
-  /** How many members are to have more than `least`, and how many have. */
+  /** The expected and current numbers of members above the minimum quota. */
   readonly longer: number;
   longerSoFar: number;
   readonly assignment: Assignment;
   readonly assigned: Set<TopicPartition>;
-  /** What a member had and may have lost, by partition. */
+  /** Maps each partition that may have been revoked to its previous owner. */
   readonly givenUp: Map<TopicPartition, string>;
   readonly moving: Map<TopicPartition, string>;
-  /** Members with fewer than `least` partitions, and those with `least` that may get one more. */
+  /** The members below the minimum quota, and those at it that may get one more partition. */
   readonly below: string[];
   atLeast: string[];
 }
@@ -77,7 +77,7 @@ function keep(work: Work, memberId: string, partitions: readonly TopicPartition[
   for (const partition of partitions) work.assigned.add(partition);
 }
 
-/** Around the members that have too few; when all have `least`, one more each to as many as may have it. */
+/** Assigns the remaining partitions round-robin to members below the minimum quota, then one each to members at it. */
 function dealRest(work: Work, partitions: Partitions, claims: Claims): void {
   let turn = 0;
   let nextAtLeast = 0;

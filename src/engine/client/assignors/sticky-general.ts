@@ -6,8 +6,8 @@ import { movementInstead, newMovements, noteMovement, type Movements } from './m
 import type { Partitions } from './sticky.ts';
 
 /**
- * AbstractStickyAssignor.GeneralAssignmentBuilder: members subscribe to different topics. Everybody keeps what is still theirs, the rest goes to whoever
- * has the least, and then partitions are moved one by one as long as that makes the group more even.
+ * Assigns partitions when subscriptions differ (AbstractStickyAssignor.GeneralAssignmentBuilder). Members keep their
+ * valid partitions, the rest go to the least loaded, and partitions then move one by one while the balance improves.
  */
 export function assignUnevenly(
   partitions: Partitions,
@@ -28,10 +28,10 @@ interface Work {
   readonly loads: MemberLoads;
   readonly subscribersOf: ReadonlyMap<string, readonly string[]>;
   readonly topicsOf: ReadonlyMap<string, ReadonlySet<string>>;
-  /** Topics with few subscribers first: their partitions have the least choice. */
+  /** The partitions, starting with those of the topics that have the fewest subscribers. */
   readonly sorted: readonly TopicPartition[];
   ownerOf: Map<TopicPartition, string>;
-  /** What was claimed in an older generation than the latest: its former owner is preferred. */
+  /** The owners from older generations, which are preferred when a partition moves. */
   readonly formerOwnerOf: ReadonlyMap<TopicPartition, string>;
   revoked: boolean;
   readonly movements: Movements;
@@ -76,7 +76,7 @@ function formerOwners(partitions: Partitions, members: readonly Subscription[]):
   return new Map([...claims].map(([partition, { memberId }]) => [partition, memberId]));
 }
 
-/** Returns what nobody has. */
+/** Keeps the valid owned partitions and returns the unassigned ones. */
 function keepOwned(work: Work, owned: ReadonlyMap<string, readonly TopicPartition[]>): TopicPartition[] {
   const kept = new Set<TopicPartition>();
   for (const [memberId, partitions] of owned) {
@@ -104,7 +104,7 @@ function giveToLeastLoaded(work: Work, partition: TopicPartition): void {
   addMember(work.loads, memberId);
 }
 
-/** Moves what can be moved; an attempt that makes nothing more even is taken back, as moving has a price. */
+/** Moves partitions to improve the balance, and reverts the moves if they do not, because moving has a cost. */
 function balance(work: Work, start: { readonly free: readonly TopicPartition[]; readonly isFirst: boolean }): void {
   const hasChoice = ({ topic }: TopicPartition): boolean => (work.subscribersOf.get(topic)?.length ?? 0) >= 2;
   const fixed = [...work.loads.order].filter((memberId) => !canTakePart(work, memberId, hasChoice));
@@ -119,7 +119,7 @@ function balance(work: Work, start: { readonly free: readonly TopicPartition[]; 
     for (const [memberId, partitions] of before) work.loads.assignment.set(memberId, partitions);
 }
 
-/** A member that has all it can get, none of which anybody else could have, is left alone. */
+/** Returns false for a member that has all partitions it can get, none of which could go to another member. */
 function canTakePart(work: Work, memberId: string, hasChoice: (partition: TopicPartition) => boolean): boolean {
   const own = work.loads.assignment.get(memberId) ?? [];
   return own.length < mostOf(work, memberId) || own.some(hasChoice);
@@ -131,11 +131,11 @@ function mostOf(work: Work, memberId: string): number {
   return count;
 }
 
-/** The sum of the differences between all pairs of members: 0 is even. */
+/** Returns the sum of load differences over all pairs of members. 0 is perfectly balanced. */
 function balanceScore(loads: MemberLoads): number {
   let score = 0;
   let sum = 0;
-  // In order of their loads each member is ahead of all before it.
+  // Members are sorted by load, so each has at least as much as all earlier ones.
   for (const [i, memberId] of loads.order.entries()) {
     const load = loadOf(loads, memberId);
     score += load * i - sum;
@@ -175,7 +175,10 @@ function ownerOf(work: Work, partition: TopicPartition): string {
   return owner;
 }
 
-/** If a partition of this topic went the other way before, it is that one that goes back, so that nothing is swapped for nothing. */
+/**
+ * Moves a partition. If one of the same topic previously moved the other way, that one moves back instead, to avoid a
+ * pointless swap.
+ */
 function move(work: Work, wanted: TopicPartition, target: string): void {
   const partition = movementInstead(work.movements, wanted, { from: ownerOf(work, wanted), to: target });
   const from = ownerOf(work, partition);
@@ -190,14 +193,14 @@ function move(work: Work, wanted: TopicPartition, target: string): void {
   addMember(work.loads, from);
 }
 
-/** Nobody could take a partition from someone who has at least two more. */
+/** Returns whether no member could take a partition from one that has at least two more. */
 function isBalanced(work: Work): boolean {
   const { loads, partitions } = work;
   const most = loadOf(loads, loads.order.at(-1) ?? '');
   if (loadOf(loads, loads.order[0] ?? '') >= most - 1) return true;
   for (const memberId of loads.order) {
     const load = loadOf(loads, memberId);
-    // All that follow have as much or more.
+    // All later members have at least this load.
     if (load >= most - 1) return true;
     for (const topic of work.topicsOf.get(memberId) ?? [])
       for (const partition of partitions.byTopic.get(topic) ?? [])

@@ -11,27 +11,30 @@ import {
 import { assignEvenly } from './sticky-constrained.ts';
 import { assignUnevenly } from './sticky-general.ts';
 
-/** StickyAssignor: balanced, and what need not move stays. Members give up everything while they join, and say what they had. */
+/**
+ * Balances partitions while moving as few as possible (StickyAssignor). Members revoke everything before joining and
+ * report what they owned.
+ */
 export const stickyAssignor: Assignor = {
   name: 'sticky',
   protocols: ['EAGER'],
   assign: (partitionCounts, members) => assignSticky(partitionCounts, members.map(asUserData)).assignment,
 };
 
-/** What a member had comes in its user data, topic by topic. */
+/** Sorts the owned partitions by topic, as they are encoded in the user data. */
 function asUserData(member: Subscription): Subscription {
   return { ...member, owned: [...member.owned].sort((a, b) => compareTexts(a.topic, b.topic)) };
 }
 
-/** What each member had, its doubtful claims taken out. */
+/** Each member's owned partitions, without stale or conflicting claims. */
 export interface Claims {
-  /** By member id, in order of the ids. */
+  /** The owned partitions, keyed and sorted by member id. */
   readonly owned: Map<string, TopicPartition[]>;
-  /** Claimed by several members of one generation: nobody keeps them. */
+  /** The partitions claimed by several members of the same generation, which none of them keeps. */
   readonly contested: ReadonlySet<TopicPartition>;
 }
 
-/** The partitions that there are, one object each, so that they can be compared by identity. */
+/** All partitions, with one object each so that they can be compared by identity. */
 export interface Partitions {
   readonly topics: readonly string[];
   readonly byTopic: ReadonlyMap<string, readonly TopicPartition[]>;
@@ -39,11 +42,11 @@ export interface Partitions {
 
 export interface StickyResult {
   readonly assignment: Assignment;
-  /** Partitions that go from one member to another; null where that was not found out on the way. */
+  /** The partitions that change owner, or null if the algorithm did not track them. */
   readonly moving: ReadonlyMap<TopicPartition, string> | null;
 }
 
-/** AbstractStickyAssignor: members that all subscribe to the same are served in one pass, others by a search for the best balance. */
+/** Uses a single pass if all subscriptions are equal, and an iterative search otherwise (AbstractStickyAssignor). */
 export function assignSticky(partitionCounts: PartitionCounts, subscriptions: readonly Subscription[]): StickyResult {
   const members = [...subscriptions].sort(compareMemberIds);
   const partitions = partitionsToAssign(partitionCounts);
@@ -62,7 +65,7 @@ function partitionsToAssign(partitionCounts: PartitionCounts): Partitions {
   return { topics: [...partitionCounts.keys()].sort(compareTexts), byTopic };
 }
 
-/** As Kafka compares them: members before the first that subscribes to anything count as if they did, too. */
+/** Returns whether all subscriptions are equal. As in Kafka, leading members with empty subscriptions are ignored. */
 function subscribeToTheSame(members: readonly Subscription[]): boolean {
   const first = members.findIndex((member) => member.topics.length > 0);
   if (first < 0) return true;
@@ -74,7 +77,7 @@ function subscribeToTheSame(members: readonly Subscription[]): boolean {
     );
 }
 
-/** The later generation is believed; two claims of one generation are both void. */
+/** Resolves ownership claims. The later generation wins, and two claims from the same generation are both dropped. */
 function claimsOf(partitions: Partitions, members: readonly Subscription[]): Claims {
   const owned = new Map<string, TopicPartition[]>();
   const contested = new Set<TopicPartition>();
@@ -102,7 +105,7 @@ function claimsOf(partitions: Partitions, members: readonly Subscription[]): Cla
   return { owned, contested };
 }
 
-/** What a member had and still has, for those who compare. */
+/** Returns the set of keys for a list of partitions. */
 export function keysOf(partitions: readonly TopicPartition[]): ReadonlySet<string> {
   return new Set(partitions.map(partitionKey));
 }

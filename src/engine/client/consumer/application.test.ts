@@ -53,8 +53,8 @@ function positionOf(cluster: Cluster): number | null | undefined {
   return mapGet(cluster.state().partitions, `${TOPIC}-0`)?.position;
 }
 
-describe('the application', () => {
-  test('takes max.poll.records at once and polls again when it has processed them', () => {
+describe('consumer application', () => {
+  test('takes up to max.poll.records and polls again after processing them', () => {
     const cluster = start(brokersWith('a', 'b', 'c', 'd', 'e'), {
       configs: { 'max.poll.records': '2' },
       processingMs: 1000,
@@ -66,7 +66,7 @@ describe('the application', () => {
     expect(values(cluster, 'RecordProcessed')).toEqual(['a', 'b', 'c', 'd', 'e']);
   });
 
-  test('what came meanwhile waits; nothing more is fetched for that partition', () => {
+  test('stops fetching a partition while its buffered records wait', () => {
     const brokers = brokersWith('a');
     const cluster = start(brokers, { processingMs: 10_000 });
     appendValues(only(brokers), ['b']);
@@ -79,7 +79,7 @@ describe('the application', () => {
     expect(values(cluster, 'RecordProcessed')).toEqual(['a', 'b', 'c']);
   });
 
-  test('a record that fails is read again, and none is left out', () => {
+  test('rereads a failed record without skipping any', () => {
     const cluster = start(brokersWith('a', 'b', 'c', 'd', 'e', 'f'), { processingMs: 10, failEvery: 3 });
     cluster.runUntilMs(20_000);
     expect(values(cluster, 'ProcessingFailed').length).toBeGreaterThan(0);
@@ -97,7 +97,7 @@ describe('the application', () => {
     expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(2);
   });
 
-  test('what could not be committed before is not processed, but read again', () => {
+  test('rereads records without processing them when the commit before processing fails', () => {
     const brokers = brokersWith('a');
     const coordinator = newTestCoordinator(brokers);
     coordinator.errors.OffsetCommit = ['REBALANCE_IN_PROGRESS'];
@@ -107,7 +107,7 @@ describe('the application', () => {
     expect(values(cluster, 'RecordProcessed')).toEqual(['a']);
   });
 
-  test('a commit that is tried again says what it said first, also when a new leader has made the position doubtful since', () => {
+  test('retries a commit with its original offsets even after a leader change', () => {
     const brokers = brokersWith('a');
     const coordinator = newTestCoordinator(brokers);
     coordinator.errors.OffsetCommit = Array.from({ length: 6 }, () => 'COORDINATOR_LOAD_IN_PROGRESS' as const);
@@ -128,7 +128,7 @@ describe('the application', () => {
     expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(1);
   });
 
-  test('pause and resume: nothing is given out meanwhile, nothing is missing afterwards', () => {
+  test('returns no records while paused and misses none after resuming', () => {
     const brokers = brokersWith('a');
     const cluster = start(brokers);
     cluster.command({ type: 'pauseConsumer', commandId: 1 });
@@ -140,7 +140,7 @@ describe('the application', () => {
     expect(polls(cluster)).toEqual([['a'], ['b']]);
   });
 
-  test('seek reads again, from an offset or from the start; a partition that it does not have is refused', () => {
+  test('seeks to an offset or the start and rejects an unassigned partition', () => {
     const cluster = start(brokersWith('a', 'b', 'c'));
     cluster.command({ type: 'seek', commandId: 1, topic: TOPIC, partition: 0, to: 1 });
     cluster.runUntilMs(3000);
@@ -157,7 +157,9 @@ describe('the application', () => {
 });
 
 describe('isolation', () => {
-  /** Producer 7 writes and aborts, producer 8 writes and commits in between, then 7 writes again and commits. */
+  /**
+   * Producer 7 writes and aborts, producer 8 writes and commits in between, then producer 7 writes again and commits.
+   */
   function transactions(): TestBrokers {
     const brokers = brokersWith();
     const partition = only(brokers);
@@ -186,7 +188,7 @@ describe('isolation', () => {
     return brokers;
   }
 
-  test('read_committed leaves out aborted records, and asks for it', () => {
+  test('read_committed sends its isolation level and skips aborted records', () => {
     const cluster = start(transactions(), { configs: { 'isolation.level': 'read_committed' } });
     expect(polls(cluster).flat()).toEqual(['committed', 'again']);
     expect(positionOf(cluster)).toBe(6);
@@ -194,11 +196,11 @@ describe('isolation', () => {
     expect(fetch?.api === 'Fetch' && fetch.body.isolationLevel).toBe(1);
   });
 
-  test('read_uncommitted gives out all but the markers', () => {
+  test('read_uncommitted returns everything except markers', () => {
     expect(polls(start(transactions())).flat()).toEqual(['aborted', 'committed', 'again']);
   });
 
-  test('one record at a time, the same are left out', () => {
+  test('read_committed skips aborted records when polling one record at a time', () => {
     const cluster = start(transactions(), {
       configs: { 'isolation.level': 'read_committed', 'max.poll.records': '1' },
       processingMs: 1,
@@ -207,10 +209,10 @@ describe('isolation', () => {
   });
 });
 
-describe('a position that moves', () => {
+describe('position changes', () => {
   const often = { 'metadata.max.age.ms': '500' };
 
-  test('records that are given back while a new leader is heard of are read again, and none is skipped', () => {
+  test('rereads unprocessed records after a leader change without skipping any', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const cluster = start(brokers, {
       configs: { ...often, 'auto.offset.reset': 'latest' },
@@ -219,7 +221,7 @@ describe('a position that moves', () => {
     });
     appendValues(only(brokers), ['a', 'b']);
     cluster.runUntilMs(2500);
-    // What a leader says of the epoch -1.
+    // This is a leader's response for epoch -1.
     Object.assign(only(brokers), { leader: 2, leaderEpoch: 1, epochEnd: { leaderEpoch: -1, endOffset: -1 } });
     cluster.runUntilMs(6000);
     expect(polls(cluster)).toEqual([
@@ -232,7 +234,7 @@ describe('a position that moves', () => {
   test.each([
     ['truncation', { leaderEpoch: 0, endOffset: 2 }, ['new2', 'new3', 'new4']],
     ['reset', { leaderEpoch: -1, endOffset: -1 }, ['a', 'b', 'new2', 'new3', 'new4']],
-  ])('what was fetched before a %s is not given out after it', (_, epochEnd, expected) => {
+  ])('discards records that were fetched before a %s', (_, epochEnd, expected) => {
     const brokers = newTestBrokers([1, 2], 1);
     for (const value of ['a', 'b', 'lost2', 'lost3']) appendValues(only(brokers), [value]);
     const cluster = start(brokers, { configs: { ...often, 'max.poll.records': '3' }, processingMs: 1000 });
@@ -251,7 +253,7 @@ describe('a position that moves', () => {
     expect(polls(cluster).flat()).toEqual(['a', 'b', 'lost2', ...expected]);
   });
 
-  test('of two seeks at once the later one counts', () => {
+  test('applies the later of two simultaneous seeks', () => {
     const cluster = start(brokersWith('a', 'b'));
     for (const to of ['latest', 'earliest'] as const)
       cluster.command({ type: 'seek', commandId: 1, topic: TOPIC, partition: 0, to });

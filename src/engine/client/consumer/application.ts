@@ -8,7 +8,7 @@ import { allConsumed, sendCommit } from './group/commits.ts';
 import { isMember } from './state/group-member.ts';
 import { seekTo } from './state/put-partition.ts';
 
-/** The loop around the consumer, as most people write it: poll, process one record after another, commit, poll. */
+/** Updates the state of the application, which runs the usual loop of poll, process and commit. */
 
 export function changeApplication(work: Work, fields: Partial<Application>): void {
   work.state.application = { ...work.state.application, ...fields };
@@ -18,7 +18,7 @@ export function hasWork({ state }: Work): boolean {
   return worksOnRecords(state.config, state.group !== null);
 }
 
-/** poll() returned these. */
+/** Starts committing or processing the records returned by poll(). */
 export function beginWork(work: Work, records: readonly PolledRecord[]): void {
   changeApplication(work, { records, next: 0, sinceUs: work.scope.context.nowUs });
   if (work.state.config.commit === 'beforeProcessing') beginCommit(work);
@@ -44,7 +44,7 @@ function beginCommit(work: Work): void {
   });
 }
 
-/** Goes on until the application polls again, or has to wait. */
+/** Advances the application until it polls again or has to wait. */
 export function goOnWorking(work: Work): void {
   while (goOn(work));
 }
@@ -91,7 +91,7 @@ function returnToPoll(work: Work): void {
   changeApplication(work, { status: 'polling', records: [], next: 0, doneUs: Infinity, untilUs: Infinity });
 }
 
-/** commitSync(): waits for the answer, and tries again what can be tried again. True: the application goes on. */
+/** Advances commitSync(), retrying retriable errors. Returns true once the application can continue. */
 function goOnCommitting(work: Work): boolean {
   const outcome = commitOutcome(work);
   if (outcome === 'waits') return false;
@@ -100,14 +100,14 @@ function goOnCommitting(work: Work): boolean {
   if (!isBefore) returnToPoll(work);
   else if (outcome === 'committed') beginProcessing(work);
   else {
-    // Others may be given these records now: processing them without the commit would do it twice.
+    // Another member may now receive these records, so processing them without a commit would duplicate the work.
     giveBack(work, records);
     returnToPoll(work);
   }
   return true;
 }
 
-/** When the application goes on by itself; Infinity while it waits for records or an answer. */
+/** Returns the time of the application's next scheduled step, or Infinity while it is polling. */
 export function nextApplicationWorkUs({ state, scope }: Work): InstantUs {
   const { status, doneUs, untilUs, commit } = state.application;
   if (status === 'polling') return Infinity;
@@ -115,7 +115,7 @@ export function nextApplicationWorkUs({ state, scope }: Work): InstantUs {
   return commit === 'toSend' && doneUs > scope.context.nowUs ? Math.min(doneUs, untilUs) : untilUs;
 }
 
-/** Also for close(), which commits in the same way. */
+/** Sends the pending commit when it is due and returns its status. close() uses it too. */
 export function commitOutcome(work: Work): 'waits' | 'committed' | 'refused' {
   const { commit, doneUs, untilUs, offsets } = work.state.application;
   const { nowUs } = work.scope.context;
@@ -126,12 +126,12 @@ export function commitOutcome(work: Work): 'waits' | 'committed' | 'refused' {
   if (sent === 'noGeneration') changeApplication(work, { commit: 'refused' });
   if (sent === 'noGeneration') return 'refused';
   if (sent === 'nothingToCommit') return 'committed';
-  // Whoever keeps the heartbeats looks for the coordinator meanwhile.
+  // If there is no coordinator, the heartbeat logic looks for one in the meantime.
   if (sent === 'sent') changeApplication(work, { commit: 'sent' });
   return 'waits';
 }
 
-/** seek() to the first of these in each partition: the next poll() returns them again. */
+/** Seeks each partition to the first of these records, so that the next poll() returns them again. */
 export function giveBack(work: Work, records: readonly PolledRecord[]): void {
   const seen = new Set<string>();
   for (const { topic, partition, offset } of records) {

@@ -8,12 +8,12 @@ import { isMember } from './state/group-member.ts';
 import { leaveGroup } from './group/leave-group.ts';
 import { giveUpPartitions, ownedPartitions } from './group/partitions.ts';
 
-/** ConsumerUtils.DEFAULT_CLOSE_TIMEOUT_MS. */
+/** The value of ConsumerUtils.DEFAULT_CLOSE_TIMEOUT_MS. */
 const CLOSE_TIMEOUT_MS = 30_000;
 
 /**
- * SIGTERM: the application gives back what it has not processed and closes its consumer, which commits where it stands and leaves the
- * group, so that the others need not wait for its session.
+ * Starts closing on SIGTERM. The consumer rewinds unprocessed records, commits and leaves the group, so that other
+ * members need not wait for its session to expire.
  */
 export function beginClose(work: Work): void {
   const { nowUs } = work.scope.context;
@@ -34,7 +34,10 @@ export function beginClose(work: Work): void {
   });
 }
 
-/** KafkaConsumer.close: the commit, then LeaveGroup, then the fetch sessions, then the end. Nothing is waited for beyond the time-out. */
+/**
+ * Advances KafkaConsumer.close: it commits, sends LeaveGroup, closes the fetch sessions and exits, all within the close
+ * timeout.
+ */
 export function goOnClosing(work: Work): void {
   const { untilUs } = work.state.application;
   const { scope } = work;
@@ -42,13 +45,13 @@ export function goOnClosing(work: Work): void {
   scope.effects.push({ type: 'exit', code: 143, reason: 'SIGTERM' });
 }
 
-/** ConsumerCoordinator.close. */
+/** Commits and leaves the group, and returns whether that is complete (ConsumerCoordinator.close). */
 function hasLeft(work: Work): boolean {
   if (!isMember(work)) return true;
   if (commitOutcome(work) === 'waits') return false;
   const { state, coordinator } = work.state.group;
   if (state !== 'UNJOINED') {
-    // In the midst of a rebalance others may have them already (onLeavePrepare).
+    // During a rebalance, other members may already own the partitions (onLeavePrepare).
     giveUpPartitions(work, ownedPartitions(work), state === 'STABLE' ? 'revoked' : 'lost');
     leaveGroup(work, 'the consumer is being closed');
   }

@@ -5,9 +5,12 @@ import { changeApplication } from './application.ts';
 import { copyConsumed, type Work } from './state/consumer-state.ts';
 import { putPartition, seekTo } from './state/put-partition.ts';
 
-/** What a person may ask of a consumer's application. */
+/** The commands that a user can send to a consumer application. */
 export type ConsumerCommand =
-  /** KafkaConsumer.pause: without partitions all, also those that it is given later. It stays in its group. */
+  /**
+   * Pauses or resumes partitions without leaving the group (KafkaConsumer.pause). Without a list it applies to all
+   * partitions, including those assigned later.
+   */
   | {
       readonly type: 'pauseConsumer' | 'resumeConsumer';
       readonly commandId: number;
@@ -42,7 +45,9 @@ export function obey(work: Work, command: ConsumerCommand): void {
   );
 }
 
-/** KafkaConsumer.seek: what was fetched is dropped; what poll() has returned already is processed all the same. */
+/**
+ * Seeks and discards buffered records. Records that poll() already returned are still processed (KafkaConsumer.seek).
+ */
 function seek(work: Work, { commandId, topic, partition, to }: Extract<ConsumerCommand, { type: 'seek' }>): void {
   const { clientId } = work.state.config;
   const part = mapGet(work.state.partitions, `${topic}-${partition}`);

@@ -48,12 +48,12 @@ function stateOf(cluster: Cluster, index = 0) {
   return mapGet(cluster.state().partitions, `${TOPIC}-${index}`);
 }
 
-/** Another broker leads with the next epoch; its log is what is given. */
+/** Moves leadership to broker 2 in the next epoch, with the given log. */
 function fail(partition: TestPartition, over: Partial<TestPartition>): void {
   Object.assign(partition, { leader: 2, leaderEpoch: partition.leaderEpoch + 1, ...over });
 }
 
-describe('where it starts', () => {
+describe('initial position', () => {
   test('earliest reads from the start', () => {
     const brokers = newTestBrokers([1], 1);
     appendValues(partitionOf(brokers), ['a', 'b']);
@@ -62,7 +62,7 @@ describe('where it starts', () => {
     expect(consumed(cluster)).toEqual(['a', 'b']);
   });
 
-  test('latest sees only what comes after its first look', () => {
+  test('latest reads only records appended after the offset lookup', () => {
     const brokers = newTestBrokers([1], 1);
     appendValues(partitionOf(brokers), ['old']);
     const cluster = start(brokers, { configs: { 'auto.offset.reset': 'latest' } });
@@ -72,7 +72,7 @@ describe('where it starts', () => {
     expect(consumed(cluster)).toEqual(['new']);
   });
 
-  test('none has nowhere to start, and asks for nothing', () => {
+  test('none fails without sending ListOffsets or Fetch', () => {
     const brokers = newTestBrokers([1], 1);
     appendValues(partitionOf(brokers), ['a']);
     const cluster = start(brokers, { configs: { 'auto.offset.reset': 'none' } });
@@ -81,7 +81,7 @@ describe('where it starts', () => {
     expect(apis(cluster)).not.toContain('Fetch');
   });
 
-  test('only the partitions that were assigned', () => {
+  test('reads only the assigned partitions', () => {
     const brokers = newTestBrokers([1], 3);
     brokers.partitions.forEach((partition, i) => appendValues(partition, [`p${i}`]));
     expect(consumed(start(brokers, { partitions: [1] }))).toEqual(['p1']);
@@ -89,7 +89,7 @@ describe('where it starts', () => {
 });
 
 describe('closing', () => {
-  test('ends its fetch sessions, and gives out nothing that comes meanwhile', () => {
+  test('closes its fetch sessions and returns no further records', () => {
     const brokers = newTestBrokers([1, 2], 2);
     const cluster = start(brokers, { configs: { 'fetch.max.wait.ms': '300' } });
     cluster.terminate();
@@ -106,7 +106,7 @@ describe('closing', () => {
     expect(cluster.exits).toEqual([{ code: 143, reason: 'SIGTERM' }]);
   });
 
-  test('does not wait for a node that is gone', () => {
+  test('does not wait for a dead broker', () => {
     const cluster = start(newTestBrokers([1, 2], 2));
     cluster.kill(2);
     cluster.runUntilMs(2000);
@@ -117,7 +117,7 @@ describe('closing', () => {
 });
 
 describe('fetching', () => {
-  test('one fetch a node, with all its partitions', () => {
+  test('sends one fetch per broker with all of its partitions', () => {
     const brokers = newTestBrokers([1, 2], 4);
     const cluster = start(brokers, { configs: { 'fetch.max.wait.ms': '5000' } });
     const fetches = cluster.requests.flatMap(({ frame, nodeId }) =>
@@ -131,7 +131,7 @@ describe('fetching', () => {
     ]);
   });
 
-  test('a batch that begins before the position gives only its rest', () => {
+  test('skips the records of a batch that precede the position', () => {
     const brokers = newTestBrokers([1], 1);
     appendValues(partitionOf(brokers), ['a', 'b', 'c']);
     partitionOf(brokers).logStartOffset = 2;
@@ -141,7 +141,7 @@ describe('fetching', () => {
     ]);
   });
 
-  test('each record once, in order, however many fetches it takes', () => {
+  test('returns each record once and in order across fetches', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers);
     for (let i = 0; i < 20; i++) {
@@ -154,7 +154,7 @@ describe('fetching', () => {
 });
 
 describe('leader change', () => {
-  test('the position is validated with the epoch that was read, then fetching goes on', () => {
+  test('validates the position with the last read epoch before fetching again', () => {
     const brokers = newTestBrokers([1, 2], 1);
     appendValues(partitionOf(brokers), ['a', 'b']);
     const cluster = start(brokers);
@@ -169,7 +169,7 @@ describe('leader change', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'c']);
   });
 
-  test('a refusal that names the new leader is heeded at once, and the position is validated there', () => {
+  test('follows a leader hint immediately and validates the position there', () => {
     const brokers = newTestBrokers([1, 2], 1);
     appendValues(partitionOf(brokers), ['a', 'b']);
     const cluster = start(brokers, { configs: { 'retry.backoff.ms': '60000' } });
@@ -182,7 +182,7 @@ describe('leader change', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'c']);
   });
 
-  test('the old leader is killed: the consumer finds the new one by itself', () => {
+  test('discovers the new leader after the old one is killed', () => {
     const brokers = newTestBrokers([1, 2], 1);
     appendValues(partitionOf(brokers), ['a']);
     const cluster = start(brokers);
@@ -194,7 +194,7 @@ describe('leader change', () => {
     expect(consumed(cluster)).toEqual(['a', 'b']);
   });
 
-  test('truncation: reading goes on from where the logs part', () => {
+  test('resumes from the point of divergence after a truncation', () => {
     const brokers = newTestBrokers([1, 2], 1);
     appendValues(partitionOf(brokers), ['a', 'b', 'lost']);
     const cluster = start(brokers);
@@ -205,7 +205,7 @@ describe('leader change', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'lost', 'new']);
   });
 
-  test('an epoch that the leader does not know resets by policy', () => {
+  test('applies the reset policy when the leader does not know the epoch', () => {
     const brokers = newTestBrokers([1, 2], 1);
     appendValues(partitionOf(brokers), ['a', 'b']);
     const cluster = start(brokers);
@@ -213,12 +213,12 @@ describe('leader change', () => {
     appendValues(partitionOf(brokers), ['anew']);
     cluster.runUntilMs(5000);
     expect(traced(cluster, 'PositionReset').at(-1)).toMatchObject({ offset: 0, reason: 'auto.offset.reset=earliest' });
-    // Asked and answered, not found out by a fetch beyond the end.
+    // The reset came from validation, not from an out-of-range fetch.
     expect(traced(cluster, 'FetchFailed').map((event) => event.error)).toEqual(['NOT_LEADER_OR_FOLLOWER']);
     expect(consumed(cluster).at(-1)).toBe('anew');
   });
 
-  test('a position that nothing was read at is not validated', () => {
+  test('does not validate a position before any record was read', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const cluster = start(brokers, { configs: { 'auto.offset.reset': 'latest' } });
     fail(partitionOf(brokers), {});
@@ -230,7 +230,7 @@ describe('leader change', () => {
 });
 
 describe('errors', () => {
-  test('OFFSET_OUT_OF_RANGE resets by policy', () => {
+  test('applies the reset policy on OFFSET_OUT_OF_RANGE', () => {
     const brokers = newTestBrokers([1], 1);
     appendValues(partitionOf(brokers), ['a', 'b']);
     const cluster = start(brokers);
@@ -242,7 +242,7 @@ describe('errors', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'f']);
   });
 
-  test('a stale leader: metadata is asked for, without a storm of fetches', () => {
+  test('refreshes metadata and backs off when the leader is stale', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { 'retry.backoff.ms': '200', 'retry.backoff.max.ms': '200' } });
     const before = apis(cluster).filter((api) => api === 'Metadata').length;
@@ -256,7 +256,7 @@ describe('errors', () => {
     expect(consumed(cluster)).toEqual(['a']);
   });
 
-  test('a corrupt batch stops its partition, and no other', () => {
+  test('stops only the partition that has a corrupt batch', () => {
     const brokers = newTestBrokers([1], 2);
     brokers.partitions.forEach((partition, i) => appendValues(partition, [`p${i}`]));
     const batch = partitionOf(brokers).batches[0] as Uint8Array;
@@ -268,7 +268,7 @@ describe('errors', () => {
     expect(apis(cluster).filter((api) => api === 'Fetch').length).toBeLessThan(10);
   });
 
-  test('so does a batch that says it is longer than the answer: it would never come whole', () => {
+  test('stops only the partition whose batch length exceeds the response', () => {
     const brokers = newTestBrokers([1], 2);
     brokers.partitions.forEach((partition, i) => appendValues(partition, [`p${i}`]));
     const batch = partitionOf(brokers).batches[0] as Uint8Array;
@@ -279,7 +279,7 @@ describe('errors', () => {
   });
 });
 
-test('a Fetch tells the broker fetch.min.bytes and fetch.max.wait.ms', () => {
+test('sends fetch.min.bytes and fetch.max.wait.ms in a Fetch request', () => {
   const cluster = start(newTestBrokers([1], 1), { configs: { 'fetch.min.bytes': '700', 'fetch.max.wait.ms': '250' } });
   expect(cluster.requests.find(({ frame }) => frame.api === 'Fetch')?.frame.body).toMatchObject({
     minBytes: 700,

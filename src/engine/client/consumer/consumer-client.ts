@@ -42,7 +42,10 @@ type Input = SystemInput<WireMessage, ConsumerCommand>;
 type Effect = SystemEffect<WireMessage, ClientTrace>;
 const OWNER = 'consumer';
 
-/** KafkaConsumer with partitions assigned by hand, as one pure machine: metadata, positions, fetching up to the high watermark. */
+/**
+ * The consumer as a pure state machine that manages metadata, positions, fetching and optional group membership
+ * (KafkaConsumer).
+ */
 export const consumerClient: Machine<ProcessStart<ConsumerConfig>, ConsumerState, Input, Effect> = {
   init(start, context) {
     const work: Work = { state: initialState(start.config), scope: { context, effects: [] } };
@@ -102,14 +105,17 @@ function onInput(work: Work, input: Input): void {
   }
 }
 
-/** What can be done now: heartbeats always, the rest as far as the application is in poll(). */
+/**
+ * Does all work that is currently possible. Heartbeats always run, and the rest only while the application is in
+ * poll().
+ */
 function turn(work: Work): void {
   keepMetadataFresh(work);
   if (isMember(work)) keepHeartbeats(work);
   if (isClosing(work)) goOnClosing(work);
   else {
     goOnWorking(work);
-    // Each round is one call of poll(); the last one finds nothing to return.
+    // Each iteration is one poll() call, and the last one returns no records.
     while (work.state.application.status === 'polling' && poll(work)) goOnWorking(work);
   }
   const groupUs = isMember(work) ? nextGroupWorkUs(work) : Infinity;
@@ -120,7 +126,10 @@ function isClosing({ state }: Work): boolean {
   return state.application.status === 'closing';
 }
 
-/** KafkaConsumer.poll: the group, positions that are missing or doubtful, what came, then the next fetches. True: records were returned. */
+/**
+ * Runs one KafkaConsumer.poll: it updates the group and the positions, collects records and sends fetches. Returns true
+ * if it returned records.
+ */
 function poll(work: Work): boolean {
   if (isMember(work)) {
     pollCoordinator(work);
@@ -199,7 +208,9 @@ function statusAfterFailure(part: ConsumedPartition): ConsumedPartition['status'
   return part.status === 'validating' ? 'needsValidation' : part.status;
 }
 
-/** Who assigns partitions by hand takes up those that exist now; a newer leader epoch makes a position doubtful until it is validated (KIP-320). */
+/**
+ * Adds new partitions to a manual assignment, and marks positions for validation after a leader epoch change (KIP-320).
+ */
 function onNewMetadata(work: Work): void {
   const { config, metadata } = work.state;
   for (const name of subscribedTopics(config)) {

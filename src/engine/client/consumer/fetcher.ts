@@ -33,7 +33,7 @@ import { takeRecords } from './take-records.ts';
 import { doubtPosition, putPartition, stop } from './state/put-partition.ts';
 import { goToReadReplica, returnToLeader, selectReadReplica } from './read-replica.ts';
 
-/** Fetcher: one Fetch a node at a time, for the partitions it leads that are ready. */
+/** The replica id that a consumer sends in a Fetch request. */
 const CONSUMER_REPLICA = -1;
 const READ_COMMITTED = 1;
 const NONE_ABORTED: readonly FetchResponseAbortedTransaction[] = [];
@@ -70,7 +70,7 @@ export function sendFetches(work: Work): NetworkResult {
   return { client: net, events: [] };
 }
 
-/** The session with the node says what has changed since the last fetch (KIP-227). */
+/** Builds a Fetch request with only the changes since the session's last fetch (KIP-227). */
 function fetchBody(work: Work, nodeId: number, parts: readonly ConsumedPartition[]): FetchRequest {
   const session = sessionWith(work, nodeId);
   const fetch = buildFetch(
@@ -101,10 +101,10 @@ function requestOf(
   });
 }
 
-/** Tells a request that ends a session from those that fetch. */
+/** The tag of a request that closes a fetch session. */
 const CLOSES_SESSION = 'close';
 
-/** Fetcher.maybeCloseFetchSessions: every node that can be reached is told that this consumer fetches no more. */
+/** Closes the fetch session with every reachable node (Fetcher.maybeCloseFetchSessions). */
 export function closeFetchSessions(work: Work): NetworkResult {
   let net = work.state.net;
   for (const [id, session] of mapEntries(work.state.sessions)) {
@@ -128,7 +128,7 @@ function endSession(work: Work, nodeId: number): void {
   work.state.sessions = mapDelete(work.state.sessions, String(nodeId));
 }
 
-/** While it closes nothing that comes is given out any more; what counts is that a session has ended. */
+/** Handles a fetch result during close. Records are ignored, and only closed sessions are tracked. */
 export function onFetchWhileClosing(
   work: Work,
   { nodeId, tag }: { readonly nodeId: number; readonly tag: string },
@@ -144,7 +144,7 @@ function putSession(work: Work, nodeId: number, session: FetchSessionHandler): v
   work.state.sessions = mapSet(work.state.sessions, String(nodeId), session);
 }
 
-/** The very entry of the last fetch where nothing has changed. */
+/** Builds a partition's session entry, reusing the previous object if nothing has changed. */
 function sessionPartition(work: Work, part: ConsumedPartition, last: SessionPartition | undefined): SessionPartition {
   const { topic, partition } = part;
   const known = topicOf(work.state.metadata, topic);
@@ -167,7 +167,7 @@ function fetchEnded(work: Work, nodeId: number): void {
   work.state.fetching = work.state.fetching.filter((other) => other !== nodeId);
 }
 
-/** No answer came: the partitions wait a little, and the session is made anew. */
+/** Backs off the partitions and resets the session after a fetch that got no response. */
 export function onFetchFailed(work: Work, nodeId: number): void {
   fetchEnded(work, nodeId);
   const session = sessionWith(work, nodeId);
@@ -194,7 +194,7 @@ export function onFetchResponse(work: Work, nodeId: number, response: FetchRespo
         (each) => each.fetch.partition === data.partitionIndex && each.topicId === topic.topicId,
       );
       const part = asked === undefined ? undefined : mapGet(work.state.partitions, asked.key);
-      // The position was moved meanwhile (reset, validation): this answer is about another place.
+      // The response is stale if a reset or validation has moved the position.
       if (part === undefined || part.status !== 'fetching' || part.position !== asked?.fetch.fetchOffset) continue;
       onPartitionData(work, part, data);
       const error = data.errorCode === 0 ? 'NONE' : errorName(data.errorCode);
@@ -205,7 +205,7 @@ export function onFetchResponse(work: Work, nodeId: number, response: FetchRespo
   if (news.length > 0) onNewLeaders(work, news, response);
 }
 
-/** The position is validated with the leader that a refusal names (KIP-951). */
+/** Applies the leader hints in error responses and validates the positions with the new leaders (KIP-951). */
 function onNewLeaders(work: Work, news: readonly LeaderNews[], response: FetchResponse): void {
   const before = work.state.metadata;
   takeLeaders(work, news, response.nodeEndpoints);
@@ -262,10 +262,10 @@ function onPartitionData(work: Work, part: ConsumedPartition, data: FetchRespons
   putPartition(work, told);
 }
 
-/** FetchCollector.handleInitializeErrors. */
+/** Handles a partition error in a fetch response (FetchCollector.handleInitializeErrors). */
 function onPartitionError(work: Work, part: ConsumedPartition, error: ErrorName): void {
   const key = `${part.topic}-${part.partition}`;
-  // A follower may not be as far as this consumer yet, or start later: the leader knows better.
+  // A follower's log may end earlier or start later than the leader's, so retry on the leader.
   if (error === 'OFFSET_OUT_OF_RANGE' && part.preferredReadReplica !== LEADER_ITSELF)
     return returnToLeader(work, key, error);
   // poll() throws: "Encountered corrupt message when fetching offset".

@@ -18,7 +18,7 @@ function start(brokers: TestBrokers, configs: Readonly<Record<string, string>> =
   return cluster;
 }
 
-/** Brokers 1 (the leader) and 2, which is the one to read from. */
+/** Creates leader 1 with broker 2 as the preferred read replica. */
 function closestIsTwo(): TestBrokers {
   const brokers = newTestBrokers([1, 2], 1);
   for (const partition of brokers.partitions) Object.assign(partition, { leader: 1, closest: FAR });
@@ -32,7 +32,7 @@ function partitionOf(brokers: TestBrokers) {
   return partition;
 }
 
-/** Who was asked for records since then, without repetitions. */
+/** Returns the brokers fetched from since `sinceMs`, without consecutive duplicates. */
 function askedNodes(cluster: Cluster, sinceMs = 0): readonly number[] {
   const nodes = cluster.requests
     .filter(({ frame, atUs }) => frame.api === 'Fetch' && atUs >= sinceMs * 1000)
@@ -51,7 +51,7 @@ function consumed(cluster: Cluster): readonly string[] {
 }
 
 describe('reading from the closest replica', () => {
-  test('the leader is asked once, with the rack, and then only the replica that it names', () => {
+  test('sends its rack to the leader once and then fetches from the preferred replica', () => {
     const cluster = start(closestIsTwo());
     expect(askedNodes(cluster)).toEqual([1, 2]);
     expect(cluster.requests.flatMap(({ frame }) => (frame.api === 'Fetch' ? [frame.body.rackId] : []))[0]).toBe('r2');
@@ -59,7 +59,7 @@ describe('reading from the closest replica', () => {
     expect(changes(cluster)).toEqual([[2, 'closest']]);
   });
 
-  test('after metadata.max.age.ms the leader is asked again, not before', () => {
+  test('returns to the leader only after metadata.max.age.ms', () => {
     const cluster = start(closestIsTwo(), { 'metadata.max.age.ms': '5000' });
     cluster.runUntilMs(4900);
     expect(askedNodes(cluster)).toEqual([1, 2]);
@@ -72,7 +72,7 @@ describe('reading from the closest replica', () => {
     ]);
   });
 
-  test('OFFSET_OUT_OF_RANGE there leads back to the leader, and resets nothing', () => {
+  test('returns to the leader without a reset on OFFSET_OUT_OF_RANGE', () => {
     const brokers = closestIsTwo();
     const cluster = start(brokers);
     Object.assign(partitionOf(brokers), { closest: { brokerId: 2, endOffset: 1 } });
@@ -85,7 +85,7 @@ describe('reading from the closest replica', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'c']);
   });
 
-  test('a replica that is gone leads back to the leader', () => {
+  test('returns to the leader when the replica is down', () => {
     const brokers = closestIsTwo();
     const cluster = start(brokers);
     cluster.kill(2);
@@ -96,7 +96,7 @@ describe('reading from the closest replica', () => {
     expect(consumed(cluster)).toEqual(['a', 'b', 'c']);
   });
 
-  test('a new leader is asked anew', () => {
+  test('fetches from a newly elected leader', () => {
     const brokers = closestIsTwo();
     const cluster = start(brokers, { 'metadata.max.age.ms': '2000' });
     Object.assign(partitionOf(brokers), { leader: 2, leaderEpoch: 1, closest: null });

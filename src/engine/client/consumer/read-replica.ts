@@ -9,10 +9,10 @@ import type { ClientTrace } from '../trace.ts';
 import { copyConsumed, LEADER_ITSELF, type ConsumedPartition, type Work } from './state/consumer-state.ts';
 import { putPartition } from './state/put-partition.ts';
 
-/** Which broker a partition is read from (KIP-392): the leader, or the closer replica that the leader named, for `metadata.max.age.ms`. */
+/** The reason for switching between the leader and a preferred read replica (KIP-392). */
 type Reason = Extract<ClientTrace, { type: 'ReadReplicaChanged' }>['reason'];
 
-/** AbstractFetch.selectReadReplica: the broker to ask, or null while no leader is known. */
+/** Returns the broker to fetch from, or null while no leader is known (AbstractFetch.selectReadReplica). */
 export function selectReadReplica(work: Work, part: ConsumedPartition): NodeAddress | null {
   const { metadata } = work.state;
   const leader = leaderOf(metadata, part.topic, part.partition);
@@ -25,7 +25,7 @@ export function selectReadReplica(work: Work, part: ConsumedPartition): NodeAddr
   return leader;
 }
 
-/** The leader says that another replica is closer. It is not asked again before the lease is over, or something is wrong with that replica. */
+/** Switches to the replica that the leader recommended, until `metadata.max.age.ms` passes or that replica fails. */
 export function goToReadReplica(work: Work, part: ConsumedPartition, data: FetchResponsePartitionData): void {
   const { preferredReadReplica } = data;
   const preferredUntilUs = work.scope.context.nowUs + msToUs(work.state.metadata.config.maxAgeMs);
@@ -37,7 +37,7 @@ export function goToReadReplica(work: Work, part: ConsumedPartition, data: Fetch
   trace(work, part, preferredReadReplica, 'closest');
 }
 
-/** SubscriptionState.clearPreferredReadReplica. */
+/** Switches back to fetching from the leader (SubscriptionState.clearPreferredReadReplica). */
 export function returnToLeader(work: Work, key: string, why: ErrorName | 'disconnected'): void {
   const part = mapGet(work.state.partitions, key);
   if (part === undefined || part.preferredReadReplica === LEADER_ITSELF) return;

@@ -17,13 +17,13 @@ import type { PolledRecord } from './state/application-state.ts';
 import { copyConsumed, type ConsumedPartition, type Fetched, type Work } from './state/consumer-state.ts';
 import { putPartition, stop } from './state/put-partition.ts';
 
-/** FetchCollector.collectFetch: what poll() returns, at most `max.poll.records`, in the order in which it came. */
+/** Returns up to `limit` buffered records in arrival order (FetchCollector.collectFetch). */
 export function pollRecords(work: Work, limit: number): PolledRecord[] {
   const records: PolledRecord[] = [];
   while (records.length < limit) {
     const part = firstFetched(work);
     if (part?.fetched === undefined || part.fetched === null) break;
-    // The position became doubtful, or moved: what is there is fetched again from the right place.
+    // The position has moved or needs validation, so the buffer is discarded and fetched again.
     if (part.status !== 'fetching' || part.fetched.nextOffset !== part.position)
       putPartition(work, changed(copyConsumed(part), { fetched: null }));
     else
@@ -41,7 +41,7 @@ function firstFetched(work: Work): ConsumedPartition | null {
   return first;
 }
 
-/** Gives the application up to `limit` records of a partition and moves its position behind them. `part` is a copy of one's own. */
+/** Takes up to `limit` records from a partition and advances its position. `part` must be a private copy. */
 export function takeRecords(
   work: Work,
   part: Mutable<ConsumedPartition>,
@@ -59,7 +59,7 @@ export function takeRecords(
   part.consumed += read.values.length;
   part.fetched = read.isLimited ? { ...fetched, nextOffset: read.nextOffset } : null;
   putPartition(work, part);
-  // poll() throws a KafkaException here; fetching the same bytes again would find them no better.
+  // poll() throws a KafkaException here, because fetching the same bytes again would not help.
   if (read.corrupt) stop(work, part, 'CORRUPT_MESSAGE');
   if (read.nextOffset === baseOffset) return [];
   work.scope.effects.push({
@@ -93,11 +93,11 @@ interface ReadBatches {
   readonly values: string[];
   readonly offsets: number[];
   readonly corrupt: boolean;
-  /** There is more than the application wanted. */
+  /** Whether records remain beyond the limit. */
   readonly isLimited: boolean;
 }
 
-/** Whole batches from the one that holds the position; what lies before it is dropped, a part of a batch at the end ignored. */
+/** Reads complete batches from the position. It skips earlier records and ignores a partial batch at the end. */
 function readBatches(part: ConsumedPartition, fetched: Fetched, { codecs, isolation, limit }: Reading): ReadBatches {
   const values: string[] = [];
   const offsets: number[] = [];
@@ -113,7 +113,7 @@ function readBatches(part: ConsumedPartition, fetched: Fetched, { codecs, isolat
     isLimited,
   });
   for (const batch of fetched.batches) {
-    // An answer that is not empty and brings no whole batch will not do better next time (FetchCollector: failed to make progress).
+    // A non-empty response without a complete batch would repeat forever (FetchCollector: failed to make progress).
     if (batch.length < 12 || batchSizeBytes(batch) > batch.length) return end(nextOffset === part.position);
     if (batchError(batch) !== null) return end(true);
     const isSkipped = isAborted !== null && isAborted(batch);
@@ -138,8 +138,8 @@ function readBatches(part: ConsumedPartition, fetched: Fetched, { codecs, isolat
 }
 
 /**
- * CompletedFetch: `read_committed` leaves out what aborted transactions wrote. The broker names them with their first offsets; each ends with its
- * abort marker. To be asked of all batches in their order.
+ * Returns a predicate that identifies aborted batches for `read_committed` (CompletedFetch). An aborted range runs from
+ * the first offset reported by the broker to its abort marker. Call it on every batch in order.
  */
 function abortedFilter({ aborted }: Fetched): (batch: Uint8Array) => boolean {
   const begins = [...aborted].sort((a, b) => a.firstOffset - b.firstOffset);

@@ -13,9 +13,9 @@ import type { OutgoingRecord, ProducerBatch, Work } from './producer-state.ts';
 import type { ProducerException } from './transaction-manager.ts';
 import { maybeAddPartition } from './transactions.ts';
 
-/** RecordAccumulator: where records wait to become batches, and batches to be sent. */
+/** This module implements RecordAccumulator. */
 
-/** send(): the record goes into a batch, or blocks while there is no metadata or no memory. Order among blocked records holds. */
+/** Appends a record to a batch, or blocks it in order while metadata or buffer memory is unavailable. */
 export function sendRecord(work: Work, record: OutgoingRecord): void {
   const { state } = work;
   if (state.blocked.length > 0 || !appendRecord(work, record)) {
@@ -23,7 +23,7 @@ export function sendRecord(work: Work, record: OutgoingRecord): void {
   }
 }
 
-/** Tries blocked records again; those that waited longer than max.block.ms fail. */
+/** Retries the blocked records and fails those that have waited longer than `max.block.ms`. */
 export function unblock(work: Work): void {
   while (work.state.blocked.length > 0) {
     const [first, ...rest] = work.state.blocked;
@@ -37,7 +37,7 @@ export function unblock(work: Work): void {
   }
 }
 
-/** KafkaProducer.waitOnMetadata and BufferPool.allocate: what each says when max.block.ms is over. */
+/** Fails a blocked record with the timeout message of KafkaProducer.waitOnMetadata or BufferPool.allocate. */
 function failBlocked(work: Work, record: OutgoingRecord): void {
   const { maxBlockMs, bufferBytes, batchSizeBytes } = work.state.settings;
   const partitionCount = topicOf(work.state.metadata, record.topic)?.partitions.length ?? 0;
@@ -55,20 +55,20 @@ function failBlocked(work: Work, record: OutgoingRecord): void {
   failSend(work, record, { error: 'BufferExhaustedException', message });
 }
 
-/** KafkaProducer.close, while others wait in send(). */
+/** Fails all blocked records when the producer closes (KafkaProducer.close). */
 export function failAllBlocked(work: Work): void {
   for (const { record } of work.state.blocked)
     failRecord(work, record, { error: 'KafkaException', message: 'Producer closed while send in progress' });
   work.state.blocked = [];
 }
 
-/** KafkaProducer.doSend, where it catches an ApiException: a transaction that lacks this record can only be aborted. */
+/** Fails a record and makes any open transaction abort-only, as KafkaProducer.doSend does for an ApiException. */
 function failSend(work: Work, record: OutgoingRecord, exception: ProducerException): void {
   failRecord(work, record, exception);
   if (work.state.transactionManager?.state === 'IN_TRANSACTION') failTransaction(work, exception);
 }
 
-/** A record that never came into a batch. */
+/** Fails a record that never reached a batch. */
 export function failRecord(work: Work, record: OutgoingRecord, failure: ProducerException): void {
   work.scope.effects.push({
     type: 'trace',
@@ -85,7 +85,10 @@ export function failRecord(work: Work, record: OutgoingRecord, failure: Producer
   work.state.failed = work.state.failed + 1;
 }
 
-/** False when it has to block; a record that fails at once (RecordTooLargeException) does not. */
+/**
+ * Appends a record and returns false if it must block. An immediate failure such as RecordTooLargeException returns
+ * true.
+ */
 function appendRecord(work: Work, record: OutgoingRecord): boolean {
   const known = metadataFor(work, record);
   if (known === null) {
@@ -113,19 +116,22 @@ function appendRecord(work: Work, record: OutgoingRecord): boolean {
   return true;
 }
 
-/** KafkaProducer.waitOnMetadata: null while the topic, or the partition that the record names, is not known. */
+/**
+ * Returns the topic's metadata, or null if the topic or the record's partition is unknown
+ * (KafkaProducer.waitOnMetadata).
+ */
 function metadataFor(work: Work, record: OutgoingRecord): TopicMetadata | null {
   const known = topicOf(work.state.metadata, record.topic);
   return known !== undefined && (record.partition ?? 0) < known.partitions.length ? known : null;
 }
 
-/** BufferPool.queued: a send() waits, and not for metadata. */
+/** Returns whether a send() is blocked on buffer memory (BufferPool.queued). */
 export function isMemoryExhausted(work: Work): boolean {
   const first = work.state.blocked[0];
   return first !== undefined && metadataFor(work, first.record) !== null;
 }
 
-/** KafkaProducer.ensureValidRecordSize. */
+/** Returns the error message for an oversized record, or null (KafkaProducer.ensureValidRecordSize). */
 function tooLargeMessage(work: Work, serializedBytes: number): string | null {
   const { maxRequestBytes, bufferBytes } = work.state.settings;
   if (serializedBytes <= maxRequestBytes && serializedBytes <= bufferBytes) return null;
@@ -138,13 +144,16 @@ function tooLargeMessage(work: Work, serializedBytes: number): string | null {
 
 interface Place {
   readonly partition: number;
-  /** Of the record's size. */
+  /** An upper bound on the record's size. */
   readonly upperBound: number;
 }
 
 const FAILED = { bytes: 0, batchIsFull: false };
 
-/** Into the last batch of the partition, or a new one; null without memory for that. Returns by how much the batch has grown. */
+/**
+ * Appends to the partition's last batch or a new one and returns the bytes added. Returns null if there is no buffer
+ * memory.
+ */
 function appendTo(
   work: Work,
   record: OutgoingRecord,
@@ -174,12 +183,12 @@ function appendTo(
   return { bytes: after - before, batchIsFull: after >= batch.bufferBytes };
 }
 
-/** What a new batch takes of the memory: a batch's worth, or what a larger record needs. */
+/** Returns the buffer size for a new batch: `batch.size`, or more for a larger record. */
 function bufferFor(work: Work, upperBound: number): number {
   return Math.max(work.state.settings.batchSizeBytes, BATCH_OVERHEAD_BYTES + upperBound);
 }
 
-/** The last batch of the partition, if the record fits into it (MemoryRecordsBuilder.hasRoomFor). */
+/** Returns the partition's last batch if the record fits in it (MemoryRecordsBuilder.hasRoomFor). */
 function roomFor(work: Work, record: OutgoingRecord, { partition, upperBound }: Place): ProducerBatch | null {
   const queue = mapGet(work.state.queues, queueKey(record.topic, partition));
   const last = queue?.[queue.length - 1];
@@ -194,7 +203,7 @@ function exactBytes(batch: ProducerBatch, { record }: OutgoingRecord, upperBound
   });
 }
 
-/** A batch with another one behind it takes no more records. */
+/** Closes the last batch before another is queued behind it. */
 function closeLast(batches: ProducerBatch[]): void {
   const last = batches[batches.length - 1];
   if (last !== undefined && !last.closed) batches[batches.length - 1] = changed(copyBatch(last), { closed: true });
@@ -252,7 +261,10 @@ export function copyBatch(batch: ProducerBatch): Mutable<ProducerBatch> {
   };
 }
 
-/** A batch to be tried again: in front, as Kafka puts it, which may reorder; with idempotence where its sequence belongs. */
+/**
+ * Requeues a batch for a retry. As in Kafka it goes to the front, which may reorder records, or into sequence order
+ * with idempotence.
+ */
 export function requeue(work: Work, batch: ProducerBatch, notBeforeUs: InstantUs): void {
   putBack(work, changed(copyBatch(batch), { attempts: batch.attempts + 1, notBeforeUs, closed: true }));
 }
@@ -268,13 +280,16 @@ export function putBack(work: Work, batch: ProducerBatch): void {
   let at = 0;
   if (inFlight !== null) {
     const own = order(batch.id);
-    // What has no sequence yet has never been sent, and stands behind all that was.
+    // A batch without a sequence has never been sent, so it stays behind all sent batches.
     while (at < queue.length && order(queue[at]?.id ?? -1) >= 0 && order(queue[at]?.id ?? -1) < own) at++;
   }
   work.state.queues = mapSet(work.state.queues, key, [...queue.slice(0, at), batch, ...queue.slice(at)]);
 }
 
-/** Pieces of at most `batch.size` of a batch that the broker finds too large (ProducerBatch.split). They keep its age, and count as never tried. */
+/**
+ * Splits a batch that the broker rejected as too large into pieces of at most `batch.size` (ProducerBatch.split). They
+ * keep its creation time and start with no attempts.
+ */
 export function splitBatch(work: Work, batch: ProducerBatch): readonly ProducerBatch[] {
   const { batchSizeBytes } = work.state.settings;
   const pieces: ProducerBatch[] = [];
@@ -298,12 +313,12 @@ export function splitBatch(work: Work, batch: ProducerBatch): readonly ProducerB
   return pieces.map((piece) => changed(copyBatch(piece), { closed: true }));
 }
 
-/** A batch is done with, one way or the other: its memory is free. */
+/** Frees the buffer memory of a completed or failed batch. */
 export function release(work: Work, batch: ProducerBatch): void {
   if (!batch.isSplit) work.state.usedBytes = work.state.usedBytes - batch.bufferBytes;
 }
 
-/** Whether records are waiting or under way. */
+/** Returns whether any batch is queued or in flight. */
 export function hasIncompleteBatches(work: Work): boolean {
   return (
     mapLeast(work.state.queues, (queue) => (queue.length > 0 ? 0 : 1)) === 0 ||
@@ -311,12 +326,12 @@ export function hasIncompleteBatches(work: Work): boolean {
   );
 }
 
-/** Batches that were never sent, taken out of their queues: their transaction is being aborted (RecordAccumulator.abortUndrainedBatches). */
+/** Removes and returns the unsent batches when their transaction aborts (RecordAccumulator.abortUndrainedBatches). */
 export function takeUndrained(work: Work): readonly ProducerBatch[] {
   return takeFromQueues(work, (batch) => !hasSequence(work, batch));
 }
 
-/** Takes batches out of their queues, partition by partition. */
+/** Removes and returns the queued batches that match a predicate. */
 export function takeFromQueues(work: Work, isMeant: (batch: ProducerBatch) => boolean): readonly ProducerBatch[] {
   const taken: ProducerBatch[] = [];
   for (const [key, queue] of mapEntries(work.state.queues)) {

@@ -6,17 +6,20 @@ import type { ProducerException } from './transaction-manager.ts';
 import { abortTransaction, beginTransaction, commitTransaction, sendOffsetsToTransaction } from './transactions.ts';
 import { isCompleting } from './txn-state.ts';
 
-/** What a person has the application call. It has one thread: while send() blocks it, nothing that comes later can overtake. */
+/**
+ * Makes a producer call for a user command. The application is single-threaded, so later calls wait while send()
+ * blocks.
+ */
 
 export function call(work: Work, command: ProducerCall): void {
   const { blocked, deferredCalls, settings } = work.state;
-  // Records keep their order among those that block.
+  // A record needs no deferral, because blocked records stay in order.
   const wouldOvertake = command.type !== 'produce' && settings.transactionalId !== null && blocked.length > 0;
   if (wouldOvertake || deferredCalls.length > 0) work.state.deferredCalls = [...deferredCalls, command];
   else makeCall(work, command);
 }
 
-/** Calls that had to wait are made one after the other, each when the one before it has returned. */
+/** Runs the deferred calls in order, each after the previous one has returned. */
 export function resumeCalls(work: Work): void {
   while (mayResumeCalls(work)) {
     const [first, ...rest] = work.state.deferredCalls;
@@ -37,7 +40,10 @@ const CLOSED: ProducerException = {
   message: 'Cannot perform operation after producer has been closed',
 };
 
-/** KafkaProducer.throwIfProducerClosed: above all no commit follows the records that the close has failed. */
+/**
+ * Rejects the deferred calls on close, so that no commit follows the records that the close failed
+ * (KafkaProducer.throwIfProducerClosed).
+ */
 export function refuseDeferredCalls(work: Work): void {
   for (const command of work.state.deferredCalls) {
     if (command.type === 'produce') failRecord(work, recordOf(work, command), CLOSED);

@@ -3,15 +3,15 @@ import { mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import type { CodecName } from '../../kernel/codecs.ts';
 import type { ProducerBatch, ProducerState, Work } from './producer-state.ts';
 
-/** CompressionRatioEstimator: steps towards better and worse ratios, and the margin that MemoryRecordsBuilder adds. */
+/** The step sizes of CompressionRatioEstimator and the safety margin of MemoryRecordsBuilder. */
 const IMPROVING_STEP = 0.005;
 const DETERIORATING_STEP = 0.05;
 const MARGIN = 1.05;
 
-/** What compressing has brought and cost since the process started. */
+/** The compression totals since the process started. */
 export interface CompressionTally {
   readonly batchCount: number;
-  /** Bytes of the records before and after. */
+  /** The record bytes before and after compression. */
   readonly recordBytes: number;
   readonly compressedBytes: number;
   readonly cpuUs: number;
@@ -20,8 +20,9 @@ export interface CompressionTally {
 export const NOTHING_COMPRESSED: CompressionTally = { batchCount: 0, recordBytes: 0, compressedBytes: 0, cpuUs: 0 };
 
 /**
- * Nanoseconds a KiB on one core, by the orders of magnitude of the codecs' own benchmarks (zlib 6 about 40 MB/s, snappy 400, lz4 600, zstd 3
- * about 300). `Simplified:` the same for every content and level; told to the reader, and no virtual time passes.
+ * The approximate nanoseconds per KiB on one core, from the codecs' own benchmarks (zlib 6 about 40 MB/s, snappy 400,
+ * lz4 600, zstd 3 about 300). `Simplified:` the cost ignores content and level. It is only displayed and takes no
+ * simulated time.
  */
 const COMPRESS_NS_PER_KIB: Readonly<Record<CodecName, number>> = {
   none: 0,
@@ -31,12 +32,12 @@ const COMPRESS_NS_PER_KIB: Readonly<Record<CodecName, number>> = {
   zstd: 3_400,
 };
 
-/** The ratio that a new batch of a topic is expected to reach. */
+/** Returns the expected compression ratio of a topic's next batch. */
 export function estimatedRatio(work: Work, topic: string): number {
   return work.state.settings.compression.codec === 'none' ? 1 : (mapGet(work.state.compressionRatios, topic) ?? 1);
 }
 
-/** How large a batch will be, as far as one can say before it is compressed (MemoryRecordsBuilder.estimatedBytesWritten). */
+/** Estimates a batch's size after compression (MemoryRecordsBuilder.estimatedBytesWritten). */
 export function estimatedBytes(
   work: { readonly state: Pick<ProducerState, 'settings'> },
   batch: ProducerBatch,
@@ -45,7 +46,7 @@ export function estimatedBytes(
   return BATCH_OVERHEAD_BYTES + Math.floor((batch.sizeBytes - BATCH_OVERHEAD_BYTES) * batch.estimatedRatio * MARGIN);
 }
 
-/** A batch was compressed: the estimate of its topic moves, and the tally grows. */
+/** Updates the topic's ratio estimate and the totals after a batch is compressed. */
 export function noteCompressed(
   work: Work,
   topic: string,
@@ -67,7 +68,7 @@ export function noteCompressed(
   };
 }
 
-/** A batch was too large for the broker: from now on nothing is hoped of compression, until it shows again (splitAndReenqueue). */
+/** Resets the topic's ratio estimate to 1 after a batch was too large for the broker (splitAndReenqueue). */
 export function noteTooLarge(work: Work, batch: ProducerBatch): void {
   if (work.state.settings.compression.codec !== 'none')
     work.state.compressionRatios = mapSet(work.state.compressionRatios, batch.topic, 1);

@@ -1,13 +1,13 @@
 import { assert } from '../../kernel/assert.ts';
 
 /**
- * Chance of other shapes than even, made of additions, multiplications and divisions alone: these are exact to the last bit everywhere, which the logarithms of
- * different engines are not.
+ * The distributions here use only basic arithmetic, which is bit-exact on all JavaScript engines, unlike their built-in
+ * logarithms.
  */
 
 const UINT32_RANGE = 4294967296;
 
-/** The natural logarithm of a positive number, to about 15 digits. */
+/** Returns the natural logarithm of a positive number to about 15 digits. */
 export function naturalLog(x: number): number {
   assert(x > 0, 'a positive number');
   let halvings = 0;
@@ -23,7 +23,7 @@ export function naturalLog(x: number): number {
   return logNearOne(mantissa) + halvings * LN_2;
 }
 
-/** 2 artanh((x - 1) / (x + 1)), which converges fast near 1. */
+/** Computes 2 artanh((x - 1) / (x + 1)), which converges quickly near 1. */
 function logNearOne(x: number): number {
   const ratio = (x - 1) / (x + 1);
   let power = ratio;
@@ -37,7 +37,7 @@ function logNearOne(x: number): number {
 
 const LN_2 = logNearOne(2);
 
-/** e to the power of x. */
+/** Returns e to the power of x. */
 function exponential(x: number): number {
   let scaled = x;
   let squarings = 0;
@@ -55,12 +55,12 @@ function exponential(x: number): number {
   return sum;
 }
 
-/** A wait of mean 1 between events that come independently of one another (Poisson), from a draw. */
+/** Converts a random draw to an exponentially distributed wait with mean 1, as in a Poisson process. */
 export function exponentialWait(draw: number): number {
   return -naturalLog((draw + 0.5) / UINT32_RANGE);
 }
 
-/** Running sums of the weights 1, 1/2^s, 1/3^s, ...; a cache of pure values, one for each number of keys and skew. */
+/** Memoizes the cumulative sums of the weights 1, 1/2^s, 1/3^s, ... for each key count and skew. */
 const zipfSums = new Map<string, Float64Array>();
 
 function sumsOf(count: number, skew: number): Float64Array {
@@ -78,7 +78,10 @@ function sumsOf(count: number, skew: number): Float64Array {
   return sums;
 }
 
-/** One of `count` things, of which thing n is drawn as often as 1/(n+1)^skew says (Zipf); 0 is even. */
+/**
+ * Converts a random draw to an index below `count`, where index n has weight 1/(n+1)^skew (Zipf). A skew of 0 is
+ * uniform.
+ */
 export function zipf(draw: number, { count, skew }: { readonly count: number; readonly skew: number }): number {
   const sums = sumsOf(count, skew);
   const wanted = (draw / UINT32_RANGE) * (sums[count - 1] ?? 0);

@@ -8,7 +8,7 @@ import { assignSequence, mayDrain } from './idempotence.ts';
 import type { ProducerBatch, Work } from './producer-state.ts';
 import { isCompleting } from './txn-state.ts';
 
-/** Which batches leave the accumulator, and when (RecordAccumulator.ready and drain). */
+/** The batches drained for one node (RecordAccumulator.ready and drain). */
 
 export interface Drained {
   readonly nodeId: number;
@@ -18,8 +18,8 @@ export interface Drained {
 const NOTHING: readonly Drained[] = [];
 
 /**
- * For each node that leads a ready partition and may be sent to: the first batch of every partition that it leads, ready or not, as a request goes out anyway. Only
- * those that wait for a retry stay.
+ * Drains batches for each available node that leads a ready partition. It takes the first batch of all that node's
+ * partitions, ready or not, except those in retry backoff.
  */
 export function drain(
   work: Work,
@@ -29,7 +29,7 @@ export function drain(
   const earliestUs = nextReadyUs(work, -Infinity);
   if (earliestUs > nowUs) return { drained: NOTHING, nextUs: earliestUs };
   const nodes = readyNodes(work, maySendTo);
-  // A producer that is ahead of its brokers comes here with every record: nothing can leave, and nobody's turn changes.
+  // Fast path for a producer that outpaces its brokers: nothing can be sent, and the drain order does not change.
   if (nodes.length === 0 && work.state.drainFrom === null)
     return { drained: NOTHING, nextUs: nextReadyUs(work, nowUs) };
   const drained: { readonly nodeId: number; readonly batches: ProducerBatch[]; bytes: number }[] = [];
@@ -65,7 +65,7 @@ export function drain(
   return { drained, nextUs };
 }
 
-/** When the first queue is ready of those that are so only after `afterUs`. */
+/** Returns the earliest time after `afterUs` at which a queue becomes ready. */
 function nextReadyUs(work: Work, afterUs: InstantUs): InstantUs {
   const { muted, queues } = work.state;
   return mapLeast(queues, (queue, key) => {
@@ -75,7 +75,10 @@ function nextReadyUs(work: Work, afterUs: InstantUs): InstantUs {
   });
 }
 
-/** Leaders of partitions with a ready batch, as far as they may be sent to; asks for metadata where no leader is known (RecordAccumulator.ready). */
+/**
+ * Returns the available leaders of ready partitions, and requests metadata for unknown leaders
+ * (RecordAccumulator.ready).
+ */
 function readyNodes(work: Work, maySendTo: (nodeId: number) => boolean): readonly number[] {
   const { nowUs } = work.scope.context;
   const asked: number[] = [];
@@ -97,7 +100,7 @@ function mayLeave(work: Work, first: ProducerBatch): boolean {
   return work.state.transactionManager === null || mayDrain(work.state.transactionManager, first);
 }
 
-/** Queues by partition, beginning with one that did not fit last time, so that none starves. */
+/** Returns the queues starting at the one that did not fit last time, so that none starves. */
 function inTurn(work: Work): readonly (readonly [string, readonly ProducerBatch[]])[] {
   const entries = mapEntries(work.state.queues);
   const { drainFrom } = work.state;
@@ -118,7 +121,11 @@ function leaderEpochOf(work: Work, batch: ProducerBatch): number {
   return partitionOf(work.state.metadata, batch.topic, batch.partition)?.leaderEpoch ?? -1;
 }
 
-/** Full, or others wait behind it, or it has lingered (or its back-off is over, or its leader changed: shouldBackoff), or memory is short, or its transaction ends, or the producer is being closed. */
+/**
+ * Returns when a queue's first batch is ready. It is ready when it is full, has others behind it or has lingered, when
+ * memory is exhausted, or when the transaction ends or the producer closes. A retry waits for its backoff unless the
+ * leader changed (shouldBackoff).
+ */
 function readyAtUs(work: Work, queue: readonly ProducerBatch[]): InstantUs {
   const first = queue[0];
   if (first === undefined) return Infinity;
@@ -130,7 +137,10 @@ function readyAtUs(work: Work, queue: readonly ProducerBatch[]): InstantUs {
   return full || isWanted ? 0 : first.createdUs + msToUs(settings.lingerMs);
 }
 
-/** Notes since when a node that has something to get takes nothing, for `partitioner.availability.timeout.ms` (RecordAccumulator.updateNodeLatencyStats). */
+/**
+ * Tracks how long a node with ready batches has been unavailable, for `partitioner.availability.timeout.ms`
+ * (RecordAccumulator.updateNodeLatencyStats).
+ */
 export function noteReadiness(work: Work, nodeId: number, isReady: boolean): void {
   if (work.state.settings.partitioner.availabilityTimeoutMs <= 0) return;
   const key = String(nodeId);

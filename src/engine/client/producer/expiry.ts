@@ -17,7 +17,7 @@ function oldestOf(batches: readonly ProducerBatch[]): InstantUs {
   return oldestUs;
 }
 
-/** Those that still wait, taken out of their queues (RecordAccumulator.expiredBatches). */
+/** Removes and returns the expired batches that are still queued (RecordAccumulator.expiredBatches). */
 export function takeExpired(work: Work): Expired {
   const limitUs = msToUs(work.state.settings.deliveryTimeoutMs);
   const { nowUs } = work.scope.context;
@@ -28,8 +28,8 @@ export function takeExpired(work: Work): Expired {
 }
 
 /**
- * Those under way (Sender.getExpiredInflightBatches). They have failed for the application, and may yet be written; the partition stays muted
- * until their request ends.
+ * Removes and returns the expired batches in flight (Sender.getExpiredInflightBatches). They fail for the application
+ * but may still be written, and the partition stays muted until the request ends.
  */
 export function takeExpiredInFlight(work: Work): Expired {
   const limitUs = msToUs(work.state.settings.deliveryTimeoutMs);

@@ -20,10 +20,12 @@ import { produces } from './test-producer.ts';
 
 type Cluster = TestCluster<ProducerState, ProducerCommand>;
 
-/** What the network or the cluster does to one Produce request. */
+/** The fault applied to one Produce request. */
 type Fate = 'served' | 'requestLost' | 'answerLost' | 'refusedBefore' | 'refusedAfter' | 'offsetForgotten';
 
-/** One partition with a real log, which judges sequences as a broker does; `fateOf` decides over each request by its number. */
+/**
+ * Creates one partition whose real log validates sequences. A callback picks the fault for each request by its number.
+ */
 function newBroker(fateOf: (n: number, request: ReceivedRequest) => Fate): {
   readonly brokers: TestBrokers;
   readonly handler: Handler;
@@ -111,7 +113,7 @@ function headers(cluster: Cluster): readonly (readonly [id: number, epoch: numbe
 }
 
 describe('producer id and sequences', () => {
-  test('batches carry the id, and count records', () => {
+  test('puts the producer id in batches and counts sequences per record', () => {
     const { handler } = newBroker(() => 'served');
     const cluster = start(handler, { 'linger.ms': '10' });
     for (const value of ['a', 'b', 'c']) put(cluster, value);
@@ -135,7 +137,7 @@ describe('producer id and sequences', () => {
   });
 
   test.each([{ acks: '1' }, { retries: '0' }, { 'max.in.flight.requests.per.connection': '6' }])(
-    '%j turns idempotence off where nobody asked for it',
+    '%j disables idempotence unless it was enabled explicitly',
     (configs) => {
       const { handler } = newBroker(() => 'served');
       const cluster = start(handler, configs);
@@ -145,7 +147,7 @@ describe('producer id and sequences', () => {
     },
   );
 
-  test('a batch whose answer was lost is sent again under its old sequence, and the broker knows it', () => {
+  test('resends a batch with the same sequence after a lost response, and the broker deduplicates it', () => {
     const broker = newBroker((n) => (n === 0 ? 'answerLost' : 'served'));
     const cluster = start(broker.handler);
     put(cluster, 'a');
@@ -158,7 +160,7 @@ describe('producer id and sequences', () => {
     expect(traced(cluster, 'RecordsAcknowledged')).toMatchObject([{ baseOffset: 0, values: ['a'] }]);
   });
 
-  test('without idempotence the same record is there twice', () => {
+  test('duplicates a retried record without idempotence', () => {
     const broker = newBroker((n) => (n === 0 ? 'answerLost' : 'served'));
     const cluster = start(broker.handler, { 'enable.idempotence': 'false' });
     put(cluster, 'a');
@@ -166,7 +168,7 @@ describe('producer id and sequences', () => {
     expect(broker.values()).toEqual(['a', 'a']);
   });
 
-  test('a refusal with others under way: with idempotence they come in order, without it they do not', () => {
+  test('keeps in-flight batches in order after an error only with idempotence', () => {
     const play = (idempotence: string): string[] => {
       const broker = newBroker((n) => (n === 1 ? 'refusedBefore' : 'served'));
       const cluster = start(broker.handler, { 'enable.idempotence': idempotence });
@@ -183,12 +185,12 @@ describe('producer id and sequences', () => {
     expect(play('false')).toEqual(['first', 'b', 'c', 'a']);
   });
 
-  test('a broker that does not know the producer takes any sequence: what it refused before then fits nowhere, and expires', () => {
+  test('expires a retried batch when a broker without producer state has accepted a later sequence', () => {
     const broker = newBroker((n) => (n === 1 ? 'refusedBefore' : 'served'));
     const cluster = start(broker.handler);
     put(cluster, 'first');
     cluster.runUntilMs(200);
-    // As after `producer.id.expiration.ms`.
+    // Remove the producer state, as after `producer.id.expiration.ms`.
     broker.log = { ...broker.log, producers: { ...broker.log.producers, producers: [] } };
     for (const value of ['a', 'b']) {
       put(cluster, value);
@@ -199,7 +201,7 @@ describe('producer id and sequences', () => {
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ values: ['a'], error: 'TimeoutException' }]);
   });
 
-  test('a batch that expired unwritten leaves a gap: the next epoch closes it', () => {
+  test('bumps the epoch to close the gap left by an expired batch', () => {
     const broker = newBroker((n) => (n < 3 ? 'requestLost' : 'served'));
     const cluster = start(broker.handler, {
       'delivery.timeout.ms': '1000',
@@ -219,12 +221,12 @@ describe('producer id and sequences', () => {
     expect(broker.values()).toEqual(['next']);
   });
 
-  test('a broker that has lost the producer’s state refuses its sequence; under a new epoch it goes on', () => {
+  test("recovers with a new epoch when the broker has lost the producer's state", () => {
     const broker = newBroker(() => 'served');
     const cluster = start(broker.handler);
     put(cluster, 'a');
     cluster.runUntilMs(200);
-    // What a leader that never had the first batch thinks: it knows the id with another sequence.
+    // Simulate a leader that never had the first batch and knows the id with a different sequence.
     const { producers } = broker.log.producers;
     const entry = producers[0];
     if (entry === undefined) throw new Error('no producer');
@@ -237,7 +239,7 @@ describe('producer id and sequences', () => {
   });
 });
 
-describe('chance', () => {
+describe('random faults', () => {
   const FATES: readonly Fate[] = [
     'served',
     'served',
@@ -248,7 +250,7 @@ describe('chance', () => {
     'refusedAfter',
   ];
 
-  test('whatever is lost or refused, every record is there once and in order', () => {
+  test('writes every record once and in order despite losses and errors', () => {
     for (let seed = 1; seed <= 25; seed++) {
       const broker = newBroker((n) =>
         n > 0 && n < 60 ? (FATES[below(drawAt(seed, n), FATES.length)] ?? 'served') : 'served',
@@ -269,7 +271,7 @@ describe('chance', () => {
   });
 });
 
-test('DUPLICATE_SEQUENCE_NUMBER is a success without an offset: the batch is not sent again', () => {
+test('treats DUPLICATE_SEQUENCE_NUMBER as a success without an offset', () => {
   const broker = newBroker((n) => (n === 0 ? 'answerLost' : n === 1 ? 'offsetForgotten' : 'served'));
   const cluster = start(broker.handler);
   put(cluster, 'a');
@@ -283,7 +285,7 @@ test('DUPLICATE_SEQUENCE_NUMBER is a success without an offset: the batch is not
   expect(broker.values()).toEqual(['a', 'b']);
 });
 
-test('the back-off doubles, each time off by up to a fifth, and alike in each run of one seed', () => {
+test('doubles the backoff with up to 20% jitter that is deterministic for a seed', () => {
   const factors = (): number[] => {
     const cluster = start(newBroker((n) => (n < 4 ? 'refusedBefore' : 'served')).handler, {
       'retry.backoff.ms': '1000',

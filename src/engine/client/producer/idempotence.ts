@@ -17,7 +17,10 @@ import {
   type TransactionManager,
 } from './transaction-manager.ts';
 
-/** Producer id, epoch and sequence numbers (TransactionManager, TxnPartitionMap, TxnPartitionEntry; KIP-98, KIP-360). */
+/**
+ * This module manages producer ids, epochs and sequences (TransactionManager, TxnPartitionMap, TxnPartitionEntry;
+ * KIP-98, KIP-360).
+ */
 
 const FIRST_SEQUENCE = 0;
 const MAX_EPOCH = 32767;
@@ -39,8 +42,9 @@ function putSequences(manager: Mutable<TransactionManager>, key: string, sequenc
 }
 
 /**
- * Whether the first batch of a partition may be sent now (RecordAccumulator.shouldStopDrainBatchesForPartition, the other way round): never without a
- * producer id, and once something has to be sent again only the batch that is next in sequence.
+ * Returns whether a partition's first batch may be sent (the inverse of
+ * RecordAccumulator.shouldStopDrainBatchesForPartition). It needs a producer id, and during retries it must be next in
+ * sequence.
  */
 export function mayDrain(manager: TransactionManager, batch: ProducerBatch): boolean {
   const key = keyOf(batch);
@@ -53,7 +57,7 @@ export function mayDrain(manager: TransactionManager, batch: ProducerBatch): boo
   return !(first !== undefined && isStale) && mapGet(manager.unresolved, key) === undefined;
 }
 
-/** A batch leaves the accumulator: it gets its sequence, or keeps that of its first attempt, so that the broker knows it again. */
+/** Assigns a sequence to a drained batch. A retry keeps its sequence so that the broker can deduplicate it. */
 export function assignSequence(work: Work, batch: ProducerBatch): void {
   const before = work.state.transactionManager;
   if (before === null) return;
@@ -88,7 +92,9 @@ export function assignSequence(work: Work, batch: ProducerBatch): void {
   work.state.transactionManager = manager;
 }
 
-/** TxnPartitionEntry.startSequencesAtBeginning: all that is not settled is numbered anew, under the present id and epoch. */
+/**
+ * Renumbers the in-flight batches from 0 under the current id and epoch (TxnPartitionEntry.startSequencesAtBeginning).
+ */
 function startAtBeginning(
   sequences: PartitionSequences,
   manager: Pick<TransactionManager, 'producerId' | 'producerEpoch'>,
@@ -110,7 +116,7 @@ function startAtBeginning(
   };
 }
 
-/** What the header of a batch says of its producer; nothing without idempotence. */
+/** Returns the producer fields for a batch header, which are empty without idempotence. */
 export function producerFields(
   work: Work,
   batch: ProducerBatch,
@@ -132,7 +138,10 @@ function lastSequenceOf(batch: SequencedBatch): number {
   return incrementSequence(batch.baseSequence, batch.recordCount - 1);
 }
 
-/** Acknowledged (TransactionManager.handleCompletedBatch); one that has expired meanwhile comes with the sequence that it had. */
+/**
+ * Records an acknowledged batch (TransactionManager.handleCompletedBatch). For a batch that has already expired, the
+ * caller passes its sequence.
+ */
 export function onBatchCompleted(
   work: Work,
   batch: ProducerBatch,
@@ -169,7 +178,7 @@ function withoutBatch(inFlight: readonly SequencedBatch[], batchId: number): rea
   return inFlight.filter((each) => each.batchId !== batchId);
 }
 
-/** The batch is in pieces now, which share its sequences (ProducerBatch.split). */
+/** Distributes a split batch's sequences over its pieces (ProducerBatch.split). */
 export function onBatchSplit(work: Work, batch: ProducerBatch, pieces: readonly ProducerBatch[]): void {
   const before = work.state.transactionManager;
   if (before === null) return;
@@ -193,11 +202,11 @@ export function onBatchSplit(work: Work, batch: ProducerBatch, pieces: readonly 
 
 export interface BatchFailure {
   readonly exception: ProducerException;
-  /** The broker has surely not written it, so that its numbers can be given to the batches after it. */
+  /** Whether the batch was definitely not written, so that later batches can reuse its sequences. */
   readonly adjustSequences: boolean;
 }
 
-/** A batch has failed for good (TransactionManager.handleFailedBatch). */
+/** Handles a batch that has failed permanently (TransactionManager.handleFailedBatch). */
 export function onBatchFailed(work: Work, batch: ProducerBatch, failure: BatchFailure): void {
   if (work.state.transactionManager === null) return;
   const { exception } = failure;
@@ -225,7 +234,10 @@ export function onBatchFailed(work: Work, batch: ProducerBatch, failure: BatchFa
   }
 }
 
-/** The transaction lacks a record, so it has to be aborted; a new epoch follows (TransactionManager.maybeTransitionToErrorState). */
+/**
+ * Makes the transaction abort-only after a record failed, and requires an epoch bump
+ * (TransactionManager.maybeTransitionToErrorState).
+ */
 export function failTransaction(work: Work, exception: ProducerException): void {
   const manager = managerOf(work);
   if (!isCompleting(manager)) work.state.transactionManager = withEpochBump(manager);
@@ -238,7 +250,10 @@ function withEpochBump(manager: TransactionManager): TransactionManager {
   return next;
 }
 
-/** The numbers of a batch that was not written go to those behind it (TxnPartitionEntry.adjustSequencesDueToFailedBatch). */
+/**
+ * Shifts later batches down to reuse an unwritten batch's sequences
+ * (TxnPartitionEntry.adjustSequencesDueToFailedBatch).
+ */
 function withoutGap(sequences: PartitionSequences, failed: SequencedBatch): PartitionSequences {
   const inFlight = sequences.inFlight.map((batch) => {
     if (batch.baseSequence < failed.baseSequence) return batch;
@@ -259,7 +274,7 @@ function requestEpochBump(manager: Mutable<TransactionManager>, key: string): vo
   if (!manager.toRewrite.includes(key)) manager.toRewrite = [...manager.toRewrite, key];
 }
 
-/** A batch that had been sent has expired: it may have been written. Until that is known, its partition gets no new sequence. */
+/** Blocks new sequences on a partition until it is known whether an expired batch was written. */
 export function markUnresolved(work: Work, batch: ProducerBatch, sequenced: SequencedBatch | null): void {
   const before = work.state.transactionManager;
   if (before === null || sequenced === null) return;
@@ -273,12 +288,15 @@ export function markUnresolved(work: Work, batch: ProducerBatch, sequenced: Sequ
   work.state.transactionManager = manager;
 }
 
-/** The sequence of a batch that is about to expire, which its late answer still needs. */
+/** Returns a batch's sequence before it expires, for use if a late response arrives. */
 export function sequenceOf(work: Work, batch: ProducerBatch): SequencedBatch | null {
   return work.state.transactionManager === null ? null : (sequencedOf(work.state.transactionManager, batch) ?? null);
 }
 
-/** Partitions whose expired batch turned out to be written go on; the others need a new epoch (TransactionManager.maybeResolveSequences). */
+/**
+ * Unblocks partitions whose expired batch was written, and requests an epoch bump for the others
+ * (TransactionManager.maybeResolveSequences).
+ */
 export function resolveSequences(work: Work): void {
   const before = work.state.transactionManager;
   if (before === null || before.unresolved.size === 0) return;
@@ -300,7 +318,9 @@ export function resolveSequences(work: Work): void {
   }
 }
 
-/** At the start, and when the epochs of an id are used up, an id is asked for; else the next epoch is simply taken (KIP-360). */
+/**
+ * Bumps the epoch locally if required. It requests a producer id at startup or when the epochs are exhausted (KIP-360).
+ */
 export function bumpEpochAndResetId(work: Work): void {
   const before = work.state.transactionManager;
   if (before === null || before.transactionalId !== null) return;
@@ -338,13 +358,16 @@ function bumpEpoch(work: Work, before: TransactionManager): void {
   work.state.transactionManager = next;
 }
 
-/** What an answer says that speaks against a batch. */
+/** The error in a Produce response for one batch. */
 export interface ProduceRefusal {
   readonly error: ErrorName;
   readonly logStartOffset: number;
 }
 
-/** Whether to try again, and whether that needs another epoch (TransactionManager.canRetry). */
+/**
+ * Returns whether a batch can be retried, and requests an epoch bump if the retry needs one
+ * (TransactionManager.canRetry).
+ */
 export function canRetryProduce(work: Work, batch: ProducerBatch, refusal: ProduceRefusal): boolean {
   const { error } = refusal;
   const before = work.state.transactionManager;

@@ -12,7 +12,7 @@ import { newTransactionManager } from './transaction-manager.ts';
 /** Owner of the producer's connections and timers. */
 export const OWNER = 'producer';
 
-/** A KafkaProducer that has done nothing yet. */
+/** Creates the initial state of a KafkaProducer. */
 export function newProducer(
   { config, incarnation }: Pick<ProcessStart<ProducerConfig>, 'config' | 'incarnation'>,
   nowUs: InstantUs,
@@ -24,7 +24,7 @@ export function newProducer(
     net: newNetworkClient(
       networkConfig(config.configs, { owner: OWNER, clientId: config.clientId, maxInFlight: settings.maxInFlight }),
     ),
-    // A producer has the topics created that it asks for; only the brokers can forbid it.
+    // A producer always allows automatic topic creation. Only the brokers can disable it.
     metadata: newMetadata(
       { ...metadataConfig(config.configs, config.bootstrap), allowAutoTopicCreation: true },
       config.workload.topic === '' ? [] : [config.workload.topic],

@@ -1,4 +1,4 @@
-/** `orders-0` and its like, by which the producer's state names partitions. A topic's name may have hyphens itself. */
+/** Returns a partition key such as `orders-0`. The topic name may itself contain hyphens. */
 export function queueKey(topic: string, partition: number): string {
   return `${topic}-${partition}`;
 }
@@ -8,7 +8,7 @@ export function partitionNamed(key: string): { readonly topic: string; readonly 
   return { topic: key.slice(0, at), partition: Number(key.slice(at + 1)) };
 }
 
-/** Partitions grouped by topic, in order of their first coming. */
+/** Groups partitions by topic in order of first appearance. */
 export function byTopic(
   keys: readonly string[],
 ): readonly { readonly topic: string; readonly partitions: readonly number[] }[] {

@@ -6,7 +6,10 @@ import { estimatedBytes } from './compression.ts';
 import { queueKey } from './partition-names.ts';
 import type { OutgoingRecord, Work } from './producer-state.ts';
 
-/** Where records without a key go now, and how much went there since (BuiltInPartitioner.StickyPartitionInfo, KIP-794). */
+/**
+ * The current partition for records without a key, and the bytes produced to it
+ * (BuiltInPartitioner.StickyPartitionInfo, KIP-794).
+ */
 export interface StickyPartition {
   readonly partition: number;
   readonly producedBytes: number;
@@ -18,8 +21,9 @@ export interface Topic {
 }
 
 /**
- * KafkaProducer.partition: the record's own, else by the hash of its key over all partitions, with or without a leader; null where the sticky one is meant,
- * or the next in turn: a `partitioner.class` is asked before any key is looked at.
+ * Returns the record's explicit partition, or hashes its key over all partitions including leaderless ones
+ * (KafkaProducer.partition). Returns null for sticky or round-robin partitioning, because `partitioner.class` takes
+ * precedence over the key.
  */
 export function ownPartition(work: Work, record: OutgoingRecord, partitionCount: number): number | null {
   const { key } = record.record;
@@ -29,8 +33,8 @@ export function ownPartition(work: Work, record: OutgoingRecord, partitionCount:
 }
 
 /**
- * BuiltInPartitioner.peekCurrentPartitionInfo, and RecordAccumulator.partitionChanged: a partition that has had its batch's worth is left as soon as no half full batch
- * stands there, be it that the Sender has taken it.
+ * Returns the sticky partition. It switches once `batch.size` bytes were produced and no partial batch is queued there
+ * (BuiltInPartitioner.peekCurrentPartitionInfo, RecordAccumulator.partitionChanged).
  */
 export function stickyPartition(work: Work, topic: Topic): number {
   const known = mapGet(work.state.sticky, topic.name);
@@ -44,15 +48,15 @@ export function stickyPartition(work: Work, topic: Topic): number {
   return partition;
 }
 
-/** RecordAccumulator.allBatchesFull: only the last one may have room. */
+/** Returns whether all queued batches are full, which depends only on the last (RecordAccumulator.allBatchesFull). */
 function areAllFull(work: Work, topic: Topic, partition: number): boolean {
   const last = mapGet(work.state.queues, queueKey(topic.name, partition))?.at(-1);
   return last === undefined || last.closed || estimatedBytes(work, last) >= last.bufferBytes;
 }
 
 /**
- * RoundRobinPartitioner, which counts its calls: Kafka 3.9 calls it a second time where the first partition has no batch with room, and takes what
- * it says then (`abortOnNewBatch`), so that half of the partitions may never get a record (KAFKA-9965).
+ * Implements RoundRobinPartitioner, which counts its calls. Kafka 3.9 calls it again when a record needs a new batch
+ * (`abortOnNewBatch`), so half of the partitions may never get a record (KAFKA-9965).
  */
 export function partitionInTurn(
   work: Work,
@@ -67,8 +71,8 @@ export function partitionInTurn(
 }
 
 /**
- * After a batch's worth the next partition is chosen, as soon as the batch in hand is full, and at the latest after two (updatePartitionInfo):
- * leaving a batch half full would make small ones.
+ * Counts produced bytes and switches the sticky partition after `batch.size` bytes if the batch is full, or after twice
+ * that at the latest (updatePartitionInfo). Switching earlier would create small batches.
  */
 export function noteProduced(
   work: Work,
@@ -86,7 +90,7 @@ export function noteProduced(
   work.state.sticky = mapSet(work.state.sticky, topic.name, next);
 }
 
-/** Evenly drawn, or in favour of partitions with short queues where queues differ. */
+/** Picks a random partition, favouring those with short queues if the queues differ. */
 function nextPartition(work: Work, topic: Topic): number {
   const draw = work.scope.context.draw('partitioner');
   const weighted = work.state.settings.partitioner.isAdaptive ? weightsOf(work, topic) : null;
@@ -99,7 +103,7 @@ function nextPartition(work: Work, topic: Topic): number {
   return partitions[upTo.findIndex((end) => end > at)] ?? 0;
 }
 
-/** Those with a leader, or all if there is none. */
+/** Returns the partitions that have a leader, or all partitions if none has. */
 function availablePartitions(work: Work, topic: Topic): readonly number[] {
   const led: number[] = [];
   for (let i = 0; i < topic.partitionCount; i++)
@@ -109,13 +113,14 @@ function availablePartitions(work: Work, topic: Topic): readonly number[] {
 
 interface Weights {
   readonly partitions: readonly number[];
-  /** Running sums: partition i is meant by draws below `upTo[i]` that are not below the one before. */
+  /** The cumulative weights. A draw selects the first partition whose value exceeds it. */
   readonly upTo: readonly number[];
 }
 
 /**
- * BuiltInPartitioner.updatePartitionLoadStats: the longest queue weighs 1, an empty one as much more as it is shorter. Null while some partition
- * has had no batch yet, or where all queues are alike.
+ * Weights partitions so that the longest queue has weight 1 and shorter queues have more
+ * (BuiltInPartitioner.updatePartitionLoadStats). Returns null if all queues are equal or some partition has had no
+ * batch yet.
  */
 function weightsOf(work: Work, topic: Topic): Weights | null {
   const { queues, metadata, settings, unreadySinceUs } = work.state;

@@ -19,7 +19,7 @@ describe('partitions', () => {
     [3, 0],
     [6, 1],
     [12, 2],
-  ] as const)('keys go where Kafka sends them, of %d partitions', (partitionCount, column) => {
+  ] as const)('maps keys to the same partitions as Kafka with %d partitions', (partitionCount, column) => {
     const brokers = newTestBrokers([1], partitionCount);
     const cluster = start(brokers);
     const some = vectors.slice(0, 12);
@@ -33,7 +33,7 @@ describe('partitions', () => {
     );
   });
 
-  test('without a key records stay together until a batch is full, then move', () => {
+  test('keeps records without a key on one partition until a batch is full', () => {
     const brokers = newTestBrokers([1], 6);
     const cluster = start(brokers, { configs: { 'batch.size': '400', 'linger.ms': '5' } });
     for (let i = 0; i < 60; i++) put(cluster, `record-${i}-xxxxxxxxxxxxxxxxxxxx`, { partition: null });
@@ -48,7 +48,7 @@ describe('partitions', () => {
 });
 
 describe('the partitioner', () => {
-  test('records that are sent one by one stay for a batch worth of bytes, not for two', () => {
+  test('switches partition after batch.size bytes when records are sent one by one', () => {
     const brokers = newTestBrokers([1], 12);
     const cluster = start(brokers, { configs: { 'batch.size': '1000' } });
     const value = 'x'.repeat(100);
@@ -58,12 +58,12 @@ describe('the partitioner', () => {
     }
     const partitions = traced(cluster, 'RecordsAcknowledged').map((event) => event.partition);
     const changes = partitions.flatMap((partition, i) => (i > 0 && partition !== partitions[i - 1] ? [i] : []));
-    // 61 bytes of a batch and 109 of its record: the sixth brings the thousand.
+    // Each batch has 61 bytes of overhead and a 109-byte record, so the sixth reaches 1,000 bytes.
     expect(changes.every((at) => at % 6 === 0)).toBe(true);
     expect(changes.some((at) => at % 12 !== 0)).toBe(true);
   });
 
-  test('records without a key avoid the partition whose broker lags behind', () => {
+  test('steers records without a key away from a slow broker', () => {
     const brokers = newTestBrokers([1, 2, 3], 3);
     const stuck: Handler = (request) =>
       request.frame.api === 'Produce' && request.nodeId === 3 ? { kind: 'silent' } : brokers.handler(request);
@@ -88,7 +88,7 @@ describe('the partitioner', () => {
     expect(acknowledged(counts('false'))).toBeLessThan(450);
   });
 
-  test('the RoundRobinPartitioner of 3.9 skips every other partition when each record begins a batch', () => {
+  test('RoundRobinPartitioner skips every other partition when each record starts a batch, as in 3.9', () => {
     const brokers = newTestBrokers([1], 4);
     const cluster = start(brokers, {
       configs: { 'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner' },
@@ -100,7 +100,7 @@ describe('the partitioner', () => {
     expect(brokers.partitions.map((partition) => valuesOf(partition).length)).toEqual([0, 6, 0, 6]);
   });
 
-  test('the RoundRobinPartitioner does not look at keys', () => {
+  test('RoundRobinPartitioner ignores keys', () => {
     const brokers = newTestBrokers([1], 3);
     const cluster = start(brokers, {
       configs: { 'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner' },
@@ -112,7 +112,7 @@ describe('the partitioner', () => {
     expect(brokers.partitions.map((partition) => valuesOf(partition).length)).toEqual([2, 2, 2]);
   });
 
-  test('a leader that has taken nothing for partitioner.availability.timeout.ms gets no more records, until it takes some again', () => {
+  test('skips a leader that is unavailable for partitioner.availability.timeout.ms until it recovers', () => {
     const lateRecordsOfDeadLeader = (
       timeoutMs: string,
     ): { readonly whileDead: number; readonly afterwards: number } => {
@@ -152,8 +152,8 @@ describe('the partitioner', () => {
   });
 });
 
-describe('too large for the broker', () => {
-  /** A broker that takes batches of so many records at most. */
+describe('oversized batches', () => {
+  /** Returns a broker handler that rejects batches above a record count. */
   const takes =
     (brokers: TestBrokers, most: number): Handler =>
     (request) => {
@@ -166,9 +166,9 @@ describe('too large for the broker', () => {
       return brokers.handler(request);
     };
 
-  test('records of a batch that is too large go out in pieces, in order and without a wait', () => {
+  test('splits an oversized batch and resends the pieces in order without a backoff', () => {
     const brokers = newTestBrokers([1], 1);
-    // Everything shrinks to nothing, so that the next batches are trusted with more than batch.size of records.
+    // Everything compresses to almost nothing, so later batches hold more than batch.size of records.
     const codecs: Codecs = { compress: () => new Uint8Array(4), decompress: () => null };
     const configs = { 'batch.size': '400', 'linger.ms': '5', 'compression.type': 'gzip' };
     const cluster = start(brokers, { handler: takes(brokers, 15), configs, codecs });
@@ -188,7 +188,7 @@ describe('too large for the broker', () => {
     ).toEqual(values);
   });
 
-  test('where batch.size makes no smaller pieces the same batch goes out until its time is up, as Kafka 3.9 does it', () => {
+  test('resends the same batch until it expires when splitting cannot shrink it, as in 3.9', () => {
     const brokers = newTestBrokers([1], 1);
     const configs = { 'linger.ms': '5', 'delivery.timeout.ms': '1000', 'request.timeout.ms': '900' };
     const cluster = start(brokers, { handler: takes(brokers, 1), configs });
@@ -199,7 +199,7 @@ describe('too large for the broker', () => {
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error: 'TimeoutException', values: ['a', 'b'] }]);
   });
 
-  test('one record alone cannot be split: it fails', () => {
+  test('fails a single oversized record', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { handler: takes(brokers, 0) });
     put(cluster, 'a');

@@ -23,9 +23,9 @@ import { queueKey } from './partition-names.ts';
 import type { ProducerBatch, ProducerRequest, Work } from './producer-state.ts';
 import type { ProducerException } from './transaction-manager.ts';
 
-/** What becomes of the batches of a request (Sender.handleProduceResponse, completeBatch). */
+/** This module handles Produce responses (Sender.handleProduceResponse, completeBatch). */
 
-/** Where a batch was sent, and its CRC on that way. */
+/** `Sent` holds the node that a batch was sent to and its CRC as sent. */
 interface Sent {
   readonly nodeId: number;
   readonly sentCrc: number;
@@ -50,13 +50,13 @@ function takeRequest(work: Work, tag: string): ProducerRequest | undefined {
   return request;
 }
 
-/** The request that muted a partition has ended. A batch that only expired in its queue unmutes nothing. */
+/** Unmutes a partition when its request ends. A batch that expires in the queue does not unmute it. */
 function unmute(work: Work, batch: ProducerBatch): void {
   const key = queueKey(batch.topic, batch.partition);
   if (work.state.muted.includes(key)) work.state.muted = work.state.muted.filter((other) => other !== key);
 }
 
-/** acks=0: what was handed to the network counts as sent, with no offset. */
+/** Completes acks=0 batches without an offset once they are handed to the network. */
 export function onSentWithoutAck(work: Work, tag: string): void {
   const request = takeRequest(work, tag);
   if (request !== undefined) request.batches.forEach((batch, i) => complete(work, batch, sentAt(request, i), -1));
@@ -123,7 +123,10 @@ function complete(work: Work, batch: ProducerBatch, { nodeId, sentCrc }: Sent, b
   });
 }
 
-/** InvalidMetadataException and its kin. A broker that timed out is none: its leader is right, its followers are slow. */
+/**
+ * The errors derived from InvalidMetadataException. A broker-side timeout is not one, because it means slow followers
+ * rather than a wrong leader.
+ */
 const STALE_METADATA: readonly ErrorName[] = [
   'NOT_LEADER_OR_FOLLOWER',
   'FENCED_LEADER_EPOCH',
@@ -137,7 +140,7 @@ const STALE_METADATA: readonly ErrorName[] = [
   'INCONSISTENT_TOPIC_ID',
 ];
 
-/** Sender.completeBatch: in pieces, or again after the back-off with fresh metadata where that is the cause, or done for. */
+/** Splits, retries or fails a rejected batch, and refreshes the metadata if it is stale (Sender.completeBatch). */
 function onRefused(work: Work, batch: ProducerBatch, refusal: Refusal): void {
   const { settings, config } = work.state;
   const { nowUs } = work.scope.context;
@@ -166,13 +169,16 @@ function onRefused(work: Work, batch: ProducerBatch, refusal: Refusal): void {
       nowUs + msToUs(exponentialBackoffMs(bounds, batch.attempts, work.scope.context.draw('retry-backoff'))),
     );
   }
-  // The broker has written it and has forgotten where.
+  // The broker has written the batch but no longer knows its offset.
   if (error === 'DUPLICATE_SEQUENCE_NUMBER') return complete(work, batch, refusal, -1);
   const exception = { error, message: refusal.message ?? errorMessage(error) };
   fail(work, batch, exception, { adjustSequences: batch.attempts < settings.retries });
 }
 
-/** Pieces of `batch.size` go out instead, at once and without counting as a retry; where nothing was compressed that may be the very same batch again. */
+/**
+ * Requeues a batch in pieces of `batch.size`, without a backoff or counting a retry. An uncompressed batch may come out
+ * unchanged.
+ */
 function sendInPieces(work: Work, batch: ProducerBatch): void {
   noteTooLarge(work, batch);
   const pieces = splitBatch(work, batch);
@@ -193,13 +199,17 @@ function sendInPieces(work: Work, batch: ProducerBatch): void {
   });
 }
 
-/** `delivery.timeout.ms` is over. Whether a batch that had been sent was written nobody knows, so its partition's sequences have to be looked into. */
+/**
+ * Fails a batch after `delivery.timeout.ms`. A batch that was sent may have been written, so its partition's sequences
+ * become unresolved.
+ */
 export function failExpired(work: Work, batch: ProducerBatch): void {
   const waitedMs = Math.floor((work.scope.context.nowUs - batch.createdUs) / 1000);
   const sequence = sequenceOf(work, batch);
   const message = `Expiring ${batch.records.length} record(s) for ${batch.topic}-${batch.partition}:${waitedMs} ms has passed since batch creation`;
   fail(work, batch, { error: 'TimeoutException', message }, { adjustSequences: false });
-  // Kafka marks only a batch that was tried again. Closing the gap of another one early must not leave an abort without its way back to READY.
+  // Kafka marks only retried batches. Marking a first attempt during an abort could keep the producer from returning to
+  // READY.
   const isLeftOpen = batch.attempts === 0 && work.state.transactionManager?.state === 'ABORTING_TRANSACTION';
   if (sequence !== null && !isLeftOpen) markUnresolved(work, batch, sequence);
 }
@@ -214,7 +224,7 @@ function fail(
   abort(work, batch, exception);
 }
 
-/** ProducerBatch.abort: its records fail, and the transaction manager hears nothing of it. */
+/** Fails a batch's records without notifying the transaction manager (ProducerBatch.abort). */
 export function abort(work: Work, batch: ProducerBatch, exception: ProducerException): void {
   const values = valuesOf(batch);
   release(work, batch);

@@ -5,7 +5,7 @@ import { producerClient, type ProducerCommand, type ProducerConfig, type Produce
 import { mute, produces, put, start, traced } from './test-producer.ts';
 
 describe('batches', () => {
-  test('records of one linger travel together, when it is over', () => {
+  test('sends the records of one linger period together when it ends', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { 'linger.ms': '50' } });
     put(cluster, 'warm');
@@ -23,7 +23,7 @@ describe('batches', () => {
     });
   });
 
-  test('a full batch does not linger, the rest does', () => {
+  test('sends a full batch immediately and lets the remainder linger', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { 'linger.ms': '500', 'batch.size': '200' } });
     put(cluster, 'warm');
@@ -47,7 +47,7 @@ describe('batches', () => {
     expect(produces(cluster).map((request) => request.batches)).toEqual([[['p0'], ['p1'], ['p2']]]);
   });
 
-  test('when a node is sent to anyway, all its partitions go along, also those that have not lingered yet', () => {
+  test('includes lingering batches in a request to the same node', () => {
     const brokers = newTestBrokers([1, 2], 4);
     const cluster = start(brokers, { configs: { 'linger.ms': '100' } });
     put(cluster, 'warm');
@@ -64,7 +64,7 @@ describe('batches', () => {
     ).toEqual([[['first'], ['with it']], [['of another node']]]);
   });
 
-  test.each([1, 3])('no more than %d requests at a time are unanswered', (limit) => {
+  test.each([1, 3])('keeps at most %d requests in flight', (limit) => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, {
       handler: mute(brokers),
@@ -77,7 +77,7 @@ describe('batches', () => {
 });
 
 describe('SIGTERM', () => {
-  test('closes the producer: what has not lingered yet is sent, then the program ends', () => {
+  test('flushes lingering records and then exits', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { 'linger.ms': '5000' } });
     put(cluster, 'a');
@@ -90,7 +90,7 @@ describe('SIGTERM', () => {
     expect(cluster.exits).toEqual([{ code: 143, reason: 'SIGTERM' }]);
   });
 
-  test('a send() that blocks fails, and nothing is waited for', () => {
+  test('fails a blocked send() and exits immediately', () => {
     const brokers = newTestBrokers([1], 1);
     brokers.topicKnown = false;
     const cluster = start(brokers);
@@ -104,7 +104,7 @@ describe('SIGTERM', () => {
 });
 
 describe('errors', () => {
-  test('a refusal that names the new leader is heeded at once: no back-off, and no metadata is waited for', () => {
+  test('follows a leader hint without a backoff or a metadata refresh', () => {
     const brokers = newTestBrokers([1, 2], 2);
     const noMetadata: Handler = (request) =>
       request.frame.api === 'Metadata' && request.atUs > 500_000 ? { kind: 'silent' } : brokers.handler(request);
@@ -123,7 +123,7 @@ describe('errors', () => {
     expect(valuesOf(brokers.partitions[0] as never)).toEqual(['before', 'after']);
   });
 
-  test('NOT_LEADER_OR_FOLLOWER: metadata is asked for, and the batch goes to the new leader', () => {
+  test('refreshes metadata and retries on the new leader after NOT_LEADER_OR_FOLLOWER', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const cluster = start(brokers);
     put(cluster, 'before');
@@ -139,7 +139,7 @@ describe('errors', () => {
     expect(valuesOf(brokers.partitions[0] as never)).toEqual(['before', 'after']);
   });
 
-  test('a broker whose followers were too slow is asked again, without new metadata: its leader is right', () => {
+  test('retries REQUEST_TIMED_OUT without refreshing metadata', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers);
     put(cluster, 'warm');
@@ -159,7 +159,7 @@ describe('errors', () => {
   test.each([
     ['kill', 'NETWORK_EXCEPTION', 'Disconnected from node 1'],
     ['silence', 'REQUEST_TIMED_OUT', 'Disconnected from node 1 due to timeout'],
-  ] as const)('a request that was lost to a broker by %s says which one', (how, error, message) => {
+  ] as const)('names the broker in the error when a request is lost by %s', (how, error, message) => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { retries: '0', 'request.timeout.ms': '2000' }, handler: mute(brokers) });
     put(cluster, 'x');
@@ -169,7 +169,7 @@ describe('errors', () => {
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error, message }]);
   });
 
-  test('with two retries the third refusal is final, and says why', () => {
+  test("fails with the broker's error after the retries are exhausted", () => {
     const brokers = newTestBrokers([1], 1);
     (brokers.partitions[0] as { produceError: string }).produceError = 'NOT_ENOUGH_REPLICAS';
     const cluster = start(brokers, { configs: { retries: '2' } });
@@ -180,7 +180,7 @@ describe('errors', () => {
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error: 'NOT_ENOUGH_REPLICAS', message, values: ['x'] }]);
   });
 
-  test('what cannot be mended fails at once', () => {
+  test('fails immediately on a non-retriable error', () => {
     const brokers = newTestBrokers([1], 1);
     (brokers.partitions[0] as { produceError: string }).produceError = 'INVALID_RECORD';
     const cluster = start(brokers);
@@ -190,7 +190,7 @@ describe('errors', () => {
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error: 'INVALID_RECORD' }]);
   });
 
-  test('a leader that is down costs no attempts: the batch waits for the next one', () => {
+  test('uses no retries while the leader is down', () => {
     const brokers = newTestBrokers([1, 2], 1);
     const cluster = start(brokers, { configs: { retries: '2' } });
     cluster.kill(1);
@@ -202,7 +202,7 @@ describe('errors', () => {
     expect(traced(cluster, 'RecordsAcknowledged')).toMatchObject([{ values: ['x'] }]);
   });
 
-  test('a batch that cannot be sent expires, in the words of Kafka', () => {
+  test("expires an unsendable batch with Kafka's message", () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { 'delivery.timeout.ms': '20000', 'request.timeout.ms': '5000' } });
     cluster.kill(1);
@@ -214,7 +214,7 @@ describe('errors', () => {
     ]);
   });
 
-  test('a batch under way expires as punctually, and its late answer changes nothing', () => {
+  test('expires an in-flight batch on time and ignores its late response', () => {
     const brokers = newTestBrokers([1], 1);
     const late: Handler = (request) => {
       const answer = brokers.handler(request);
@@ -228,7 +228,7 @@ describe('errors', () => {
     const cluster = start(brokers, { handler: late, configs });
     put(cluster, 'first');
     cluster.runUntilMs(200);
-    // It waits for the answer to the first, and is under way for less than a second when its time is up.
+    // This batch waits for the first response, and has been in flight for under a second when it expires.
     put(cluster, 'second');
     cluster.runUntilMs(10_000);
     expect(traced(cluster, 'RecordsFailed').map((event) => [event.atMs, ...event.values])).toEqual([[5200, 'second']]);
@@ -237,14 +237,14 @@ describe('errors', () => {
   });
 });
 
-describe('order', () => {
-  test('with one in flight a retry goes out before what was sent after it', () => {
+describe('ordering', () => {
+  test('sends a retry before later batches with one request in flight', () => {
     const brokers = newTestBrokers([1], 1);
     const partition = brokers.partitions[0] as { produceError: string | null };
     partition.produceError = 'NOT_ENOUGH_REPLICAS';
     const cluster = start(brokers, { configs: { 'max.in.flight.requests.per.connection': '1' } });
     put(cluster, 'a');
-    // `b` waits behind `a` before the refusal of `a` is back.
+    // `b` is queued behind `a` before the error for `a` arrives.
     cluster.runUntilMs(105);
     put(cluster, 'b', { partition: 0 });
     expect(produces(cluster).length).toBe(1);
@@ -255,7 +255,7 @@ describe('order', () => {
     expect(valuesOf(brokers.partitions[0] as never)).toEqual(['a', 'b']);
   });
 
-  test('what expires in the queue does not unmute the partition of a batch under way', () => {
+  test('keeps a partition muted when a queued batch expires while another is in flight', () => {
     const brokers = newTestBrokers([1], 1);
     const configs = {
       'max.in.flight.requests.per.connection': '1',
@@ -276,7 +276,7 @@ describe('order', () => {
 });
 
 describe('acks', () => {
-  test('acks=0 is told at once, without an offset, and nothing stays behind', () => {
+  test('completes acks=0 immediately without an offset and keeps no state', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { acks: '0', 'batch.size': '100', 'linger.ms': '20' } });
     for (const letter of 'abc') put(cluster, letter.repeat(80));
@@ -294,7 +294,7 @@ describe('acks', () => {
     ['1', 1],
     ['all', -1],
     ['-1', -1],
-  ] as const)('acks=%s asks for %d', (text, acks) => {
+  ] as const)('sends acks=%s as %d', (text, acks) => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { configs: { acks: text } });
     put(cluster, 'x');
@@ -304,7 +304,7 @@ describe('acks', () => {
 });
 
 describe('send() blocks', () => {
-  test('for a topic that nobody knows, until max.block.ms is over', () => {
+  test('for an unknown topic until max.block.ms expires', () => {
     const brokers = newTestBrokers([1], 1);
     brokers.topicKnown = false;
     const cluster = start(brokers, { configs: { 'max.block.ms': '3000' } });
@@ -327,7 +327,7 @@ describe('send() blocks', () => {
   test.each([
     ['metadata', 7, 0],
     ['memory', 1, 1],
-  ])('only a wait for memory ends the lingering of others: one for %s', (_, partition, requestCount) => {
+  ])('and flushes lingering batches only when waiting for memory: %s', (_, partition, requestCount) => {
     const brokers = newTestBrokers([1], 2);
     const cluster = start(brokers, { configs: { 'linger.ms': '5000', 'buffer.memory': '300', 'batch.size': '200' } });
     put(cluster, 'lingers');
@@ -336,7 +336,7 @@ describe('send() blocks', () => {
     expect(produces(cluster)).toHaveLength(requestCount);
   });
 
-  test('while memory is full; blocked records keep their order', () => {
+  test('while memory is full and keeps blocked records in order', () => {
     const brokers = newTestBrokers([1], 1);
     const slow: Handler = (request) => {
       const answer = brokers.handler(request);
@@ -350,7 +350,7 @@ describe('send() blocks', () => {
     expect(cluster.state().usedBytes).toBe(0);
   });
 
-  test('and fails as the buffer pool does', () => {
+  test("and fails with the buffer pool's message", () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, {
       handler: mute(brokers),
@@ -367,7 +367,7 @@ describe('send() blocks', () => {
     });
   });
 
-  test('a record beyond max.request.size is refused at once', () => {
+  test('except for a record above max.request.size, which fails immediately', () => {
     const cluster = start(newTestBrokers([1], 1), { configs: { 'max.request.size': '100' } });
     put(cluster, 'x'.repeat(500));
     expect(traced(cluster, 'RecordsFailed')).toMatchObject([{ error: 'MESSAGE_TOO_LARGE' }]);
@@ -376,7 +376,7 @@ describe('send() blocks', () => {
 });
 
 describe('workload', () => {
-  test('three a second are 300 in 100 seconds, to the microsecond', () => {
+  test('generates exactly 300 records in 100 seconds at three per second', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { workload: { recordsPerSecond: 3, valueBytes: 12 } });
     cluster.runUntilMs(100_000);
@@ -393,14 +393,14 @@ describe('workload', () => {
       expect((sentMs[i] as number) - (sentMs[i - 1] as number)).toBeCloseTo(1000 / 3, 2);
   });
 
-  test('it stops after recordCount', () => {
+  test('stops after recordCount', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { workload: { recordsPerSecond: 100, recordCount: 7 } });
     cluster.runUntilMs(3000);
     expect(valuesOf(brokers.partitions[0] as never).length).toBe(7);
   });
 
-  test('blocked for two seconds it makes up for nothing', () => {
+  test('does not catch up after being blocked for two seconds', () => {
     const brokers = newTestBrokers([1], 1);
     brokers.topicKnown = false;
     const cluster = start(brokers, { workload: { recordsPerSecond: 100 } });
@@ -413,7 +413,7 @@ describe('workload', () => {
     expect(Math.max(...produces(cluster).map((request) => request.batches.flat().length))).toBe(1);
   });
 
-  test('a second run of the process makes other values', () => {
+  test('generates different values after a restart', () => {
     const brokers = newTestBrokers([1], 1);
     const config: ProducerConfig = {
       clientId: 'p',

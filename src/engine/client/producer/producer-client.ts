@@ -23,7 +23,7 @@ export type { ProducerCommand, ProducerConfig, ProducerState };
 type Input = SystemInput<WireMessage, ProducerCommand>;
 type Effect = SystemEffect<WireMessage, ClientTrace>;
 
-/** KafkaProducer with its Sender thread as one pure machine. */
+/** KafkaProducer and its Sender thread as one pure state machine. */
 export const producerClient: Machine<ProcessStart<ProducerConfig>, ProducerState, Input, Effect> = {
   init(start, context) {
     const work: Work = { state: newProducer(start, context.nowUs), scope: { context, effects: [] } };
@@ -63,7 +63,7 @@ function onInput(work: Work, input: Input): void {
   }
 }
 
-/** A turn of the Sender, and the next producer's first one when this is the last of a producer that is being closed. */
+/** Runs one Sender iteration. If that finishes closing the producer, it exits or starts the replacement. */
 function run(work: Work): void {
   const manager = work.state.transactionManager;
   if (manager?.transactionalId !== null && manager?.state === 'UNINITIALIZED') initTransactions(work);

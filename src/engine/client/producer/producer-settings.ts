@@ -2,7 +2,7 @@ import { CODEC_NAMES } from '../../kernel/codecs.ts';
 import type { Compression } from '../../protocol/record-batch.ts';
 import { configNumber, configText, PRODUCER_DEFAULTS, type Configs } from '../shared/client-configs.ts';
 
-/** The configs that a producer goes by, resolved once. */
+/** The resolved producer configs. */
 export interface ProducerSettings {
   readonly acks: -1 | 0 | 1;
   readonly batchSizeBytes: number;
@@ -30,7 +30,7 @@ export interface PartitionerSettings {
   readonly availabilityTimeoutMs: number;
 }
 
-/** The one partitioner besides the built-in one that comes with Kafka and is not deprecated. */
+/** The only non-deprecated partitioner class that Kafka ships besides the built-in one. */
 export const ROUND_ROBIN_PARTITIONER = 'org.apache.kafka.clients.producer.RoundRobinPartitioner';
 
 export function settingsOf(configs: Configs): ProducerSettings {
@@ -45,7 +45,7 @@ export function settingsOf(configs: Configs): ProducerSettings {
     maxBlockMs: value('max.block.ms'),
     maxRequestBytes: value('max.request.size'),
     requestTimeoutMs,
-    // One that is only a default is raised (KafkaProducer.configureDeliveryTimeout).
+    // A default that is too low is raised (KafkaProducer.configureDeliveryTimeout).
     deliveryTimeoutMs: Math.max(value('delivery.timeout.ms'), lingerMs + requestTimeoutMs),
     retries: value('retries'),
     retryBackoffMs: value('retry.backoff.ms'),
@@ -69,7 +69,7 @@ function acksOf(configs: Configs): -1 | 0 | 1 {
   return acks === '0' ? 0 : acks === '1' ? 1 : -1;
 }
 
-/** `compression.type` with the level of that codec (KIP-390); validated before the start. */
+/** Returns `compression.type` with that codec's level (KIP-390). Both were validated at startup. */
 function compressionOf(configs: Configs): Compression {
   const name = configText(configs, PRODUCER_DEFAULTS, 'compression.type');
   const codec = CODEC_NAMES.find((known) => known === name) ?? 'none';
@@ -77,7 +77,7 @@ function compressionOf(configs: Configs): Compression {
   return { codec, level: level === undefined ? null : Number(level) };
 }
 
-/** What an idempotent producer needs, with Kafka's words where it was asked for in vain. */
+/** The requirements of idempotence, with Kafka's error messages. */
 const NEEDED_FOR_IDEMPOTENCE: readonly {
   readonly name: string;
   readonly holds: (configs: Configs) => boolean;
@@ -100,15 +100,18 @@ const NEEDED_FOR_IDEMPOTENCE: readonly {
   },
 ];
 
-/** On by default; a conflict turns it off, unless it was asked for, which is an error (ProducerConfig.postProcessAndValidateIdempotenceConfigs). */
+/**
+ * Returns whether idempotence is enabled. It is on by default, and a conflicting config disables it unless it was set
+ * explicitly, which is an error (ProducerConfig.postProcessAndValidateIdempotenceConfigs).
+ */
 export function isIdempotent(configs: Configs): boolean {
   const asked = configText(configs, PRODUCER_DEFAULTS, 'enable.idempotence').trim().toLowerCase() === 'true';
   return asked && NEEDED_FOR_IDEMPOTENCE.every((need) => need.holds(configs));
 }
 
 /**
- * Why a producer does not start with these configs, each of which is sound by itself; null when it does. Only `given` counts as set by somebody;
- * `base` is in force below.
+ * Returns the conflict between individually valid producer configs, or null. Only the first argument counts as
+ * explicitly set, and `base` supplies the rest.
  */
 export function producerConflict(
   given: Configs,

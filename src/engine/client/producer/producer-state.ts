@@ -22,72 +22,74 @@ export interface ProducerConfig {
   readonly workload: Workload;
 }
 
-/** What the application sends, as scenarios and commands say it, too. */
+/** The records that the application generates, in the form used by scenarios and commands. */
 export interface Workload {
   readonly topic: string;
-  /** Records a virtual second; 0: only records sent by hand. */
+  /** The records per simulated second. With 0, records are only sent by commands. */
   readonly recordsPerSecond: number;
-  /** Keys are `key-0` ... `key-(keyCount-1)`; 0: no keys. */
+  /** The keys are `key-0` to `key-(keyCount-1)`. With 0, records have no key. */
   readonly keyCount: number;
   readonly valueBytes: number;
-  /** Stop after this many generated records; absent: never. */
+  /** The number of records to generate. The default is unlimited. */
   readonly recordCount?: number;
-  /** When records come; absent: evenly spaced. */
+  /** The arrival pattern. The default is a constant rate. */
   readonly arrivals?: Arrivals;
-  /** Zipf's exponent: 0 or absent, all keys alike; 1, the second key half as often as the first. */
+  /** The Zipf exponent. 0, the default, is uniform, and 1 makes the second key half as frequent as the first. */
   readonly keySkew?: number;
-  /** Sizes are drawn evenly from `valueBytes` up to this; absent: all alike. */
+  /** If set, value sizes are uniformly distributed between `valueBytes` and this. */
   readonly maxValueBytes?: number;
-  /** Sent one after the other, each once, instead of made values; none: made values. */
+  /** The values to send once each, in order, instead of generated ones. */
   readonly lines?: readonly string[];
-  /** With a `transactional.id`: so many records a transaction, and one in so many aborted. Absent: by commands. */
+  /** The automatic transactions of a producer with a `transactional.id`. By default, commands control them. */
   readonly transaction?: TransactionPlan;
 }
 
-/** When records come. `recordsPerSecond` is the mean rate, or that at the beginning of a ramp. */
+/** The arrival pattern of records. `recordsPerSecond` is the mean rate, or the initial rate of a ramp. */
 export type Arrivals =
   | { readonly type: 'constant' }
-  /** So many at once, then none for as long as that takes. */
+  /** Sends `burstRecords` at once and then pauses to keep the mean rate. */
   | { readonly type: 'bursty'; readonly burstRecords: number }
-  /** Each independent of all others, as from many applications. */
+  /** Records arrive independently, as if from many applications. */
   | { readonly type: 'poisson' }
   | { readonly type: 'ramp'; readonly toRecordsPerSecond: number; readonly overMs: number };
 
 export interface TransactionPlan {
   readonly recordCount: number;
-  /** Every so many transactions one is aborted; absent: none. */
+  /** Aborts every nth transaction. By default none is aborted. */
   readonly abortEvery?: number;
 }
 
-/** A record sent by hand. */
+/** A command that sends one record. */
 export interface ProduceCommand {
   readonly type: 'produce';
   readonly client: string;
   readonly topic: string;
   readonly partition: number | null;
   readonly key: string | null;
-  /** Null: a tombstone. */
+  /** Null sends a tombstone. */
   readonly value: string | null;
   readonly headers?: readonly { readonly key: string; readonly value: string }[];
   readonly commandId: number;
 }
 
-/** The application changes: its workload at once; other configs need a new KafkaProducer, so the present one is closed first. */
+/**
+ * Changes a running producer. The workload changes immediately, while new configs close and replace the KafkaProducer.
+ */
 export interface AlterProducerCommand {
   readonly type: 'alterProducer';
   readonly config: ProducerConfig;
-  /** Lines were given: the first of them comes next, even if they are the same as before. */
+  /** Restarts from the first line, even if the lines are unchanged. */
   readonly fromFirstLine?: true;
   readonly commandId: number;
 }
 
-/** Calls of a transactional producer; one that Kafka refuses changes nothing and is told. */
+/** A transactional call. If Kafka would reject it, it has no effect and the error is traced. */
 export interface TransactionCommand {
   readonly type: 'beginTransaction' | 'commitTransaction' | 'abortTransaction';
   readonly commandId: number;
 }
 
-/** Offsets of a group that are committed with the transaction, or not at all. */
+/** Commits a group's offsets atomically with the transaction. */
 export interface SendOffsetsCommand {
   readonly type: 'sendOffsetsToTransaction';
   readonly group: GroupMetadata;
@@ -95,12 +97,12 @@ export interface SendOffsetsCommand {
   readonly commandId: number;
 }
 
-/** A call of a KafkaProducer's method. */
+/** A call to a KafkaProducer method. */
 export type ProducerCall = ProduceCommand | TransactionCommand | SendOffsetsCommand;
 
 export type ProducerCommand = ProducerCall | AlterProducerCommand;
 
-/** A record on its way into a batch. */
+/** A record that has not been added to a batch yet. */
 export interface OutgoingRecord {
   readonly topic: string;
   readonly partition: number | null;
@@ -108,13 +110,13 @@ export interface OutgoingRecord {
   readonly value: string;
 }
 
-/** A record in a batch, and its value as text, by which events name it. */
+/** A record in a batch, with its value as text for trace events. */
 export interface BatchedRecord {
   readonly record: RecordToWrite;
   readonly value: string;
 }
 
-/** ProducerBatch: the records of one partition that travel together. */
+/** The records of one partition that are sent together (ProducerBatch). */
 export interface ProducerBatch {
   readonly id: number;
   readonly topic: string;
@@ -122,30 +124,30 @@ export interface ProducerBatch {
   readonly records: PersistentArray<BatchedRecord>;
   /** Exact size without compression. */
   readonly sizeBytes: number;
-  /** Its buffer: how large it may grow, and what it holds of `buffer.memory`. */
+  /** The buffer size, which limits the batch and counts against `buffer.memory`. */
   readonly bufferBytes: number;
-  /** Made of a batch that was too large, out of memory that `buffer.memory` does not count. */
+  /** Whether the batch came from a split, in which case it does not count against `buffer.memory`. */
   readonly isSplit: boolean;
-  /** What its topic's batches shrink to, by what was known when it began. */
+  /** The topic's estimated compression ratio when the batch was created. */
   readonly estimatedRatio: number;
   readonly createdUs: InstantUs;
   /** Timestamp of its first record. */
   readonly baseTimestamp: number;
   readonly attempts: number;
-  /** A retry waits until then. */
+  /** The end of the retry backoff. */
   readonly notBeforeUs: InstantUs;
-  /** Takes no more records: it is full, or it has been sent. */
+  /** Whether the batch accepts no more records, because it is full or has been sent. */
   readonly closed: boolean;
-  /** Leader epoch of its partition when it was last sent, -1 before: a retry does not wait where a newer leader is known. */
+  /** The leader epoch at the last send, or -1. A retry skips its backoff if a newer leader is known. */
   readonly sentLeaderEpoch: number;
 }
 
 export interface ProducerRequest {
   readonly nodeId: number;
   readonly batches: readonly ProducerBatch[];
-  /** Of `batches`, as they were sent. */
+  /** The CRC of each batch as it was sent. */
   readonly crcs: readonly number[];
-  /** Batches of this request that have expired meanwhile, with the sequences that they had. */
+  /** The batches of this request that expired in flight, with their sequences. */
   readonly expired: readonly ExpiredBatch[];
 }
 
@@ -161,50 +163,55 @@ export interface ProducerState {
   readonly metadata: ClientMetadata;
   /** The accumulator: a deque of batches per partition (`orders-0`); the last one may still grow. */
   readonly queues: PersistentMap<readonly ProducerBatch[]>;
-  /** Requests under way by tag. */
+  /** The requests in flight, keyed by tag. */
   readonly requests: PersistentMap<ProducerRequest>;
-  /** Partitions with a batch under way, when only one may be (max.in.flight 1). */
+  /** The partitions with a batch in flight when only one is allowed (max.in.flight 1). */
   readonly muted: readonly string[];
-  /** Records whose send() blocks: no metadata yet, or no memory. First in, first out. */
+  /** The FIFO queue of records whose send() is blocked on metadata or memory. */
   readonly blocked: readonly { readonly record: OutgoingRecord; readonly sinceUs: InstantUs }[];
-  /** A transactional call that came while send() blocked, and all calls since. First in, first out. */
+  /** The FIFO queue of calls that starts with a transactional call made while send() was blocked. */
   readonly deferredCalls: readonly ProducerCall[];
-  /** Where records without a key go, by topic. */
+  /** The sticky partition of each topic, for records without a key. */
   readonly sticky: PersistentMap<StickyPartition>;
-  /** Calls of the RoundRobinPartitioner, by topic. */
+  /** The RoundRobinPartitioner's call count for each topic. */
   readonly turns: PersistentMap<{ readonly callCount: number }>;
-  /** Since when a node with something to send to has taken nothing; only with `partitioner.availability.timeout.ms`. */
+  /**
+   * The time since which each node with ready batches has been unavailable. It is tracked only with
+   * `partitioner.availability.timeout.ms`.
+   */
   readonly unreadySinceUs: PersistentMap<InstantUs>;
-  /** The partition that did not fit into a request any more: the next one begins there. */
+  /** The partition that did not fit into the last request, where the next drain starts. */
   readonly drainFrom: string | null;
-  /** Null without idempotence. */
+  /** This is null without idempotence. */
   readonly transactionManager: TransactionManager | null;
   readonly nextBatchId: number;
-  /** Buffers of batches that are not done with, of `buffer.memory`. */
+  /** The part of `buffer.memory` held by incomplete batches. */
   readonly usedBytes: number;
   readonly generated: number;
-  /** `generated` when the workload's lines were given: they count from there. */
+  /** The value of `generated` when the workload's lines were set. */
   readonly linesSince: number;
-  /** When the present workload began. */
+  /** When the current workload began. */
   readonly workloadSinceUs: InstantUs;
-  /** Transactions that the application has begun, and records in the last one. */
+  /** The number of transactions begun, and the number of records in the latest. */
   readonly inTransaction: { readonly count: number; readonly recordCount: number };
-  /** This producer is being closed, and another one with these configs takes its place, or nobody does; null as a rule. */
+  /** Set while the producer is closing: the replacement's config, or `nobody` if the process exits. */
   readonly successor: ProducerConfig | 'nobody' | null;
-  /** The workload's grid: record n since `sinceUs` is due n intervals after it; null before the first. */
+  /**
+   * The workload schedule, in which record n is due n intervals after `sinceUs`. It is null before the first record.
+   */
   readonly grid: { readonly sinceUs: InstantUs; readonly count: number } | null;
-  /** Counts starts of this process; values of a later one have it in their text, so that none comes twice. */
+  /** The number of process starts. Later incarnations include it in their values to keep them unique. */
   readonly incarnation: number;
   readonly acknowledged: number;
   readonly failed: number;
-  /** CompressionRatioEstimator's estimate by topic; none without compression. */
+  /** The CompressionRatioEstimator's estimate for each topic. It is empty without compression. */
   readonly compressionRatios: PersistentMap<number>;
   readonly compressed: CompressionTally;
 }
 
 export type ProducerScope = Scope<SystemEffect<WireMessage, ClientTrace>>;
 
-/** A step's own copy of the state, changed in place until the step ends. */
+/** Returns a shallow copy that one step may mutate. */
 export function copyProducer(state: ProducerState): Mutable<ProducerState> {
   return {
     config: state.config,
@@ -237,7 +244,7 @@ export function copyProducer(state: ProducerState): Mutable<ProducerState> {
   };
 }
 
-/** One step in the making. */
+/** The mutable state of one step. */
 export interface Work {
   readonly state: Mutable<ProducerState>;
   readonly scope: ProducerScope;

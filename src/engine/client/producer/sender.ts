@@ -26,9 +26,12 @@ import { nextTransactionalRequest, TRANSACTION_TAG } from './txn-requests.ts';
 import { giveUpWaiting } from './txn-state.ts';
 import { generateRecords } from './workload.ts';
 
-/** The Sender's thread: one turn for each input. */
+/** This module implements the Sender thread, which runs once per input. */
 
-/** One turn of the Sender: new records, expiry, the transaction manager's own requests, what is ready goes out, and the timer for the next turn. */
+/**
+ * Each iteration generates records, expires batches, sends transactional requests and ready batches, and sets the next
+ * timer.
+ */
 export function runSender(work: Work): void {
   unblock(work);
   resumeCalls(work);
@@ -65,7 +68,10 @@ export function runSender(work: Work): void {
 
 const NO_NODES: readonly number[] = [];
 
-/** Producer id and transaction come before records (Sender.runOnce); true while these have to wait. */
+/**
+ * Sends producer id and transaction requests, which take priority over records (Sender.runOnce). Reports whether
+ * records must wait.
+ */
 function runTransactionManager(work: Work): { readonly waits: boolean; readonly nextUs: InstantUs } {
   if (work.state.transactionManager === null) return { waits: false, nextUs: Infinity };
   resolveSequences(work);
@@ -81,7 +87,7 @@ const ABORTED = {
   message: 'Failing batch since transaction was aborted',
 } as const;
 
-/** What a transaction leaves behind when it is aborted, or when this producer can do nothing more. */
+/** Fails the unsent batches of an aborting transaction, or all queued batches after a fatal error. */
 function abortBatches(work: Work): void {
   const manager = work.state.transactionManager;
   if (manager === null) return;
@@ -91,7 +97,10 @@ function abortBatches(work: Work): void {
   for (const batch of batches) abort(work, batch, lastError ?? ABORTED);
 }
 
-/** Requests go out, one batch of a partition in each, until nothing is ready or every node has its fill (Sender.sendProducerData). */
+/**
+ * Sends requests, each with one batch per partition, until nothing is ready or no node accepts more
+ * (Sender.sendProducerData).
+ */
 function sendReady(work: Work): { readonly nextUs: InstantUs; readonly unready: readonly number[] } {
   const unready: number[] = [];
   for (;;) {
@@ -107,8 +116,8 @@ function sendReady(work: Work): { readonly nextUs: InstantUs; readonly unready: 
 }
 
 /**
- * NetworkClient.ready: batches stay in the accumulator until their leader is connected, so that a broker that is down costs no
- * attempts and a leader change is still heeded. Returns when the first back-off is over; Infinity when an event will tell.
+ * Connects to leaders and returns the earliest backoff end, or Infinity (NetworkClient.ready). Batches stay in the
+ * accumulator until then, so a dead broker uses no attempts and a leader change still applies.
  */
 function connectTo(work: Work, nodeIds: readonly number[]): InstantUs {
   let retryUs = Infinity;
@@ -166,7 +175,7 @@ function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch
   );
 }
 
-/** The bytes of a batch, compressed as the producer is set. A batch that is tried again is compressed again, as its bytes were not kept. */
+/** Encodes and compresses a batch. The bytes are not cached, so a retry compresses it again. */
 function encodeBatch(work: Work, batch: ProducerBatch): Uint8Array {
   const { context } = work.scope;
   const { compression } = work.state.settings;
@@ -181,7 +190,7 @@ function encodeBatch(work: Work, batch: ProducerBatch): Uint8Array {
   return encoded;
 }
 
-/** What came of the producer's requests. */
+/** Dispatches the result of a producer request. */
 export function onRequest(work: Work, event: RequestEvent): void {
   if (event.tag === TRANSACTION_TAG) {
     if (event.type === 'response') onTransactionalAnswer(work, event.frame);

@@ -5,11 +5,9 @@ import { newProducer, OWNER } from './new-producer.ts';
 import type { AlterProducerCommand, ProducerConfig, Work } from './producer-state.ts';
 import { abortTransaction } from './transactions.ts';
 
-/**
- * A KafkaProducer keeps the configs that it was made with. An application that wants others closes it, which sends all that it still has, and makes a new one.
- */
+/** A KafkaProducer's configs are fixed, so changing them flushes and closes it and creates a new one. */
 
-/** The workload changes at once; where a config does, this producer is being closed from now on. */
+/** This applies a new workload immediately and starts closing the producer if any config differs. */
 export function alter(work: Work, { config, fromFirstLine }: AlterProducerCommand): void {
   if (work.state.successor === 'nobody') return;
   const before = work.state.successor ?? work.state.config;
@@ -22,8 +20,8 @@ export function alter(work: Work, { config, fromFirstLine }: AlterProducerComman
 }
 
 /**
- * SIGTERM: the application's shutdown hook closes its producer, as the console producer's does. What stands in the accumulator is still sent, at the latest until
- * `delivery.timeout.ms` is over; calls of send() that block fail.
+ * Closes the producer on SIGTERM, like the console producer's shutdown hook. Accumulated records are still sent until
+ * `delivery.timeout.ms`, and blocked send() calls fail.
  */
 export function terminate(work: Work): void {
   work.state.successor = 'nobody';
@@ -36,7 +34,7 @@ function sameConfigs(a: ProducerConfig['configs'], b: ProducerConfig['configs'])
   return names.length === Object.keys(b).length && names.every((name) => a[name] === b[name]);
 }
 
-/** KafkaProducer.close: everything has been sent or given up, and no transaction is being ended. */
+/** Returns whether all records have been sent or failed and no transaction is ending (KafkaProducer.close). */
 export function hasSentAll(work: Work): boolean {
   const state = work.state.transactionManager?.state;
   const isCalling = work.state.blocked.length > 0 || work.state.deferredCalls.length > 0;
@@ -45,7 +43,7 @@ export function hasSentAll(work: Work): boolean {
   );
 }
 
-/** A transaction that is still open when its producer has sent all is aborted (Sender.run); false when there is none. */
+/** Aborts a transaction that is still open at close (Sender.run). Returns false if there is none. */
 export function abortOpenTransaction(work: Work): boolean {
   const state = work.state.transactionManager?.state;
   if (state !== 'IN_TRANSACTION' && state !== 'ABORTABLE_ERROR') return false;
@@ -53,7 +51,10 @@ export function abortOpenTransaction(work: Work): boolean {
   return true;
 }
 
-/** The new producer in the same process: it connects anew and gets another producer id; the application counts on. */
+/**
+ * Replaces the producer within the same process. The new one reconnects and gets a new producer id, and the
+ * application's counters carry over.
+ */
 export function succeed(work: Work, config: ProducerConfig): void {
   const { state, scope } = work;
   for (const node of mapValues(state.net.nodes))

@@ -63,7 +63,7 @@ export function produces(
   });
 }
 
-/** Brokers that never answer a Produce. */
+/** Returns a handler that never responds to Produce. */
 export function mute(brokers: TestBrokers): Handler {
   return (request) => (request.frame.api === 'Produce' ? { kind: 'silent' } : brokers.handler(request));
 }

@@ -5,7 +5,10 @@ import type { InstantUs, Offset } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 
-/** TransactionManager.State. A producer that is idempotent and no more uses the first three and FATAL_ERROR. */
+/**
+ * The states of TransactionManager.State. A non-transactional idempotent producer uses only the first three and
+ * FATAL_ERROR.
+ */
 export type TransactionManagerState =
   | 'UNINITIALIZED'
   | 'INITIALIZING'
@@ -16,7 +19,9 @@ export type TransactionManagerState =
   | 'ABORTABLE_ERROR'
   | 'FATAL_ERROR';
 
-/** TransactionManager.State.isTransitionValid, the other way round; every state may become FATAL_ERROR. */
+/**
+ * The state transitions, the inverse of TransactionManager.State.isTransitionValid. Any state may move to FATAL_ERROR.
+ */
 export const TRANSACTION_MANAGER_CHART: Chart<TransactionManagerState> = {
   initial: 'UNINITIALIZED',
   states: {
@@ -45,27 +50,30 @@ export const TRANSACTION_MANAGER_CHART: Chart<TransactionManagerState> = {
   },
 };
 
-/** Where a consumer of this group would go on, committed within the transaction. */
+/** A consumer offset to commit within the transaction. */
 export interface OffsetToCommit {
   readonly topic: string;
   readonly partition: number;
   readonly offset: Offset;
 }
 
-/** Who has read that far (ConsumerGroupMetadata, KIP-447): a member that is out of its group can no longer have its offsets committed. */
+/**
+ * The consumer that read the offsets (ConsumerGroupMetadata, KIP-447). Its offsets are rejected once it has left the
+ * group.
+ */
 export interface GroupMetadata {
   readonly groupId: string;
-  /** -1, empty and null where nobody is named: then nobody is asked. */
+  /** The member fields are -1, empty and null if no member is specified, which skips the check. */
   readonly generationId: number;
   readonly memberId: string;
   readonly groupInstanceId: string | null;
 }
 
-/** A request of the transaction manager's own queue (TxnRequestHandler). One at a time is under way. */
+/** A request in the transaction manager's queue (TxnRequestHandler). Only one is in flight at a time. */
 export type TxnRequest = TxnRetry &
   (
     | { readonly kind: 'FindCoordinator'; readonly keyType: 'group' | 'transaction'; readonly key: string }
-    /** `isEpochBump`: after an aborted transaction, to go on with a new epoch. */
+    /** `isEpochBump` requests a new epoch after an aborted transaction. */
     | { readonly kind: 'InitProducerId'; readonly isEpochBump: boolean }
     | { readonly kind: 'AddPartitionsToTxn'; readonly partitions: readonly string[] }
     | { readonly kind: 'AddOffsetsToTxn'; readonly group: GroupMetadata; readonly offsets: readonly OffsetToCommit[] }
@@ -75,32 +83,32 @@ export type TxnRequest = TxnRetry &
 
 interface TxnRetry {
   readonly isRetry: boolean;
-  /** 0 until the back-off of a retry begins: when its node is ready. */
+  /** This is 0 until the retry backoff starts, which happens when the node is ready. */
   readonly notBeforeUs: InstantUs;
-  /** Shorter than `retry.backoff.ms`; null: that. */
+  /** A shorter backoff than `retry.backoff.ms`, or null to use that. */
   readonly backoffMs: number | null;
 }
 
-/** A batch that has sequence numbers and is not settled: under way, or waiting to be sent again. */
+/** A batch with sequence numbers that is in flight or waiting for a retry. */
 export interface SequencedBatch {
   readonly batchId: number;
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly baseSequence: number;
   readonly recordCount: number;
-  /** Its numbers are not those it was last sent with (ProducerBatch.sequenceHasBeenReset). */
+  /** Whether its sequence has changed since it was last sent (ProducerBatch.sequenceHasBeenReset). */
   readonly isReset: boolean;
 }
 
-/** TxnPartitionEntry: what a partition's next batch will carry, and what is settled. */
+/** A partition's next and last acknowledged sequences (TxnPartitionEntry). */
 export interface PartitionSequences {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly nextSequence: number;
-  /** -1 before the first acknowledgement. */
+  /** This is -1 before the first acknowledgement. */
   readonly lastAckedSequence: number;
   readonly lastAckedOffset: Offset;
-  /** In order of their sequences. */
+  /** The unacknowledged batches in sequence order. */
   readonly inFlight: readonly SequencedBatch[];
 }
 
@@ -117,39 +125,45 @@ export interface ProducerException {
   readonly message: string;
 }
 
-/** TransactionManager: producer id, epoch and sequences of an idempotent producer, and the transaction of a transactional one. */
+/**
+ * The id, epoch and sequences of an idempotent producer, and the transaction of a transactional one
+ * (TransactionManager).
+ */
 export interface TransactionManager {
   readonly transactionalId: string | null;
   readonly transactionTimeoutMs: number;
   readonly state: TransactionManagerState;
-  /** -1 while there is none. */
+  /** This is -1 until an id is assigned. */
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly lastError: ProducerException | null;
-  /** By `topic-partition`. */
+  /** The entries are keyed by `topic-partition`. */
   readonly partitions: PersistentMap<PartitionSequences>;
-  /** Partitions of which a sent batch has expired, with the sequence that follows it: nobody knows whether it was written. */
+  /**
+   * The partitions with an expired batch that may or may not have been written, each with the sequence after that
+   * batch.
+   */
   readonly unresolved: PersistentMap<number>;
-  /** Partitions that asked for a new epoch: their batches get new sequences with it. */
+  /** The partitions whose batches are renumbered after the next epoch bump. */
   readonly toRewrite: readonly string[];
   readonly epochBumpRequired: boolean;
   readonly pending: readonly TxnRequest[];
   readonly underWay: TxnRequest | null;
   readonly coordinator: NodeAddress | null;
   readonly groupCoordinator: NodeAddress | null;
-  /** Partitions of the transaction: to be told to the coordinator, being told, and added. */
+  /** The transaction's partitions that are not yet sent to the coordinator, in flight and added. */
   readonly newPartitions: readonly string[];
   readonly pendingPartitions: readonly string[];
   readonly addedPartitions: readonly string[];
-  /** The coordinator knows of something to end. */
+  /** Whether the coordinator has an open transaction to end. */
   readonly transactionStarted: boolean;
-  /** The application waits in initTransactions(), commitTransaction() or abortTransaction(); null: in none. */
+  /** The initTransactions(), commitTransaction() or abortTransaction() call that blocks the application, or null. */
   readonly awaited: AwaitedCall | null;
 }
 
-/** TransactionalRequestResult: a call that returns when the coordinator has answered, or throws when `max.block.ms` are over. */
+/** A call that returns when the coordinator responds, or throws after `max.block.ms` (TransactionalRequestResult). */
 export interface AwaitedCall {
-  /** What it waits for, by the name of the request. */
+  /** The name of the awaited request. */
   readonly operation: string;
   readonly untilUs: InstantUs;
 }
@@ -194,7 +208,7 @@ export function newTransactionManager(settings: {
   };
 }
 
-/** A step's own copy, as every batch sent and answered changes it. */
+/** Returns a shallow mutable copy for the hot path of sending and completing batches. */
 export function copyManager(manager: TransactionManager): Mutable<TransactionManager> {
   return {
     transactionalId: manager.transactionalId,

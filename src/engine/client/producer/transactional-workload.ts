@@ -3,11 +3,11 @@ import type { Work } from './producer-state.ts';
 import { abortTransaction, beginTransaction, commitTransaction } from './transactions.ts';
 
 /**
- * An application that puts its records into transactions by itself: so many records each, and every so many of them aborted. One without `transaction` in its
- * workload leaves that to commands, and makes records while a transaction is open.
+ * A workload with `transaction` runs its own transactions. One without it generates records only while a command has
+ * opened one.
  */
 
-/** Whether the application may send a record now; a transaction is begun if it is time to. */
+/** This returns whether the application may send a record now, and begins a transaction if one is due. */
 export function mayMakeRecords(work: Work): boolean {
   const manager = work.state.transactionManager;
   if (manager === null || manager.transactionalId === null) return true;
@@ -28,8 +28,8 @@ export function noteRecord(work: Work): void {
 }
 
 /**
- * Commits after the last record; aborts once all are acknowledged, so that there is something in the log to be aborted. After an exception that leaves no other
- * way every application aborts.
+ * Commits after the last record. A planned abort waits until all records are acknowledged, so that the log has
+ * something to abort. An abortable error aborts immediately.
  */
 export function endTransactionWhenDue(work: Work): void {
   const { transaction } = work.state.config.workload;

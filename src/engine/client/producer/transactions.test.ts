@@ -15,7 +15,7 @@ import { newTestBrokers, TOPIC } from '../shared/test-brokers.ts';
 import type { Handler } from '../shared/test-cluster.ts';
 import { put, start as startScripted, traced } from './test-producer.ts';
 
-/** A program that reads `in` and writes `out`, with its offsets in the same transaction. */
+/** Starts an application that reads `in` and writes `out`, with its offsets in the same transaction. */
 function start(
   more: Readonly<Record<string, string>> = {},
   brokerConfigs: Readonly<Record<string, string>> = {},
@@ -58,7 +58,7 @@ function start(
   return { player, events, packets, does };
 }
 
-test('offsets that are sent within a transaction are committed with it, or not at all', () => {
+test('commits offsets atomically with the transaction', () => {
   const { player, events, does } = start();
   const copy = (value: string, offset: number, end: 'commitTransaction' | 'abortTransaction'): void => {
     does({ type: 'beginTransaction', client: 'copier' });
@@ -82,7 +82,7 @@ test('offsets that are sent within a transaction are committed with it, or not a
   expect(breachesOf(player.checker)).toEqual([]);
 });
 
-test('they go in the name of the consumer that has read so far: once it is out of its group the transaction has to be aborted', () => {
+test('requires an abort when the consumer that read the offsets has left its group', () => {
   const { player, events, does } = start();
   const config = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'in', group: 'copiers' };
   does({ type: 'addConsumer', name: 'reader', config }, 10_000);
@@ -106,7 +106,7 @@ test('they go in the name of the consumer that has read so far: once it is out o
   const committed = (): readonly object[] =>
     events.filter((event) => event.type === 'OffsetsCommitted' && event.memberId === '');
   expect(committed()).toMatchObject([{ offsets: [{ partition: 0, offset: 5 }] }]);
-  // It stands still, and its group goes on without it: it still believes in its old generation.
+  // The group removes the paused consumer, which still has its old generation.
   does({ type: 'pauseProcess', machine: 'reader' }, 60_000);
   does({ type: 'beginTransaction', client: 'copier' });
   does({ ...send, offsets: [{ topic: 'in', partition: 0, offset: 9 }] });
@@ -118,7 +118,7 @@ test('they go in the name of the consumer that has read so far: once it is out o
   expect(committed().length).toBe(1);
 });
 
-test('what the producer cannot do at the moment is refused with the words of its exception', () => {
+test("rejects a call in the wrong state with Kafka's exception message", () => {
   const { events, does } = start();
   does({ type: 'commitTransaction', client: 'copier' });
   expect(events.find((event) => event.type === 'CommandRefused')).toMatchObject({
@@ -127,7 +127,7 @@ test('what the producer cannot do at the moment is refused with the words of its
   });
 });
 
-test('records leave for a partition only when the coordinator has heard that it belongs to the transaction', () => {
+test('sends records only after the coordinator has added their partition', () => {
   const { player, packets, does } = start();
   does({ type: 'beginTransaction', client: 'copier' });
   does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
@@ -142,7 +142,7 @@ test('records leave for a partition only when the coordinator has heard that it 
   expect(produced?.sentUs).toBeGreaterThanOrEqual(added?.arrivesUs ?? Infinity);
 });
 
-test('a commit that the coordinator does not answer throws after max.block.ms, and is made again until it is', () => {
+test('throws after max.block.ms when a commit gets no response, and retries until it does', () => {
   const { events, does } = start({ 'max.block.ms': '5000', 'request.timeout.ms': '3000' });
   const brokers = ['b1', 'b2', 'b3'];
   does({ type: 'beginTransaction', client: 'copier' });
@@ -157,7 +157,7 @@ test('a commit that the coordinator does not answer throws after max.block.ms, a
   expect(events.filter((event) => event.type === 'TransactionCommitted')).toHaveLength(1);
 });
 
-test('a commit whose records expired is over: the abort that follows it at once is what the coordinator hears', () => {
+test('sends the abort instead of a pending commit whose records expired', () => {
   const { events, does } = start({ 'request.timeout.ms': '3000', 'delivery.timeout.ms': '4000' });
   const brokers = ['b1', 'b2', 'b3'];
   does({ type: 'beginTransaction', client: 'copier' });
@@ -166,7 +166,7 @@ test('a commit whose records expired is over: the abort that follows it at once 
   does({ type: 'beginTransaction', client: 'copier' });
   does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
   for (const machine of brokers) does({ type: 'pauseProcess', machine }, 0);
-  // The coordinator is asked to add a partition and does not answer, so the commit waits behind that.
+  // The commit waits behind an AddPartitionsToTxn request that gets no response.
   does({ type: 'produce', client: 'copier', topic: 'in', partition: 0, key: null, value: 'b' }, 100);
   does({ type: 'commitTransaction', client: 'copier' }, 4400);
   expect(events.find((event) => event.type === 'ProducerFailed')).toMatchObject({
@@ -184,23 +184,20 @@ test('a commit whose records expired is over: the abort that follows it at once 
 test.each([
   ['MESSAGE_TOO_LARGE', { 'max.request.size': '1000' }, { partition: 0, value: 'x'.repeat(2000) }],
   ['TimeoutException', { 'max.block.ms': '2000' }, { partition: 7, value: 'a' }],
-])(
-  'a transaction whose send() failed (%s) cannot be committed, and after its abort comes a new epoch',
-  (error, configs, record) => {
-    const { events, does } = start({ 'linger.ms': '20000', ...configs });
-    does({ type: 'beginTransaction', client: 'copier' });
-    does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'small' });
-    does({ type: 'produce', client: 'copier', topic: 'out', key: null, ...record });
-    expect(events.findLast((event) => event.type === 'ProducerFailed')).toMatchObject({ severity: 'abortable', error });
-    does({ type: 'commitTransaction', client: 'copier' });
-    expect(events.findLast((event) => event.type === 'CommandRefused')).toMatchObject({ error: 'KafkaException' });
-    does({ type: 'abortTransaction', client: 'copier' });
-    expect(events.filter((event) => event.type === 'TransactionCommitted')).toEqual([]);
-    expect(events.findLast((event) => event.type === 'ProducerIdAssigned')).toMatchObject({ producerEpoch: 1 });
-  },
-);
+])('rejects a commit after send() failed (%s) and bumps the epoch after the abort', (error, configs, record) => {
+  const { events, does } = start({ 'linger.ms': '20000', ...configs });
+  does({ type: 'beginTransaction', client: 'copier' });
+  does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'small' });
+  does({ type: 'produce', client: 'copier', topic: 'out', key: null, ...record });
+  expect(events.findLast((event) => event.type === 'ProducerFailed')).toMatchObject({ severity: 'abortable', error });
+  does({ type: 'commitTransaction', client: 'copier' });
+  expect(events.findLast((event) => event.type === 'CommandRefused')).toMatchObject({ error: 'KafkaException' });
+  does({ type: 'abortTransaction', client: 'copier' });
+  expect(events.filter((event) => event.type === 'TransactionCommitted')).toEqual([]);
+  expect(events.findLast((event) => event.type === 'ProducerIdAssigned')).toMatchObject({ producerEpoch: 1 });
+});
 
-test('an abort that only drops what was never sent goes on with the same epoch', () => {
+test('keeps the epoch when an abort drops only unsent records', () => {
   const { events, does } = start({ 'linger.ms': '20000' });
   does(
     {
@@ -213,7 +210,7 @@ test('an abort that only drops what was never sent goes on with the same epoch',
   does({ type: 'pauseProcess', machine: 'reader' }, 10_000);
   does({ type: 'beginTransaction', client: 'copier' });
   does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
-  // Refused, as the reader is out of its group.
+  // This is rejected because the consumer has left its group.
   const offsets = [{ topic: 'in', partition: 0, offset: 5 }];
   does({ type: 'sendOffsetsToTransaction', client: 'copier', group: 'copiers', consumer: 'reader', offsets });
   expect(events.filter((event) => event.type === 'RecordsFailed')).toMatchObject([{ values: ['a'] }]);
@@ -222,7 +219,7 @@ test('an abort that only drops what was never sent goes on with the same epoch',
   expect(events.filter((event) => event.type === 'ProducerIdAssigned')).toMatchObject([{ producerEpoch: 0 }]);
 });
 
-test('a producer that is closed sends what it has before it aborts its open transaction', () => {
+test('flushes its records on close before aborting the open transaction', () => {
   const { events, does } = start({ 'linger.ms': '20000' });
   does({ type: 'beginTransaction', client: 'copier' });
   does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
@@ -235,7 +232,7 @@ test('a producer that is closed sends what it has before it aborts its open tran
   ]);
 });
 
-test('a producer that is closed aborts its open transaction also when what it has expires', () => {
+test('aborts the open transaction on close even if its records expire', () => {
   const { events, does } = start({ 'linger.ms': '0', 'request.timeout.ms': '3000', 'delivery.timeout.ms': '4000' });
   const brokers = ['b1', 'b2', 'b3'];
   does({ type: 'beginTransaction', client: 'copier' });
@@ -260,7 +257,7 @@ function produce(topic: string, value: string, partition = 0): Command {
   return { type: 'produce', client: 'copier', topic, partition, key: null, value };
 }
 
-/** What became of records, calls and transactions, in order. */
+/** Returns the outcomes of records, calls and transactions in order. */
 function outcomes(events: readonly TraceRecord['event'][]): string[] {
   return events.flatMap((event) => {
     if (event.type === 'RecordsAcknowledged') return event.values;
@@ -269,7 +266,7 @@ function outcomes(events: readonly TraceRecord['event'][]): string[] {
   });
 }
 
-test('a commit waits for a send() that blocks, and what comes after the commit stays behind it', () => {
+test('keeps a commit and later calls in order behind a blocked send()', () => {
   const { player, events, does } = start();
   does(BEGIN);
   does(produce('out', 'debit'));
@@ -282,7 +279,7 @@ test('a commit waits for a send() that blocks, and what comes after the commit s
 test.each([
   ['gives up', ABORT],
   ['is ended by SIGTERM', { type: 'stopProcess', machine: 'copier' } as const],
-])('a commit that waits for a send() which %s is refused', (_, last) => {
+])('rejects a commit that waits for a send() which %s', (_, last) => {
   const { events, does } = start({ 'max.block.ms': '2000' });
   does(BEGIN);
   does(produce('out', 'debit'));
@@ -301,7 +298,7 @@ test.each([
   ],
   ['after a transaction timed out, which is then committed', [BEGIN, produce('out', 'old')], [COMMIT, ABORT], ['old']],
   ['after a transaction timed out, which is then aborted', [BEGIN, produce('out', 'old')], [ABORT], ['old']],
-])('a transactional id that expired %s: after the abort the producer goes on', (_, before, after, first) => {
+])('recovers after an abort when the transactional id expired %s', (_, before, after, first) => {
   const { player, events, does } = start(
     { 'transaction.timeout.ms': '4000' },
     {
@@ -335,7 +332,10 @@ test.each([
   expect(cluster.state().transactionManager?.state).toBe(state);
 });
 
-/** Broker 1 as a transaction coordinator that agrees to everything and takes its time to add a partition, and as a leader that answers too late. */
+/**
+ * Scripts broker 1 as a coordinator that accepts everything but adds partitions slowly, and as a leader that responds
+ * too late.
+ */
 function newScriptedCoordinator(others: Handler, addingMs: number): Handler {
   return (request) => {
     const { api } = request.frame;

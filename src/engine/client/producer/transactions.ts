@@ -16,10 +16,7 @@ import {
   type TransactionManager,
 } from './transaction-manager.ts';
 
-/**
- * What an application calls on a transactional producer: initTransactions, beginTransaction, send, sendOffsetsToTransaction, commitTransaction and
- * abortTransaction. Each returns the exception that Kafka's would throw, or null.
- */
+/** The transactional calls in this module return the exception that KafkaProducer would throw, or null. */
 
 const NOT_TRANSACTIONAL: ProducerException = {
   error: 'IllegalStateException',
@@ -69,7 +66,7 @@ export function commitTransaction(work: Work): ProducerException | null {
   return null;
 }
 
-/** The way out of an abortable error, too. */
+/** Aborts the transaction, which is also how to recover from an abortable error. */
 export function abortTransaction(work: Work): ProducerException | null {
   const before = work.state.transactionManager;
   const refusal = before?.state === 'ABORTABLE_ERROR' ? null : whyNot(work, 'IN_TRANSACTION', 'ABORTING_TRANSACTION');
@@ -77,7 +74,7 @@ export function abortTransaction(work: Work): ProducerException | null {
   transitionTo(work, 'ABORTING_TRANSACTION');
   const manager = copyManager(managerOf(work));
   manager.newPartitions = [];
-  // The Sender has failed what waited when the error came, above all the commit that the application gave up.
+  // The Sender failed the pending requests when the error occurred, including any abandoned commit.
   if (before?.state === 'ABORTABLE_ERROR')
     manager.pending = manager.pending.filter((request) => request.kind === 'FindCoordinator');
   work.state.transactionManager = manager;
@@ -85,7 +82,10 @@ export function abortTransaction(work: Work): ProducerException | null {
   return null;
 }
 
-/** TransactionManager.beginCompletingTransaction: the end, and after an error a new epoch, so that nothing late can be written. */
+/**
+ * Queues EndTxn and, after an error, an epoch bump that fences late writes
+ * (TransactionManager.beginCompletingTransaction).
+ */
 function endTransaction(work: Work, committed: boolean): void {
   awaitResult(work, `EndTxn(${committed})`);
   const { newPartitions, epochBumpRequired } = managerOf(work);
@@ -110,7 +110,7 @@ function wrongState(manager: TransactionManager, to: TransactionManager['state']
   return { error: 'IllegalStateException', message };
 }
 
-/** TransactionManager.maybeFailWithError. */
+/** Returns the exception for a call in an error state (TransactionManager.maybeFailWithError). */
 function errorState(manager: TransactionManager): ProducerException {
   const who = `Producer with transactionalId '${manager.transactionalId}' and ProducerIdAndEpoch(producerId=${manager.producerId}, epoch=${manager.producerEpoch})`;
   if (manager.lastError?.error === 'PRODUCER_FENCED')
@@ -123,7 +123,7 @@ function errorState(manager: TransactionManager): ProducerException {
   return { error: 'KafkaException', message: 'Cannot execute transactional method because we are in an error state' };
 }
 
-/** send() of a transactional producer: the first record for a partition makes it part of the transaction (TransactionManager.maybeAddPartition). */
+/** Adds a partition to the transaction on its first record (TransactionManager.maybeAddPartition). */
 export function maybeAddPartition(work: Work, key: string): ProducerException | null {
   const before = work.state.transactionManager;
   if (before === null) return null;

@@ -18,9 +18,9 @@ import {
 import { copyManager, type OffsetToCommit, type ProducerException, type TxnRequest } from './transaction-manager.ts';
 import { emptyMap } from '../../kernel/persistent-map.ts';
 
-/** What the coordinators answer (TransactionManager's handlers). */
+/** This module implements TransactionManager's response handlers. */
 
-/** While the last transaction is being completed the first partition of the next one is asked for again this soon. */
+/** The next transaction's first AddPartitionsToTxn is retried after this backoff while the previous one completes. */
 const ADD_PARTITIONS_RETRY_BACKOFF_MS = 20;
 
 export function onTransactionalAnswer(work: Work, frame: ResponseFrame): void {
@@ -59,7 +59,7 @@ export function onTransactionalAnswer(work: Work, frame: ResponseFrame): void {
   }
 }
 
-/** The connection was lost: the coordinator may have moved. */
+/** Retries a request after a lost connection and rediscovers the coordinator, which may have moved. */
 export function onTransactionalRequestLost(work: Work): void {
   const request = takeUnderWay(work);
   if (request === null) return;
@@ -154,7 +154,7 @@ function onAddedPartitions(
   manager.transactionStarted = true;
 }
 
-/** Errors of the whole request; the rest is told partition by partition. */
+/** Returns whether an error applies to the entire request rather than to individual partitions. */
 function isAnsweredByAll(error: ErrorName): boolean {
   return isRetriable(error) || isKnown(error);
 }
@@ -227,7 +227,10 @@ function onEnded(work: Work, request: TxnRequest, error: ErrorName): void {
   onRefused(work, request, error, 'Unhandled error in EndTxnResponse: ');
 }
 
-/** The transaction timed out, and then the transactional id expired: nothing is left to abort, and the producer begins anew. */
+/**
+ * Handles an abort after the transaction timed out and its id expired. Nothing is left to abort, so the producer
+ * reinitializes.
+ */
 function onForgottenWhileAborting(work: Work): void {
   const manager = copyManager(managerOf(work));
   manager.epochBumpRequired = true;
@@ -237,7 +240,7 @@ function onForgottenWhileAborting(work: Work): void {
   completeTransaction(work);
 }
 
-/** What all handlers say to an error: ask again, elsewhere if need be; or the transaction, or the producer, is done for. */
+/** Handles the errors common to all transactional requests with a retry, an abortable error or a fatal error. */
 function onRefused(work: Work, request: TxnRequest, error: ErrorName, unexpected: string): void {
   switch (error) {
     case 'NOT_COORDINATOR':

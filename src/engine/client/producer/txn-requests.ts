@@ -16,14 +16,14 @@ import type { Work } from './producer-state.ts';
 import { addPartitions, completeTransaction, enqueue, hasError, managerOf } from './txn-state.ts';
 import { copyManager, type TransactionManager, type TxnRequest } from './transaction-manager.ts';
 
-/** What goes from the transaction manager to its coordinators (Sender.maybeSendAndPollTransactionalRequest). */
+/** The tag of the transaction manager's requests (Sender.maybeSendAndPollTransactionalRequest). */
 
 export const TRANSACTION_TAG = 'transaction';
-/** Clients stay with version 3; later ones are for brokers, which name many transactions at once. */
+/** Clients use version 3. Later versions are for brokers, which batch several transactions. */
 const ADD_PARTITIONS_VERSION = 3;
 const KEY_TYPES = { group: 0, transaction: 1 } as const;
 
-/** Whether the Sender waits for the transaction manager, sending no records meanwhile, and when to look again. */
+/** Whether the Sender must hold back records for the transaction manager, and when to check again. */
 export interface TransactionalTurn {
   readonly waits: boolean;
   readonly nextUs: InstantUs;
@@ -32,7 +32,7 @@ export interface TransactionalTurn {
 const FREE: TransactionalTurn = { waits: false, nextUs: Infinity };
 const WAITS: TransactionalTurn = { waits: true, nextUs: Infinity };
 
-/** Sends the next request that is due; one at a time is under way. Returns what a request to be sent needs. */
+/** Returns the next transactional request to send, if one is due and none is in flight. */
 export function nextTransactionalRequest(work: Work): TransactionalTurn & { readonly request?: QueuedRequest } {
   const manager = work.state.transactionManager;
   if (manager === null) return FREE;
@@ -56,7 +56,10 @@ export function nextTransactionalRequest(work: Work): TransactionalTurn & { read
   return { ...WAITS, request: requestOf(sending, next, node) };
 }
 
-/** TransactionManager.nextRequest: what may not be sent any more is dropped, and an end waits until all records are out. */
+/**
+ * Returns the next request, dropping those that may no longer be sent. EndTxn waits until all batches are complete
+ * (TransactionManager.nextRequest).
+ */
 function nextRequest(work: Work): TxnRequest | null {
   const { newPartitions } = managerOf(work);
   if (newPartitions.length > 0) addPartitions(work);
@@ -70,7 +73,7 @@ function nextRequest(work: Work): TxnRequest | null {
     const rest = copyManager(manager);
     rest.pending = manager.pending.slice(1);
     work.state.transactionManager = rest;
-    // Nothing was added, so there is nothing that the coordinator could end.
+    // Nothing was added, so the coordinator has no transaction to end.
     if (goesOn) completeTransaction(work);
   }
 }
@@ -81,7 +84,7 @@ function coordinatorTypeOf(request: TxnRequest, manager: TransactionManager): 'g
   return manager.transactionalId === null ? null : 'transaction';
 }
 
-/** The coordinator, or any node where none is needed; null when there is none to be had. */
+/** Returns the request's coordinator, or any node if it needs none. Returns null if none is available. */
 function targetOf(work: Work, request: TxnRequest): NodeAddress | null {
   const manager = managerOf(work);
   switch (coordinatorTypeOf(request, manager)) {
@@ -104,7 +107,7 @@ function findCoordinatorFirst(work: Work, request: TxnRequest): TransactionalTur
   return nextTransactionalRequest(work);
 }
 
-/** Asks who the coordinator is before anything else. */
+/** Clears a coordinator and queues FindCoordinator ahead of all other requests. */
 export function lookUpCoordinator(work: Work, keyType: 'group' | 'transaction', request: TxnRequest): void {
   const manager = copyManager(managerOf(work));
   if (keyType === 'group') manager.groupCoordinator = null;
@@ -128,7 +131,7 @@ function lostTarget(work: Work, request: TxnRequest, node: NodeAddress): Transac
   return nextTransactionalRequest(work);
 }
 
-/** The Sender's thread sleeps before a request is tried again; no record leaves meanwhile. */
+/** Starts a retry backoff. The Sender thread sleeps during it, so no records are sent. */
 function sleepFirst(work: Work, request: TxnRequest): TransactionalTurn {
   const notBeforeUs =
     work.scope.context.nowUs +

@@ -11,13 +11,16 @@ import {
   type TxnRequest,
 } from './transaction-manager.ts';
 
-/** Steps of the transaction manager's chart, and its queue of requests. */
+/** Returns the transaction manager, which must exist. */
 
 export function managerOf(work: Work): TransactionManager {
   return required(work.state.transactionManager, 'a transaction manager');
 }
 
-/** TransactionManager.transitionTo. A step that the chart does not have is our own bug: commands are checked before. */
+/**
+ * Changes the state (TransactionManager.transitionTo). An invalid transition is a bug, because commands are validated
+ * first.
+ */
 export function transitionTo(
   work: Work,
   target: TransactionManagerState,
@@ -26,7 +29,7 @@ export function transitionTo(
   const manager = copyManager(managerOf(work));
   manager.state = stepChart(TRANSACTION_MANAGER_CHART, manager.state, target);
   manager.lastError = error;
-  // Whoever waited has its answer, or an exception.
+  // The blocked call now returns or throws.
   manager.awaited = null;
   work.state.transactionManager = manager;
 }
@@ -39,7 +42,7 @@ export function hasError(manager: TransactionManager): boolean {
   return manager.state === 'ABORTABLE_ERROR' || manager.state === 'FATAL_ERROR';
 }
 
-/** The transaction has to be aborted; then the producer can go on. */
+/** Enters ABORTABLE_ERROR, from which the producer recovers by aborting the transaction. */
 export function abortableError(work: Work, exception: ProducerException): void {
   const { state } = managerOf(work);
   if (state === 'ABORTING_TRANSACTION' || state === 'FATAL_ERROR') return;
@@ -47,20 +50,23 @@ export function abortableError(work: Work, exception: ProducerException): void {
   transitionTo(work, 'ABORTABLE_ERROR', exception);
 }
 
-/** This producer can do nothing more: it has been fenced, or the broker's answer makes no sense. */
+/** Enters FATAL_ERROR, after fencing or an unexpected response. */
 export function fatalError(work: Work, exception: ProducerException): void {
   if (managerOf(work).state !== 'FATAL_ERROR') traceError(work, exception, 'fatal');
   transitionTo(work, 'FATAL_ERROR', exception);
 }
 
-/** A call of the application that returns when the coordinator has answered. */
+/** Blocks the application's call until the coordinator responds. */
 export function awaitResult(work: Work, operation: string): void {
   const manager = copyManager(managerOf(work));
   manager.awaited = { operation, untilUs: work.scope.context.nowUs + msToUs(work.state.settings.maxBlockMs) };
   work.state.transactionManager = manager;
 }
 
-/** TransactionalRequestResult.await: the call throws when `max.block.ms` are over, and the application makes it again. Returns when that is, Infinity without a call. */
+/**
+ * Times out the blocked call after `max.block.ms`, and the application repeats it (TransactionalRequestResult.await).
+ * Returns the next deadline, or Infinity.
+ */
 export function giveUpWaiting(work: Work): InstantUs {
   const awaited = work.state.transactionManager?.awaited ?? null;
   if (awaited === null) return Infinity;
@@ -87,12 +93,12 @@ function traceError(work: Work, exception: ProducerException, severity: 'retriab
 
 type WithoutRetry<T> = T extends unknown ? Omit<T, 'isRetry' | 'notBeforeUs' | 'backoffMs'> : never;
 
-/** Puts a request in the queue; it goes out in the order of its kind (TransactionManager.Priority). */
+/** Queues a request by its priority (TransactionManager.Priority). */
 export function enqueue(work: Work, request: WithoutRetry<TxnRequest>): void {
   putInQueue(work, { ...request, isRetry: false, notBeforeUs: 0, backoffMs: null });
 }
 
-/** Once more, after `retry.backoff.ms`, or after `backoffMs` if that is less. */
+/** Queues a retry after `retry.backoff.ms`, or after `backoffMs` if that is shorter. */
 export function reenqueue(work: Work, request: TxnRequest, backoffMs: number | null = null): void {
   putInQueue(work, { ...request, isRetry: true, notBeforeUs: 0, backoffMs });
 }
@@ -118,7 +124,7 @@ function priorityOf(request: TxnRequest): number {
   }
 }
 
-/** New partitions are told together, in one request. */
+/** Queues one AddPartitionsToTxn request for all new partitions. */
 export function addPartitions(work: Work): void {
   const manager = copyManager(managerOf(work));
   manager.pendingPartitions = [...manager.pendingPartitions, ...manager.newPartitions];
@@ -127,7 +133,7 @@ export function addPartitions(work: Work): void {
   enqueue(work, { kind: 'AddPartitionsToTxn', partitions: manager.pendingPartitions });
 }
 
-/** The coordinator has ended it, or there was nothing to end (TransactionManager.completeTransaction). */
+/** Resets the state after a transaction has ended or was empty (TransactionManager.completeTransaction). */
 export function completeTransaction(work: Work): void {
   const { state, epochBumpRequired } = managerOf(work);
   traceTransaction(work, state === 'COMMITTING_TRANSACTION' ? 'TransactionCommitted' : 'TransactionAborted');

@@ -5,7 +5,9 @@ import { exponentialWait, naturalLog, zipf } from './distributions.ts';
 import type { ProducerConfig } from './producer-client.ts';
 import { start, traced, type Cluster } from './test-producer.ts';
 
-/** Milliseconds at which records were made, by their timestamps' acknowledgements: with no linger each goes out at once. */
+/**
+ * Runs a workload and returns each record's acknowledgement time, which tracks its creation because there is no linger.
+ */
 function play(
   workload: Partial<ProducerConfig['workload']>,
   untilMs: number,
@@ -25,15 +27,15 @@ function between(atMs: readonly number[], fromMs: number, toMs: number): number 
   return atMs.filter((at) => at >= fromMs && at < toMs).length;
 }
 
-describe('when records come', () => {
-  test('in bursts: as many as evenly, all at once', () => {
+describe('arrival patterns', () => {
+  test('bursty arrivals keep the mean rate and come in groups', () => {
     const { atMs } = play({ arrivals: { type: 'bursty', burstRecords: 20 } }, 20_000);
-    // The first one waits for metadata, and the bursts begin after it.
+    // The first record waits for metadata, and the bursts start after it.
     expect(atMs.length).toBeGreaterThanOrEqual(200);
     expect(new Set(atMs.map((at) => Math.round(at / 100))).size).toBeLessThan(13);
   });
 
-  test('by chance: the rate holds on average, the gaps are all different', () => {
+  test('Poisson arrivals keep the mean rate with varying gaps', () => {
     const { atMs } = play({ arrivals: { type: 'poisson' } }, 100_000);
     expect(atMs.length).toBeGreaterThan(900);
     expect(atMs.length).toBeLessThan(1100);
@@ -42,7 +44,7 @@ describe('when records come', () => {
     expect(Math.max(...perSecond)).toBeGreaterThan(14);
   });
 
-  test('ever faster, up to the end of the ramp', () => {
+  test('ramp arrivals speed up until the end of the ramp', () => {
     const { atMs } = play({ arrivals: { type: 'ramp', toRecordsPerSecond: 100, overMs: 10_000 } }, 20_000);
     expect(between(atMs, 0, 1000)).toBeLessThan(20);
     expect(between(atMs, 4500, 5500)).toBeGreaterThan(45);
@@ -51,19 +53,19 @@ describe('when records come', () => {
   });
 });
 
-describe('which records', () => {
-  test('given lines, each once and in order', () => {
+describe('record contents', () => {
+  test('sends each provided line once and in order', () => {
     const lines = ['first', 'second', 'third'];
     expect(play({ lines }, 5000).values).toEqual(lines);
   });
 
-  test('sizes between two bounds', () => {
+  test('keeps value sizes within the bounds', () => {
     const sizes = play({ valueBytes: 20, maxValueBytes: 40 }, 30_000).values.map((value) => value.length);
     expect(Math.min(...sizes)).toBe(20);
     expect(Math.max(...sizes)).toBe(40);
   });
 
-  test('favourite keys: the second half as often as the first, the tenth a tenth', () => {
+  test('picks keys with Zipf frequencies', () => {
     const counts = Array.from({ length: 100 }, () => 0);
     for (let n = 0; n < 50_000; n++) {
       const key = zipf(drawAt(5, n), { count: 100, skew: 1 });
@@ -74,7 +76,7 @@ describe('which records', () => {
     expect((counts[9] ?? 0) / first).toBeCloseTo(0.1, 1);
   });
 
-  test('chance is made of exact arithmetic', () => {
+  test('computes accurate logarithms and exponential waits', () => {
     for (const x of [1e-9, 0.1, 0.5, 1, 3.5, 10, 12345]) expect(naturalLog(x)).toBeCloseTo(Math.log(x), 12);
     let sum = 0;
     for (let n = 0; n < 20_000; n++) sum += exponentialWait(drawAt(9, n));
@@ -82,7 +84,7 @@ describe('which records', () => {
   });
 });
 
-describe('a producer that is altered', () => {
+describe('altering a producer', () => {
   function alter(
     cluster: Cluster,
     change: { readonly workload?: Partial<ProducerConfig['workload']>; readonly configs?: ProducerConfig['configs'] },
@@ -100,7 +102,7 @@ describe('a producer that is altered', () => {
     });
   }
 
-  test('makes other records at once, with the same producer', () => {
+  test('applies a new workload immediately with the same producer', () => {
     const { cluster } = play({}, 2000);
     const { producerId } = cluster.state().transactionManager ?? {};
     alter(cluster, { workload: { recordsPerSecond: 50 } });
@@ -110,7 +112,7 @@ describe('a producer that is altered', () => {
     expect(traced(cluster, 'ProducerReplaced')).toEqual([]);
   });
 
-  test('sends lines that it is given in the midst of a run, all of them and as often as they are given; without them it makes values again', () => {
+  test('sends all lines each time they are set and returns to generated values without them', () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, { workload: { recordsPerSecond: 10 } });
     const lines = ['first', '', 'third'];
@@ -129,7 +131,7 @@ describe('a producer that is altered', () => {
     expect(sentFrom(before + 2 * lines.length)[0]).toBe(`v-${before + 2 * lines.length}`);
   });
 
-  test('with other configs it sends what it has, and another producer goes on: nothing is lost, nothing comes twice', () => {
+  test('replaces the producer on a config change without losing or duplicating records', () => {
     const brokers = newTestBrokers([1, 2], 2);
     const cluster = start(brokers, { workload: { recordsPerSecond: 100 }, configs: { 'linger.ms': '300' } });
     cluster.runUntilMs(2150);

@@ -10,12 +10,12 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 const NO_HEADERS: readonly never[] = [];
 const SECOND_US = 1_000_000;
 
-/** Makes the records that are due; while send() blocks, the application makes none. Returns when the next is due. */
+/** Generates the due records, unless send() is blocked, and returns when the next is due. */
 export function generateRecords(work: Work): InstantUs {
   const { workload } = work.state.config;
   if (workload.recordsPerSecond <= 0) return Infinity;
   const { nowUs } = work.scope.context;
-  // What was not made while blocked is not made up for: the application was waiting, and its grid starts anew.
+  // The application does not catch up after being blocked, so its schedule restarts.
   if (work.state.blocked.length > 0 || work.state.successor !== null) {
     if (work.state.grid !== null) work.state.grid = null;
     return Infinity;
@@ -43,17 +43,17 @@ export function generateRecords(work: Work): InstantUs {
   return Infinity;
 }
 
-/** Whole microseconds that `count` intervals take: rounded once, so that nothing adds up. */
+/** Returns the length of `count` intervals in microseconds, rounding once so that errors do not accumulate. */
 function intervalsUs(count: number, recordsPerSecond: number): number {
   return Math.floor((count * SECOND_US) / recordsPerSecond);
 }
 
-/** Which place of an even grid record n of a run has: its own, or that of the first of its burst. */
+/** Returns record n's slot in the schedule, which for a burst is that of its first record. */
 function placeOf(count: number, arrivals: Arrivals | undefined): number {
   return arrivals?.type === 'bursty' ? count - (count % arrivals.burstRecords) : count;
 }
 
-/** The wait after a record where there is no even grid; null where there is one. */
+/** Returns the gap after a record for irregular arrivals, or null for a fixed schedule. */
 function gapAfter(work: Work, dueUs: InstantUs): number | null {
   const { recordsPerSecond, arrivals } = work.state.config.workload;
   switch (arrivals?.type) {
@@ -107,13 +107,16 @@ function sizeOf(work: Work, { valueBytes, maxValueBytes }: Workload): number {
   return valueBytes + below(work.scope.context.draw('workload-size'), maxValueBytes - valueBytes + 1);
 }
 
-/** `v-17`, in a second run of the process `v2-17`, and then letters up to the size wanted: unique in a producer, and compressible like text. */
+/**
+ * Returns a value such as `v-17`, or `v2-17` after a restart, padded with letters. Values are unique per producer and
+ * compress like text.
+ */
 function valueText(incarnation: number, number: number, sizeBytes: number): string {
   const name = incarnation === 1 ? `v-${number}` : `v${incarnation}-${number}`;
   return name.length < sizeBytes ? name + lettersOf(sizeBytes - name.length) : name;
 }
 
-/** Runs of letters by length; a cache of pure values, one for each number of digits in a value's name. */
+/** Memoizes the padding strings by length. */
 const letters: (string | undefined)[] = [];
 
 function lettersOf(length: number): string {

@@ -9,7 +9,7 @@ export type Configs = ConfigTexts;
 /** Kafka's defaults by config name (ProducerConfig, ConsumerConfig of 3.9). */
 export const PRODUCER_DEFAULTS = defaultsOf('producer');
 export const CONSUMER_DEFAULTS = defaultsOf('consumer');
-/** CommonClientConfigs: what every client has, with the same defaults. */
+/** The defaults of CommonClientConfigs, which are the same for all clients. */
 const CLIENT_DEFAULTS = PRODUCER_DEFAULTS;
 
 function defaultsOf(client: 'producer' | 'consumer'): Configs {
@@ -18,7 +18,7 @@ function defaultsOf(client: 'producer' | 'consumer'): Configs {
   );
 }
 
-/** The value in force: what is set, else Kafka's default. */
+/** Returns a numeric config, falling back to Kafka's default. */
 export function configNumber(configs: Configs, defaults: Configs, name: string): number {
   return Number(configs[name] ?? defaults[name]);
 }
@@ -27,7 +27,7 @@ export function configText(configs: Configs, defaults: Configs, name: string): s
   return configs[name] ?? defaults[name] ?? '';
 }
 
-/** The network settings of a client; producers alone send several requests at a time to a node. */
+/** Builds a client's network settings from its configs. */
 export function networkConfig(
   configs: Configs,
   client: { readonly owner: string; readonly clientId: string; readonly maxInFlight?: number },
@@ -45,7 +45,7 @@ export function networkConfig(
   };
 }
 
-/** The metadata settings of a client that has no topics created; producers and consumers say otherwise. */
+/** Builds a client's metadata settings with automatic topic creation off. Producers and consumers override that. */
 export function metadataConfig(
   configs: Configs,
   bootstrap: readonly { readonly host: HostName; readonly port: number }[],

@@ -18,18 +18,18 @@ import {
 } from './metadata.ts';
 import { traceMetadata } from './trace-metadata.ts';
 
-/** What every client's step has in common: its network, what it believes of the cluster, and its name. */
+/** The working state common to all clients: the network client, cached metadata and client id. */
 export interface ClientWork {
   readonly state: { net: NetworkClientState; metadata: ClientMetadata; readonly config: { readonly clientId: string } };
   readonly scope: Scope<SystemEffect<WireMessage, ClientTrace>>;
 }
 
-/** What came of a client's own requests. An answer to Metadata comes along as well, when it has been taken over. */
+/** The result of a client request. Metadata responses are included after they have been applied. */
 export type RequestEvent = Extract<NetworkEvent, { type: 'response' | 'failed' | 'sent' }>;
 
 /**
- * Takes over what the network client did, and sees to all that concerns metadata (NetworkClient.poll with its MetadataUpdater).
- * `onRequest` is the client's own part; it hears of events in their order.
+ * Applies a network result and handles metadata updates (NetworkClient.poll with its MetadataUpdater). `onRequest`
+ * receives the request events in order.
  */
 export function takeNetwork<Work extends ClientWork>(
   work: Work,
@@ -50,19 +50,19 @@ export function takeNetwork<Work extends ClientWork>(
   }
 }
 
-/** Asks for metadata when it is time to. */
+/** Requests metadata if an update is due. */
 export function keepMetadataFresh(work: ClientWork): void {
   const updated = maybeUpdate(work.state, work.scope);
   work.state.net = updated.net;
   work.state.metadata = updated.metadata;
 }
 
-/** The leaders that a refusal names are believed at once (KIP-951). */
+/** Applies the leader hints from an error response (KIP-951). */
 export function takeLeaders(work: ClientWork, news: readonly LeaderNews[], nodes: readonly NodeAddress[]): void {
   if (news.length > 0) believe(work, updateLeadership(work.state.metadata, news, nodes));
 }
 
-/** An epoch that was heard of without its leader (KIP-320). */
+/** Records a leader epoch that was seen without its leader (KIP-320). */
 export function takeEpoch(work: ClientWork, seen: Omit<LeaderNews, 'leaderId'>): void {
   believe(work, updateLastSeenEpoch(work.state.metadata, seen));
 }

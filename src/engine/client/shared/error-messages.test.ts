@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ErrorName } from '../../protocol/errors.ts';
 import { errorMessage } from './error-messages.ts';
 
-/** What ends a transaction, or its producer, or refuses what a tool asked for. */
+/** The errors that end a transaction or its producer, or reject a tool's request. */
 const TOLD: readonly ErrorName[] = [
   'PRODUCER_FENCED',
   'INVALID_TXN_STATE',
@@ -16,6 +16,6 @@ const TOLD: readonly ErrorName[] = [
   'GROUP_ID_NOT_FOUND',
 ];
 
-test.each(TOLD)('%s is told in a sentence, not by its bare name', (name) => {
+test.each(TOLD)('%s has a full sentence as its message', (name) => {
   expect(errorMessage(name)).toMatch(/^[A-Z][a-z]* .+\.$/);
 });

@@ -1,7 +1,7 @@
 import { errorMessage as protocolMessage } from '../../protocol/error-messages.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 
-/** The sentence that Kafka's client gives with an error when the broker sent none of its own. */
+/** The default messages that Kafka's client uses when the broker sends none. */
 const MESSAGES: { readonly [Name in ErrorName]?: string } = {
   UNKNOWN_SERVER_ERROR: 'The server experienced an unexpected error when processing the request.',
   OFFSET_OUT_OF_RANGE: 'The requested offset is not within the range of offsets maintained by the server.',
@@ -30,7 +30,7 @@ const MESSAGES: { readonly [Name in ErrorName]?: string } = {
   INVALID_RECORD: 'This record has failed the validation on the broker and hence will be rejected.',
 };
 
-/** What an exception of this error says (Errors.message). */
+/** Returns the exception message for an error (Errors.message). */
 export function errorMessage(name: ErrorName): string {
   return MESSAGES[name] ?? protocolMessage(name);
 }

@@ -64,18 +64,18 @@ function answer(leader: number, leaderEpoch: number, topicId = 'a'.repeat(32)): 
 }
 
 function learned(response: MetadataResponse): ClientMetadata {
-  // As it stands while a request is under way.
+  // Start from the state with a request in flight.
   return applyMetadata({ ...newMetadata(CONFIG, ['orders']), needsUpdate: false, inFlight: true }, response, 0);
 }
 
-describe('belief', () => {
-  test('an answer of a broker that is behind changes nothing', () => {
+describe('cached metadata', () => {
+  test('ignores a response with an older leader epoch', () => {
     const after = applyMetadata(learned(answer(2, 5)), answer(1, 4), 1000);
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ leader: 2, leaderEpoch: 5 });
     expect(leaderOf(after, 'orders', 0)?.host).toBe('b2');
   });
 
-  test('a topic made anew begins at epoch 0', () => {
+  test('accepts epoch 0 for a recreated topic', () => {
     const after = applyMetadata(learned(answer(2, 5)), answer(1, 0, 'b'.repeat(32)), 1000);
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ leader: 1, leaderEpoch: 0 });
   });
@@ -90,22 +90,22 @@ describe('a topic that the broker does not know', () => {
     partitions: [],
   }));
 
-  test('is forgotten at once, with its leaders, and asked for again', () => {
+  test('is cleared immediately and requested again', () => {
     const after = applyMetadata(learned(answer(2, 5)), metadataResponse({ brokers, topics: unknown }), 1000);
     expect(topicOf(after, 'orders')).toMatchObject({ error: 'UNKNOWN_TOPIC_OR_PARTITION', partitions: [] });
     expect(leaderOf(after, 'orders', 0)).toBeNull();
     expect(after.needsUpdate).toBe(true);
   });
 
-  test('is believed in as before when the broker knows no brokers either: it has just started', () => {
+  test('is kept when a newly started broker returns no brokers either', () => {
     const after = applyMetadata(learned(answer(2, 5)), metadataResponse({ topics: unknown }), 1000);
     expect(leaderOf(after, 'orders', 0)?.host).toBe('b2');
     expect(after).toMatchObject({ needsUpdate: true, inFlight: false, failures: 1 });
   });
 });
 
-describe('an answer without one of the partitions', () => {
-  test('the partition counts all the same, has no leader, and is asked for again', () => {
+describe('a response that omits a partition', () => {
+  test('keeps the partition without a leader and requests an update', () => {
     const whole = answer(1, 0);
     const second = whole.topics.map((topic) => ({
       ...topic,
@@ -118,14 +118,14 @@ describe('an answer without one of the partitions', () => {
   });
 });
 
-describe('when to ask', () => {
-  test('with an answer in hand not before its age is over, on request at once', () => {
+describe('update timing', () => {
+  test('updates after the maximum age, or immediately on request', () => {
     const metadata = learned(answer(1, 0));
     expect(nextUpdateUs(metadata)).toBe(300_000_000);
     expect(nextUpdateUs(requestUpdate(metadata))).toBe(0);
   });
 
-  test('each failure doubles the wait, up to the bound', () => {
+  test('doubles the backoff after each failure up to the maximum', () => {
     let metadata: ClientMetadata = { ...newMetadata(CONFIG, ['orders']), lastAttemptUs: 0 };
     const waitsMs: number[] = [];
     for (let i = 0; i < 5; i++) {
@@ -136,17 +136,17 @@ describe('when to ask', () => {
   });
 });
 
-describe('a leader told by a refusal', () => {
+describe('leader hints', () => {
   const b2 = { nodeId: 2, host: 'b2', port: 9092 };
   const news = (leaderId: number, leaderEpoch: number) => [{ topic: 'orders', partition: 0, leaderId, leaderEpoch }];
 
-  test('a newer one is believed, the rest of the partition stays as it was', () => {
+  test("applies a newer leader and keeps the partition's other fields", () => {
     const after = updateLeadership(learned(answer(1, 5)), news(2, 6), [b2]);
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ leader: 2, leaderEpoch: 6, replicas: [1, 2], isr: [1, 2] });
     expect(after.brokers.map((node) => node.nodeId)).toEqual([1, 2]);
   });
 
-  test('no newer, unknown or without an address: nothing changes', () => {
+  test('ignores a leader that is stale, unknown or without an address', () => {
     const before = learned(answer(1, 5));
     for (const [leaderId, leaderEpoch] of [
       [2, 5],
@@ -158,7 +158,7 @@ describe('a leader told by a refusal', () => {
   });
 });
 
-describe('whom to ask', () => {
+describe('node selection', () => {
   const scope = (): NetworkScope & { readonly effects: unknown[] } => {
     let connection = 0;
     return {
@@ -193,14 +193,14 @@ describe('whom to ask', () => {
     return { ...state, net: onNetworkInput(client, { type: 'connected', owner: 'test', connection: 1 }, over).client };
   }
 
-  test('a connected node that is busy goes before one that would have to be connected to', () => {
+  test('prefers a busy connected node to a disconnected one', () => {
     for (const nodeId of [1, 2]) {
       const over = scope();
       expect(leastLoadedNode(connectedTo(nodeId, over), over)?.nodeId).toBe(nodeId);
     }
   });
 
-  test('with none connected one connection is begun, and the request waits until it stands', () => {
+  test('opens one connection and waits for it when no node is connected', () => {
     const over = scope();
     const begun = maybeUpdate(
       { metadata: requestUpdate(learned(answer(1, 0))), net: newNetworkClient(clientConfig) },

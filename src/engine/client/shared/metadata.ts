@@ -16,20 +16,20 @@ import { metadataRequest, metadataRequestMetadataRequestTopic } from '../../prot
 import type { MetadataResponse } from '../../protocol/generated/metadata-response.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
 
-/** What a client believes of the cluster, and when it asks again (org.apache.kafka.clients.Metadata). */
+/** A client's cached cluster metadata and its refresh state (org.apache.kafka.clients.Metadata). */
 export interface ClientMetadata {
   readonly config: MetadataConfig;
   readonly brokers: readonly NodeAddress[];
   readonly controllerId: number;
   readonly topics: PersistentMap<TopicMetadata>;
-  /** Topics asked for; null asks for all. */
+  /** The topics to request. */
   readonly wanted: readonly string[];
   readonly needsUpdate: boolean;
   readonly inFlight: boolean;
   readonly lastAttemptUs: InstantUs;
   readonly lastSuccessUs: InstantUs | null;
   readonly failures: number;
-  /** No node is connected: not before this is looked for one again, unless a connection comes or goes. */
+  /** The time of the next attempt while no node is connected. A connection change resets it. */
   readonly noNodeUntilUs: InstantUs;
 }
 
@@ -45,13 +45,13 @@ export interface TopicMetadata {
   readonly name: string;
   readonly topicId: string;
   readonly error: ErrorName;
-  /** Dense by partition id. */
+  /** The partitions, indexed by id without gaps. */
   readonly partitions: readonly PartitionMetadata[];
 }
 
 export interface PartitionMetadata {
   readonly partition: PartitionId;
-  /** -1 when there is none. */
+  /** This is -1 if there is no leader. */
   readonly leader: number;
   readonly leaderEpoch: LeaderEpoch;
   readonly replicas: readonly number[];
@@ -125,7 +125,7 @@ export function partitionOf(metadata: ClientMetadata, topic: string, partition: 
   return topicOf(metadata, topic)?.partitions[partition];
 }
 
-/** The address of the leader that this client believes in, or null. */
+/** Returns the address of the cached leader, or null. */
 export function leaderOf(metadata: ClientMetadata, topic: string, partition: number): NodeAddress | null {
   const known = partitionOf(metadata, topic, partition);
   return known === undefined || known.leader < 0
@@ -133,7 +133,7 @@ export function leaderOf(metadata: ClientMetadata, topic: string, partition: num
     : (metadata.brokers.find((broker) => broker.nodeId === known.leader) ?? null);
 }
 
-/** The address of this replica, unless it is offline or no replica of the partition (Cluster.nodeIfOnline). */
+/** Returns a replica's address, or null if it is offline or not a replica of the partition (Cluster.nodeIfOnline). */
 export function replicaIfOnline(
   metadata: ClientMetadata,
   part: { readonly topic: string; readonly partition: number },
@@ -144,7 +144,7 @@ export function replicaIfOnline(
   return metadata.brokers.find((broker) => broker.nodeId === nodeId) ?? null;
 }
 
-/** When to ask next: soon (after the back-off) if asked to, else when the age is reached. */
+/** Returns the time of the next update: after the backoff if one was requested, and otherwise at the maximum age. */
 export function nextUpdateUs(metadata: ClientMetadata): InstantUs {
   if (metadata.inFlight) return Infinity;
   const backoffUs = Math.max(metadata.lastAttemptUs + msToUs(backOffMs(metadata)), metadata.noNodeUntilUs);
@@ -165,12 +165,12 @@ export interface MetadataAndNetwork {
   readonly net: NetworkClientState;
 }
 
-/** How long a client without a connected node waits before it looks again (`reconnect.backoff.ms`). */
+/** The retry delay when no node is connected (`reconnect.backoff.ms`). */
 const NO_NODE_WAIT_MS = 50;
 
 /**
- * Asks the least loaded node when it is time to. Where none is connected a connection is begun, one at a time, and the request waits for
- * it: by then another node may be the better one (NetworkClient.DefaultMetadataUpdater).
+ * Sends a Metadata request to the least loaded node when an update is due (NetworkClient.DefaultMetadataUpdater). If no
+ * node is connected, it opens one connection and chooses the node again later.
  */
 export function maybeUpdate(state: MetadataAndNetwork, scope: NetworkScope): MetadataAndNetwork {
   const { metadata, net } = state;
@@ -200,7 +200,7 @@ export function maybeUpdate(state: MetadataAndNetwork, scope: NetworkScope): Met
   };
 }
 
-/** A connection was made or lost: whoever waits for one looks at once. */
+/** Ends the wait for a node after a connection was made or lost. */
 export function onNodeChange(metadata: ClientMetadata): ClientMetadata {
   return metadata.noNodeUntilUs === 0 ? metadata : changed(copyMetadata(metadata), { noNodeUntilUs: 0 });
 }
@@ -211,8 +211,8 @@ function isPreparing(net: NetworkClientState, nodeId: number): boolean {
 }
 
 /**
- * NetworkClient.leastLoadedNode, from a drawn start: a connected node, the one with the fewest requests under way; else one that is being
- * connected to; else the one whose last attempt is the longest ago. Null when all are in their back-off.
+ * Picks a node, scanning from a random start (NetworkClient.leastLoadedNode). It prefers the connected node with the
+ * fewest requests in flight, then a connecting node, then the least recently tried. Returns null if all are in backoff.
  */
 export function leastLoadedNode(state: MetadataAndNetwork, scope: NetworkScope): NodeAddress | null {
   const { brokers, config } = state.metadata;
@@ -240,7 +240,7 @@ export function onUpdateFailed(metadata: ClientMetadata): ClientMetadata {
   return changed(copyMetadata(metadata), { inFlight: false, needsUpdate: true, failures: metadata.failures + 1 });
 }
 
-/** Takes an answer over; a partition never goes back to an older leader epoch. */
+/** Applies a Metadata response. A partition never goes back to an older leader epoch. */
 export function applyMetadata(metadata: ClientMetadata, response: MetadataResponse, nowUs: InstantUs): ClientMetadata {
   const brokers = response.brokers.map((broker): NodeAddress => ({
     nodeId: broker.nodeId,
@@ -254,7 +254,7 @@ export function applyMetadata(metadata: ClientMetadata, response: MetadataRespon
     const error = errorName(topic.errorCode);
     if (error !== 'NONE') incomplete = true;
     if (error !== 'NONE' && topic.partitions.length === 0) {
-      // A broker that has just started knows no brokers either: that it does not know a topic is no news.
+      // A newly started broker knows no brokers either, so its missing topics are ignored.
       if (brokers.length > 0 || mapGet(topics, name) === undefined)
         topics = mapSet(topics, name, { name, topicId: topic.topicId, error, partitions: [] });
       continue;
@@ -294,7 +294,10 @@ export function applyMetadata(metadata: ClientMetadata, response: MetadataRespon
   });
 }
 
-/** One that never had a leader is left out of answers, though others of its topic are there: its replicas were down when the topic was made. */
+/**
+ * Creates a placeholder for a partition missing from a response. That happens if its replicas were down at creation and
+ * it never had a leader.
+ */
 function withoutLeader(partition: PartitionId): PartitionMetadata {
   return {
     partition,
@@ -308,8 +311,8 @@ function withoutLeader(partition: PartitionId): PartitionMetadata {
 }
 
 /**
- * Metadata.updateLastSeenEpochIfNewer: somebody has seen a later epoch, so the leader that is believed in is none any more. Answers of older epochs are not taken,
- * and the partition is without a leader until one of this epoch comes.
+ * Clears the cached leader after a newer epoch was seen (Metadata.updateLastSeenEpochIfNewer). The partition has no
+ * leader until a response with at least that epoch arrives.
  */
 export function updateLastSeenEpoch(metadata: ClientMetadata, seen: Omit<LeaderNews, 'leaderId'>): ClientMetadata {
   const topic = topicOf(metadata, seen.topic);
@@ -332,8 +335,8 @@ export interface LeaderNews {
 }
 
 /**
- * Takes over the leaders that an error answer names, with their addresses (Metadata.updatePartitionLeadership, KIP-951): only of partitions that
- * are known, only newer ones, and only where the node is known. The rest of what is believed stays.
+ * Applies the leader hints and addresses from an error response (Metadata.updatePartitionLeadership, KIP-951). A hint
+ * is used only if the partition and node are known and its epoch is newer.
  */
 export function updateLeadership(
   metadata: ClientMetadata,

@@ -33,30 +33,30 @@ export const TOPIC = 'orders';
 export const TOPIC_ID = '0123456789abcdef0123456789abcdef';
 export const NO_SUCH_OFFSET = -1;
 
-/** One partition as the scripted brokers have it; a test changes it between two moments. */
+/** A partition on the scripted brokers, which a test can mutate between steps. */
 export interface TestPartition {
   leader: number;
   leaderEpoch: number;
   logStartOffset: number;
   highWatermark: number;
   batches: Uint8Array[];
-  /** Told to consumers that read committed records only. */
+  /** The aborted transactions reported to read_committed consumers. */
   aborted: { readonly producerId: number; readonly firstOffset: number }[];
-  /** Answer to Produce or Fetch instead of serving it; null serves. */
+  /** The errors to return for Produce and Fetch, or null to serve them normally. */
   produceError: ErrorName | null;
   fetchError: ErrorName | null;
-  /** The replica that the leader sends a consumer with a rack to (KIP-392), and where its log ends; null: none. */
+  /** The preferred read replica and its log end offset (KIP-392), or null. */
   closest: { readonly brokerId: number; readonly endOffset: number } | null;
-  /** What OffsetForLeaderEpoch says of any epoch; null: all is as it was. */
+  /** The OffsetForLeaderEpoch response for every epoch, or null to report no truncation. */
   epochEnd: { leaderEpoch: number; endOffset: number } | null;
 }
 
-/** Brokers that share one belief about a topic, each serving the partitions that it leads. */
+/** Scripted brokers that share one topic's state. Each serves the partitions that it leads. */
 export interface TestBrokers {
   readonly partitions: TestPartition[];
   readonly brokerIds: number[];
   topicKnown: boolean;
-  /** Whether a refusal names the leader (KIP-951). */
+  /** Whether error responses include the current leader (KIP-951). */
   namesLeader: boolean;
   nextProducerId: number;
   readonly handler: Handler;
@@ -90,7 +90,7 @@ export function newTestBrokers(brokerIds: readonly number[], partitionCount: num
   return brokers;
 }
 
-/** Appends records as a leader of the present epoch would, committed at once; one batch. */
+/** Appends and commits one batch in the current leader epoch. */
 export function appendValues(partition: TestPartition, values: readonly string[]): void {
   const records = values.map((value) => ({
     timestamp: 1_700_000_000_000,
@@ -117,7 +117,7 @@ function append(partition: TestPartition, batch: Uint8Array): number {
   return base;
 }
 
-/** The values of the partition's log, in order. */
+/** Returns the values in the partition's log in order. */
 export function valuesOf(partition: TestPartition): string[] {
   return partition.batches.flatMap((batch) => batchValues(batch));
 }
@@ -251,7 +251,7 @@ function epochEnds(
   });
 }
 
-/** Long poll, cut short: an empty answer comes when the wait is over, and never earlier because of news. */
+/** Serves a fetch. An empty response is sent after the full wait, even if records arrive earlier. */
 function fetch(brokers: TestBrokers, nodeId: number, asked: RequestBodies['Fetch']): Answer {
   let readable = false;
   const responses = asked.topics.map((topic) => ({

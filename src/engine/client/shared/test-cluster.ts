@@ -9,11 +9,11 @@ import type { RequestFrame, WireMessage } from '../../protocol/wire.ts';
 import type { ClientTrace } from '../trace.ts';
 import { emptyTree } from '../../kernel/files.ts';
 
-/** One way, in microseconds. */
+/** The one-way network latency. */
 export const LATENCY_US = 1000;
 export const EPOCH_MS = 1_700_000_000_000;
 
-/** What a broker does with a request: answer now or later, keep silent, or drop the connection. */
+/** A scripted broker's reaction to a request: respond now or later, never respond, or close the connection. */
 export type Answer =
   | { readonly kind: 'body'; readonly body: ResponseBodies[ApiName]; readonly afterUs?: number }
   | { readonly kind: 'silent' }
@@ -36,18 +36,18 @@ interface Scheduled {
   readonly run: () => void;
 }
 
-/** A client process against brokers `b1`, `b2`, ... that a test scripts, in virtual time. For tests only. */
+/** A test harness that runs one client in simulated time against scripted brokers `b1`, `b2`, ... */
 export interface TestCluster<State, Command> {
   state(): State;
   nowUs(): number;
-  /** Lets the time pass; everything due until then, that instant included, happens. */
+  /** Runs all events up to and including the given time. */
   runUntilMs(ms: number): void;
   command(command: Command): void;
-  /** SIGTERM. */
+  /** Sends SIGTERM to the client. */
   terminate(): void;
-  /** From now on the broker refuses connections; its open ones are closed. */
+  /** Closes the broker's connections and refuses new ones. */
   kill(nodeId: number): void;
-  /** From now on the broker takes connections and packets and says nothing. */
+  /** Makes the broker accept connections and packets without responding. */
   silence(nodeId: number): void;
   start(nodeId: number): void;
   readonly requests: readonly ReceivedRequest[];
@@ -65,7 +65,7 @@ interface Connection {
   readonly nodeId: number;
   readonly owner: string;
   open: boolean;
-  /** A broker answers one request of a connection after the other. */
+  /** The time of the last response, because a broker responds in order on each connection. */
   answeredUs: number;
 }
 

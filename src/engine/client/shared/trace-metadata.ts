@@ -5,7 +5,7 @@ import type { WireMessage } from '../../protocol/wire.ts';
 import type { ClientTrace } from '../trace.ts';
 import { partitionOf, type ClientMetadata } from './metadata.ts';
 
-/** Tells which leaders a client has come to believe in; nothing when nothing changed. */
+/** Traces the leaders that changed in a client's metadata, if any. */
 export function traceMetadata(
   scope: Scope<SystemEffect<WireMessage, ClientTrace>>,
   client: string,

@@ -13,7 +13,7 @@ type GroupApi = Extract<
   'JoinGroup' | 'SyncGroup' | 'Heartbeat' | 'LeaveGroup' | 'OffsetCommit' | 'OffsetFetch' | 'ConsumerGroupHeartbeat'
 >;
 
-/** Sends a request on the coordinator's own connection; the caller has seen to it that there is one. */
+/** Sends a request on the dedicated coordinator connection. The coordinator must be known. */
 export function askCoordinator<Api extends GroupApi>(
   { state, scope }: MemberWork,
   request: { readonly api: Api; readonly body: RequestBodies[Api]; readonly tag: string; readonly timeoutMs?: number },
@@ -29,7 +29,7 @@ export function askCoordinator<Api extends GroupApi>(
   state.net = queueRequest(state.net, queued as Parameters<typeof queueRequest>[1], scope).client;
 }
 
-/** Names the generation in which something was asked: an answer to an older one says nothing of the present one. */
+/** Returns a tag for the generation, so that responses to an older one can be recognized. */
 export function generationTag({ id, memberId }: Generation): string {
   return `${id}/${memberId}`;
 }
@@ -38,7 +38,7 @@ export function traceMember(work: MemberWork, event: ClientTrace): void {
   work.scope.effects.push({ type: 'trace', event });
 }
 
-/** Who speaks, in all events of members. */
+/** Returns the fields that identify this member in trace events. */
 export function memberFacts({ state }: MemberWork): {
   readonly client: string;
   readonly group: string;
@@ -54,7 +54,7 @@ export function memberFacts({ state }: MemberWork): {
   };
 }
 
-/** After a failure: the usual back-off, which doubles with each attempt. */
+/** Returns the retry time with exponential backoff. */
 export function retryUs({ state, scope }: MemberWork, attempts: number): InstantUs {
   const { retryBackoffMs: initialMs, retryBackoffMaxMs: maxMs } = state.settings;
   return (
@@ -63,7 +63,7 @@ export function retryUs({ state, scope }: MemberWork, attempts: number): Instant
   );
 }
 
-/** poll() throws what the application cannot mend, and the program ends. */
+/** Exits the process, as when poll() throws a fatal error. */
 export function failConsumer(work: MemberWork, error: ErrorName): void {
   const message = errorMessage(error);
   traceMember(work, { type: 'ConsumerFailed', ...memberFacts(work), error, message });

@@ -2,13 +2,16 @@ import { isRetriable, type ErrorName } from '../../../protocol/errors.ts';
 import { memberFacts, retryUs, traceMember } from './ask-coordinator.ts';
 import { changeMember, type Commit, type MemberWork } from '../state/group-member.ts';
 
-/** `thrown`: the exception that the application gets, where it has a name of its own. The positions were not committed. Whoever has the partitions next reads from the last commit that was. */
+/**
+ * Traces and ends a failed commit, so the next owner reads from the last successful one. `thrown` is the exception name
+ * that the application sees.
+ */
 export function failCommit(work: MemberWork, commit: Commit, error: ErrorName, thrown: string = error): void {
   traceMember(work, { type: 'CommitFailed', ...memberFacts(work), error: thrown });
   endCommit(work, commit, error);
 }
 
-/** Tells whoever waits for it. */
+/** Reports a commit's result to the operation that waits for it. */
 export function endCommit(work: MemberWork, { by }: Commit, error: ErrorName | null): void {
   const { step, settings, nextAutoCommitUs, next } = work.state.group;
   const isToRetry =
@@ -20,7 +23,7 @@ export function endCommit(work: MemberWork, { by }: Commit, error: ErrorName | n
       return;
     case 'rebalance':
       if (step.type !== 'committing') return;
-      // Tried again as long as the rebalance may wait; what cannot be committed is given up all the same.
+      // Retry until the rebalance timeout. The partitions are revoked even if the commit fails.
       changeMember(work, {
         step: { ...step, state: isToRetry ? 'toSend' : 'done' },
         notBeforeUs: isToRetry ? retryUs(work, 0) : 0,
@@ -35,7 +38,11 @@ export function endCommit(work: MemberWork, { by }: Commit, error: ErrorName | n
   }
 }
 
-/** CommitRequestManager.autoCommitSyncBeforeRevocationWithRetries: the member's epoch may have gone on meanwhile, and a topic that was deleted must not hold it up. */
+/**
+ * Returns whether to retry the commit before a revocation
+ * (CommitRequestManager.autoCommitSyncBeforeRevocationWithRetries). A stale member epoch is retried, but a deleted
+ * topic must not block the revocation.
+ */
 function isToRetryBeforeRevocation(error: ErrorName): boolean {
   return error === 'STALE_MEMBER_EPOCH' || (isRetriable(error) && error !== 'UNKNOWN_TOPIC_OR_PARTITION');
 }

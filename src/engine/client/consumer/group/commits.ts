@@ -22,7 +22,7 @@ import {
 import { endCommit, failCommit } from './commit-outcome.ts';
 import { loseCoordinator, onExpelled, requestRejoin } from './membership.ts';
 
-/** SubscriptionState.allConsumed: where each partition is read next. Those that have no place yet are left out. */
+/** Returns the position of each partition that has a valid one (SubscriptionState.allConsumed). */
 export function allConsumed(work: MemberWork): CommittedOffset[] {
   const offsets: CommittedOffset[] = [];
   for (const { topic, partition, status, position, positionEpoch } of mapValues(work.state.partitions))
@@ -31,7 +31,7 @@ export function allConsumed(work: MemberWork): CommittedOffset[] {
   return offsets;
 }
 
-/** Commits where this consumer stands, or where it stood when the commit began: whoever has the partition next goes on from there. Says why not, when it is not sent. */
+/** Commits the given offsets, which default to the current positions. Returns `sent` or the reason for not sending. */
 export function sendCommit(
   work: MemberWork,
   by: Commit['by'],
@@ -40,7 +40,7 @@ export function sendCommit(
   const { settings, generation, state, coordinator, commits } = work.state.group;
   if (offsets.length === 0) return 'nothingToCommit';
   if (state !== 'STABLE') {
-    // What commitSync() throws, and what an automatic commit has written to the log.
+    // This is the exception that commitSync() throws and that an auto-commit logs.
     traceMember(work, {
       type: 'CommitFailed',
       ...memberFacts(work),
@@ -85,7 +85,7 @@ function byTopic(offsets: readonly CommittedOffset[]): OffsetCommitRequestOffset
   return [...topics].map(([name, partitions]) => ({ name, partitions }));
 }
 
-/** `enable.auto.commit`: each poll() looks whether `auto.commit.interval.ms` is over. */
+/** Sends an auto-commit from poll() once `auto.commit.interval.ms` has elapsed. */
 export function maybeAutoCommit(work: MemberWork): void {
   const { settings, nextAutoCommitUs } = work.state.group;
   const { nowUs } = work.scope.context;
@@ -113,18 +113,18 @@ export function onCommitted(work: MemberWork, tag: string, response: OffsetCommi
   endCommit(work, commit, null);
 }
 
-/** ConsumerCoordinator.OffsetCommitResponseHandler. */
+/** Handles a rejected commit (ConsumerCoordinator.OffsetCommitResponseHandler). */
 function onCommitRefused(work: MemberWork, commit: Commit, error: ErrorName): void {
   const { generation, state, next } = work.state.group;
   const isPresent = isSameGeneration(commit.generation, generation);
   if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR' || error === 'REQUEST_TIMED_OUT')
     loseCoordinator(work, error);
-  // CommitRequestManager: only heartbeats say who is a member.
+  // Under KIP-848 only heartbeats change the membership (CommitRequestManager).
   if (next !== null)
     return failCommit(work, commit, error, isCommitFailed(error, commit) ? 'CommitFailedException' : error);
   if (error === 'REBALANCE_IN_PROGRESS') requestRejoin(work, 'offset commit failed since group is already rebalancing');
   const isOut = error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION';
-  // A member that joins again already has its next generation before it.
+  // A member that is already rejoining does not need to reset its generation.
   const isExpelled = isOut && (isPresent || state !== 'PREPARING_REBALANCE');
   if (isExpelled) onExpelled(work, error, 'OFFSET_COMMIT');
   if (error === 'FENCED_INSTANCE_ID' && isPresent) return failConsumer(work, error);
@@ -136,7 +136,10 @@ function onCommitRefused(work: MemberWork, commit: Commit, error: ErrorName): vo
   failCommit(work, commit, error, thrown);
 }
 
-/** CommitRequestManager.commitSyncExceptionForError: that its epoch is over only commitSync() tells so. */
+/**
+ * Returns whether an error maps to CommitFailedException. A stale member epoch does so only for commitSync()
+ * (CommitRequestManager.commitSyncExceptionForError).
+ */
 function isCommitFailed(error: ErrorName, { by }: Commit): boolean {
   return (
     error === 'UNKNOWN_MEMBER_ID' ||

@@ -18,7 +18,10 @@ import { takeEpoch } from '../../shared/client-network.ts';
 import { partitionOf } from '../../shared/metadata.ts';
 import { putPartition } from '../state/put-partition.ts';
 
-/** ConsumerCoordinator.initWithCommittedOffsetsIfNeeded: partitions that are new to this member begin where its group has committed. */
+/**
+ * Requests the group's committed offsets for newly assigned partitions
+ * (ConsumerCoordinator.initWithCommittedOffsetsIfNeeded).
+ */
 export function askCommittedOffsets(work: MemberWork): void {
   const { nowUs } = work.scope.context;
   const { coordinator, settings } = work.state.group;
@@ -32,7 +35,7 @@ export function askCommittedOffsets(work: MemberWork): void {
     else last.partitionIndexes.push(part.partition);
     putPartition(work, changed(copyConsumed(part), { status: 'askingCommitted' }));
   }
-  // Offsets of a transaction that is not decided yet are waited for.
+  // Wait for the offsets of undecided transactions.
   const body = offsetFetchRequest({
     groups: [offsetFetchRequestOffsetFetchRequestGroup({ groupId: settings.groupId, topics })],
     requireStable: true,
@@ -66,17 +69,17 @@ function onCommittedOffset(
 ): void {
   const error: ErrorName = errorName(answer.errorCode);
   if (error !== 'NONE') return isRetriable(error) ? askAgain(work) : failConsumer(work, error);
-  // The group has never committed here: the policy says where to begin.
+  // The group has no committed offset, so the reset policy applies.
   if (answer.committedOffset < 0) return putPartition(work, changed(copyConsumed(part), { status: 'needsOffset' }));
   const { topic, partition } = part;
   const { committedOffset: offset, committedLeaderEpoch: epoch } = answer;
-  // A leader of an earlier epoch knows nothing of this one, and its answer would reset the position.
+  // Record the epoch, because an older leader would not know it and its response would reset the position.
   takeEpoch(work, { topic, partition, leaderEpoch: epoch });
   const leaderEpoch = partitionOf(work.state.metadata, topic, partition)?.leaderEpoch ?? -1;
   putPartition(
     work,
     changed(copyConsumed(part), {
-      // What was committed may have been cut off since (KIP-320).
+      // The log may have been truncated below the committed offset (KIP-320).
       status: epoch >= 0 ? 'needsValidation' : 'fetching',
       position: offset,
       positionEpoch: epoch,

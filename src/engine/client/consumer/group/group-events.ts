@@ -12,7 +12,7 @@ import { loseCoordinator } from './membership.ts';
 import { isOfNextGeneration, onNextHeartbeat } from './next-generation.ts';
 import { nextCoordinatorWorkUs } from './poll-coordinator.ts';
 
-/** An answer that is about the group; false: it is not. */
+/** Handles a group-related response. Returns false for any other response. */
 export function onGroupResponse(work: MemberWork, tag: string, frame: ResponseFrame): boolean {
   switch (frame.api) {
     case 'FindCoordinator': {
@@ -60,7 +60,7 @@ export function onGroupRequestFailed(work: MemberWork, event: Extract<RequestEve
   return true;
 }
 
-/** When the member has something to do, if nothing else happens. */
+/** Returns the time of the member's next scheduled work. */
 export function nextGroupWorkUs(work: MemberWork): InstantUs {
   const isPolling = work.state.application.status === 'polling';
   return Math.min(

@@ -72,7 +72,7 @@ function another(memberId: string, owned: readonly { topic: string; partition: n
 }
 
 describe('joining', () => {
-  test('a member joins with the id that it is given, and reads from where its group has committed', () => {
+  test('joins with the issued member id and reads from the committed offsets', () => {
     const { cluster } = start(brokersWith([['a', 'b', 'c'], ['x']]), {
       coordinator: ({ committed }) => void committed.set(`${TOPIC}-0`, 2),
     });
@@ -88,7 +88,7 @@ describe('joining', () => {
     });
   });
 
-  test('a committed offset is not validated with a leader of an earlier epoch: the member waits until it hears of a later one', () => {
+  test('waits for newer metadata before validating a committed offset from a later leader epoch', () => {
     const brokers = brokersWith([['a', 'b']]);
     const partition = brokers.partitions[0] as TestPartition;
     partition.epochEnd = { leaderEpoch: -1, endOffset: -1 };
@@ -102,7 +102,7 @@ describe('joining', () => {
     expect(consumed(cluster)).toEqual(['d']);
   });
 
-  test('the leader hands out partitions to all members, and more when the topic grows', () => {
+  test('the leader assigns partitions to all members and reassigns when the topic grows', () => {
     const brokers = brokersWith([[], [], [], []]);
     const { cluster } = start(brokers, {
       coordinator: (it) => void it.others.push(another('member-2')),
@@ -125,7 +125,7 @@ describe('joining', () => {
     expect(asked(cluster, 'JoinGroup').at(-1)?.reason).toBe('cached metadata has changed');
   });
 
-  test('a member that does not lead waits for what it is given', () => {
+  test('a follower receives its assignment through SyncGroup', () => {
     const assignment = encodeAssignment([{ topic: TOPIC, partition: 1 }]);
     const { cluster } = start(brokersWith([['a'], ['x']]), {
       coordinator: (it) => void Object.assign(it, { leader: 'member-0', assignment }),
@@ -140,7 +140,7 @@ describe('rebalances', () => {
     'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
   };
 
-  test('eager: all is committed and given up before the member joins again', () => {
+  test('eager: commits and revokes all partitions before rejoining', () => {
     const { cluster, coordinator } = start(brokersWith([['a', 'b'], ['x']]));
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
     coordinator.others.push(another('member-2'));
@@ -151,7 +151,7 @@ describe('rebalances', () => {
     expect(mapKeys(cluster.state().partitions)).toEqual(['orders-0']);
   });
 
-  test('eager: while the commit before a rebalance is under way no record is given out, so that the next owner reads none again', () => {
+  test('eager: returns no records during the commit before a rebalance', () => {
     const brokers = brokersWith([['a', 'b'], ['x']]);
     const { cluster, coordinator } = start(brokers);
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
@@ -166,7 +166,7 @@ describe('rebalances', () => {
     expect(consumed(cluster).sort()).toEqual(['a', 'b', 'c', 'x']);
   });
 
-  test('cooperative: what stays is read on, what moves is given up afterwards, and all join once more', () => {
+  test('cooperative: keeps reading retained partitions, revokes the others and rejoins', () => {
     const brokers = brokersWith([['a'], ['x']]);
     const { cluster, coordinator } = start(brokers, { configs: cooperative });
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
@@ -184,7 +184,7 @@ describe('rebalances', () => {
   });
 
   test.each(['member-1', 'member-0'])(
-    'cooperative: the answer to JoinGroup waits for the next poll(), and so do heartbeats (%s leads)',
+    'cooperative: defers the JoinGroup response and heartbeats until the next poll() (leader %s)',
     (leader) => {
       const assignment = encodeAssignment([{ topic: TOPIC, partition: 0 }]);
       const configs = { ...cooperative, 'max.poll.records': '1', 'enable.auto.commit': 'false' };
@@ -204,8 +204,8 @@ describe('rebalances', () => {
   );
 });
 
-describe('staying alive', () => {
-  test('heartbeats go on while records are processed; too long without a poll and the member leaves', () => {
+describe('liveness', () => {
+  test('sends heartbeats while processing and leaves after max.poll.interval.ms', () => {
     const configs = { 'max.poll.interval.ms': '10000', 'heartbeat.interval.ms': '1000' };
     const { cluster } = start(brokersWith([['a', 'b']]), { configs, processingMs: 8000, untilMs: 8000 });
     expect(asked(cluster, 'Heartbeat').length).toBeGreaterThan(5);
@@ -214,12 +214,12 @@ describe('staying alive', () => {
     expect(traced(cluster, 'GroupLeft')).toMatchObject([{ reason: 'consumer poll timeout has expired.' }]);
     expect(traced(cluster, 'PartitionsLost')).toEqual([]);
     cluster.runUntilMs(20_000);
-    // It learns at its next poll() that it has lost them, and begins where the last commit was.
+    // The next poll() reports the lost partitions and resumes from the last commit.
     expect(traced(cluster, 'PartitionsLost')).toMatchObject([{ partitions: ['orders-0'] }]);
     expect(traced(cluster, 'PartitionsAssigned')).toHaveLength(2);
   });
 
-  test('whoever worked for too long cannot commit: commitSync() throws, and says that the member was kicked out', () => {
+  test('throws CommitFailedException from commitSync() after exceeding max.poll.interval.ms', () => {
     const configs = { 'max.poll.interval.ms': '10000' };
     const { cluster, coordinator } = start(brokersWith([['a', 'b']]), {
       configs,
@@ -231,11 +231,11 @@ describe('staying alive', () => {
     cluster.runUntilMs(18_000);
     expect(traced(cluster, 'CommitFailed')).toMatchObject([{ error: 'CommitFailedException' }]);
     expect(coordinator.committed.size).toBe(0);
-    // So the work was for nothing: whoever has the partition now does it again.
+    // The next owner of the partition processes the same records again.
     expect(consumed(cluster)).toEqual(['a', 'b', 'a', 'b']);
   });
 
-  test('a member that its group has counted out learns of it by the same exception', () => {
+  test('throws CommitFailedException when the coordinator has removed the member', () => {
     const { cluster, coordinator } = start(brokersWith([['a']]), { processingMs: 2000, commit: 'afterProcessing' });
     coordinator.errors.OffsetCommit = ['UNKNOWN_MEMBER_ID'];
     cluster.runUntilMs(6000);
@@ -244,7 +244,7 @@ describe('staying alive', () => {
     expect(consumed(cluster)).toEqual(['a', 'a']);
   });
 
-  test('in the midst of a rebalance commitSync() throws another exception, and the member stays', () => {
+  test('throws RebalanceInProgressException during a rebalance and stays in the group', () => {
     const configs = { 'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor' };
     const brokers = brokersWith([['a'], ['x']]);
     const { cluster, coordinator } = start(brokers, { configs, commit: 'afterProcessing' });
@@ -258,7 +258,7 @@ describe('staying alive', () => {
     expect(traced(cluster, 'GenerationLost')).toEqual([]);
   });
 
-  test('a coordinator that says it is another one, or is gone, is looked for', () => {
+  test('rediscovers a coordinator that has moved or died', () => {
     const { cluster, coordinator } = start(brokersWith([['a']]), { configs: { 'heartbeat.interval.ms': '500' } });
     coordinator.nodeId = 2;
     cluster.runUntilMs(4000);
@@ -271,20 +271,17 @@ describe('staying alive', () => {
     expect(traced(cluster, 'GenerationLost')).toEqual([]);
   });
 
-  test.each(['UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION'] as const)(
-    '%s: the partitions are lost, and the member joins anew',
-    (error) => {
-      const { cluster, coordinator } = start(brokersWith([['a']]));
-      coordinator.errors.Heartbeat = [error];
-      cluster.runUntilMs(6000);
-      expect(traced(cluster, 'GenerationLost')).toMatchObject([{ error, generation: 1 }]);
-      expect(traced(cluster, 'PartitionsLost')).toHaveLength(1);
-      expect(cluster.state().group?.generation.id).toBe(2);
-      expect(asked(cluster, 'JoinGroup')[2]?.memberId).toBe(error === 'ILLEGAL_GENERATION' ? 'member-1' : '');
-    },
-  );
+  test.each(['UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION'] as const)('loses its partitions and rejoins on %s', (error) => {
+    const { cluster, coordinator } = start(brokersWith([['a']]));
+    coordinator.errors.Heartbeat = [error];
+    cluster.runUntilMs(6000);
+    expect(traced(cluster, 'GenerationLost')).toMatchObject([{ error, generation: 1 }]);
+    expect(traced(cluster, 'PartitionsLost')).toHaveLength(1);
+    expect(cluster.state().group?.generation.id).toBe(2);
+    expect(asked(cluster, 'JoinGroup')[2]?.memberId).toBe(error === 'ILLEGAL_GENERATION' ? 'member-1' : '');
+  });
 
-  test('a fenced instance ends', () => {
+  test('exits when its instance id is fenced', () => {
     const { cluster, coordinator } = start(brokersWith([['a']]), { configs: { 'group.instance.id': 'i1' } });
     coordinator.errors.Heartbeat = ['FENCED_INSTANCE_ID'];
     cluster.runUntilMs(6000);
@@ -293,8 +290,8 @@ describe('staying alive', () => {
   });
 });
 
-describe('commits and the end', () => {
-  test('every auto.commit.interval.ms, what was given out is committed', () => {
+describe('commits and shutdown', () => {
+  test('commits the returned records every auto.commit.interval.ms', () => {
     const brokers = brokersWith([['a', 'b']]);
     const { cluster, coordinator } = start(brokers, { configs: { 'auto.commit.interval.ms': '2000' }, untilMs: 3000 });
     expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(2);
@@ -306,7 +303,7 @@ describe('commits and the end', () => {
     expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(3);
   });
 
-  test('SIGTERM commits, leaves, and ends', () => {
+  test('commits, leaves and exits on SIGTERM', () => {
     const { cluster, coordinator } = start(brokersWith([['a', 'b']]));
     cluster.terminate();
     cluster.runUntilMs(3000);
@@ -315,7 +312,7 @@ describe('commits and the end', () => {
     expect(cluster.exits).toEqual([{ code: 143, reason: 'SIGTERM' }]);
   });
 
-  test('also long after the last record came', () => {
+  test('commits and leaves on SIGTERM after a long idle period', () => {
     const { cluster, coordinator } = start(brokersWith([['a']]), {
       configs: { 'max.poll.interval.ms': '6000', 'auto.commit.interval.ms': '60000' },
       untilMs: 9000,
@@ -326,7 +323,7 @@ describe('commits and the end', () => {
     expect(traced(cluster, 'GroupLeft')).toMatchObject([{ reason: 'the consumer is being closed' }]);
   });
 
-  test('a rebalance waits max.poll.interval.ms at most for a commit that fails again and again', () => {
+  test('waits at most max.poll.interval.ms for a failing commit before a rebalance', () => {
     const configs = { 'max.poll.interval.ms': '1000', 'retry.backoff.ms': '700', 'auto.commit.interval.ms': '60000' };
     const { cluster, coordinator } = start(brokersWith([['a']]), { configs });
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
@@ -335,7 +332,7 @@ describe('commits and the end', () => {
     expect(cluster.state().group?.generation.id).toBe(2);
   });
 
-  test('SIGTERM in the midst of a cooperative rebalance: what the member still reads is lost, not revoked', () => {
+  test('reports partitions as lost on SIGTERM during a cooperative rebalance', () => {
     const configs = { 'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor' };
     const { cluster, coordinator } = start(brokersWith([['a'], ['x']]), { configs });
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
@@ -348,7 +345,7 @@ describe('commits and the end', () => {
     expect(traced(cluster, 'PartitionsRevoked')).toEqual([]);
   });
 
-  test('a static member ends without leaving', () => {
+  test('a static member exits without sending LeaveGroup', () => {
     const { cluster } = start(brokersWith([['a']]), { configs: { 'group.instance.id': 'i1' } });
     expect(asked(cluster, 'JoinGroup')).toMatchObject([{ memberId: '', groupInstanceId: 'i1' }]);
     cluster.terminate();

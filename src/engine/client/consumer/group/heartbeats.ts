@@ -10,8 +10,8 @@ import { loseCoordinator, onExpelled, requestRejoin } from './membership.ts';
 import { isOfNextGeneration, keepMembership, nextMembershipWorkUs } from './next-generation.ts';
 
 /**
- * What AbstractCoordinator's heartbeat thread does, whatever the application is at: it tells the coordinator that this process lives, gives up a silent
- * coordinator, and leaves the group for an application that has not polled for `max.poll.interval.ms`.
+ * Does the work of AbstractCoordinator's heartbeat thread, independently of the application. It sends heartbeats, drops
+ * an unresponsive coordinator and leaves the group once `max.poll.interval.ms` is exceeded.
  */
 export function keepHeartbeats(work: MemberWork): void {
   if (isOfNextGeneration(work)) return keepMembership(work);
@@ -25,7 +25,7 @@ export function keepHeartbeats(work: MemberWork): void {
   sendHeartbeat(work, group);
 }
 
-/** When the application will have been away for too long. */
+/** Returns the deadline for the application's next poll(). */
 function pollEndUs({ state }: MemberWork): InstantUs {
   const { application, group } = state;
   return application.status === 'polling' ? Infinity : application.sinceUs + msToUs(group.settings.maxPollIntervalMs);
@@ -51,7 +51,7 @@ function sendHeartbeat(work: MemberWork, { settings, generation, heartbeats }: G
   changeMember(work, { heartbeats: { ...heartbeats, nextUs: work.scope.context.nowUs + msToUs(heartbeatIntervalMs) } });
 }
 
-/** Heartbeat.resetTimeouts: a generation begins. */
+/** Resets the heartbeat timers at the start of a generation (Heartbeat.resetTimeouts). */
 export function beginHeartbeats(work: MemberWork): void {
   const { nowUs } = work.scope.context;
   const { heartbeatIntervalMs, sessionTimeoutMs } = work.state.group.settings;
@@ -64,7 +64,7 @@ export function beginHeartbeats(work: MemberWork): void {
   });
 }
 
-/** A coordinator that was just found has a session's time to answer. */
+/** Gives the coordinator another session timeout to respond. */
 export function renewSession(work: MemberWork): void {
   const { heartbeats, settings } = work.state.group;
   changeMember(work, {
@@ -90,7 +90,7 @@ export function onHeartbeat(work: MemberWork, tag: string, response: HeartbeatRe
     return failHeartbeat(work);
   }
   if (!isAboutGeneration(error)) return failConsumer(work, error);
-  // An answer to an older generation tells nothing new.
+  // Ignore an error for an older generation.
   if (tag !== generationTag(generation)) return renewSession(work);
   onExpelled(work, error, 'HEARTBEAT');
   if (error === 'FENCED_INSTANCE_ID') failConsumer(work, error);

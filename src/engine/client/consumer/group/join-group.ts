@@ -19,10 +19,13 @@ import { loseCoordinator, onExpelled, requestRejoin, retryRebalance } from './me
 import { ownedPartitions } from './partitions.ts';
 
 const PROTOCOL_TYPE = 'consumer';
-/** AbstractCoordinator.JOIN_GROUP_TIMEOUT_LAPSE. */
+/** The value of AbstractCoordinator.JOIN_GROUP_TIMEOUT_LAPSE. */
 const JOIN_LAPSE_MS = 5000;
 
-/** Says what it subscribes to, for each assignor that it can do. The answer comes when all members have joined, or are given up. */
+/**
+ * Sends JoinGroup with a subscription for each supported assignor. The response arrives once all members have joined or
+ * timed out.
+ */
 export function sendJoinGroup(work: MemberWork): void {
   const { settings, generation, rejoinReason, lastAssignment } = work.state.group;
   enter(work, 'PREPARING_REBALANCE');
@@ -52,7 +55,8 @@ export function sendJoinGroup(work: MemberWork): void {
 
 export function onJoined(work: MemberWork, answer: JoinGroupResponse): void {
   if (work.state.group.step.type !== 'joining') return;
-  // The heartbeat thread rests from JoinGroup until its answer is read, so nobody reads the network while the application is at work.
+  // The heartbeat thread is disabled until the JoinGroup response is read, so nothing polls the network while the
+  // application is processing.
   if (work.state.application.status === 'processing') return changeMember(work, { step: { type: 'answered', answer } });
   const error = errorName(answer.errorCode);
   if (error !== 'NONE') return onJoinRefused(work, error, answer.memberId);
@@ -70,7 +74,7 @@ export function onJoined(work: MemberWork, answer: JoinGroupResponse): void {
     memberCount: answer.members.length,
   });
   if (!isLeader) return sendSyncGroup(work, []);
-  // The leader has to know all topics of the group, also those that it does not read itself.
+  // The leader needs metadata for all of the group's topics, including those that it does not read.
   for (const { topics } of subscriptionsOf(answer))
     for (const topic of topics) work.state.metadata = wantTopic(work.state.metadata, topic);
   changeMember(work, { isLeader, step: { type: 'assigning', answer } });
@@ -100,7 +104,7 @@ function subscriptionsOf({ members, protocolName }: JoinGroupResponse): Subscrip
   return members.map((member) => decodeSubscription(protocolName ?? '', member));
 }
 
-/** ConsumerCoordinator.onLeaderElected: the leader, a client like the others, says who gets what. The broker only hands it on. */
+/** Computes the assignment on the group leader. The broker only relays it (ConsumerCoordinator.onLeaderElected). */
 export function assignAsLeader(work: MemberWork): void {
   const { step } = work.state.group;
   if (step.type !== 'assigning') return;
@@ -113,7 +117,7 @@ export function assignAsLeader(work: MemberWork): void {
   changeMember(work, { assignedCounts: counts });
   const assignor = ASSIGNORS.find(({ name }) => name === answer.protocolName);
   if (assignor === undefined) return failConsumer(work, 'INCONSISTENT_GROUP_PROTOCOL');
-  // A static leader that came back finds its group as it was (KIP-814).
+  // A returning static leader keeps the existing assignment (KIP-814).
   if (answer.skipAssignment) return sendSyncGroup(work, []);
   const assignment = assignor.assign(new Map(counts.filter(([, count]) => count > 0)), subscriptions);
   sendSyncGroup(

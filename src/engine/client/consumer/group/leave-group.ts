@@ -5,8 +5,8 @@ import { resetGeneration } from './membership.ts';
 import { isOfNextGeneration, leaveNextGroup } from './next-generation.ts';
 
 /**
- * AbstractCoordinator.maybeLeaveGroup: a dynamic member says that it goes, so that the others need not wait for its session to run out. A static one keeps its
- * place until then (KIP-345).
+ * Sends LeaveGroup for a dynamic member, so that the others need not wait for its session to expire. A static member
+ * keeps its assignment until then (AbstractCoordinator.maybeLeaveGroup, KIP-345).
  */
 export function leaveGroup(work: MemberWork, reason: string): void {
   if (isOfNextGeneration(work)) return leaveNextGroup(work, reason);

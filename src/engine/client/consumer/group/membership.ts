@@ -9,9 +9,7 @@ import { memberFacts, retryUs, traceMember } from './ask-coordinator.ts';
 import { failCommit } from './commit-outcome.ts';
 import { changeMember, enter, NO_GENERATION, type MemberWork } from '../state/group-member.ts';
 
-/** Ways to fall out of step with a group, and back to the beginning of a rebalance (AbstractCoordinator). */
-
-/** AbstractCoordinator.requestRejoin: the next poll() joins. */
+/** Makes the next poll() rejoin the group (AbstractCoordinator.requestRejoin). */
 export function requestRejoin(work: MemberWork, reason: string): void {
   changeMember(work, { rejoinReason: reason });
 }
@@ -19,8 +17,8 @@ export function requestRejoin(work: MemberWork, reason: string): void {
 export type MemberIdAfterwards = 'keepMemberId' | 'forgetMemberId';
 
 /**
- * AbstractCoordinator.resetStateAndRejoin: the generation is over for this member; it joins anew. Partitions that it still has are lost at the
- * next poll(), as others may own them by now.
+ * Resets the generation and requests a rejoin (AbstractCoordinator.resetStateAndRejoin). The next poll() reports any
+ * owned partitions as lost, because other members may own them by now.
  */
 export function resetGeneration(work: MemberWork, reason: string, memberId: MemberIdAfterwards): void {
   const { generation } = work.state.group;
@@ -32,18 +30,18 @@ export function resetGeneration(work: MemberWork, reason: string, memberId: Memb
   });
 }
 
-/** The coordinator says that this member, or its generation, is not of the group any more. */
+/** Handles an error that means that the member or its generation is no longer valid. */
 export function onExpelled(work: MemberWork, error: ErrorName, api: string): void {
   const reason = `encountered ${error} from ${api} response`;
   traceMember(work, { type: 'GenerationLost', ...memberFacts(work), error });
   resetGeneration(work, reason, error === 'ILLEGAL_GENERATION' ? 'keepMemberId' : 'forgetMemberId');
 }
 
-/** A step of a rebalance failed. What was prepared stays so; the next try comes at once or after a back-off. */
+/** Retries a failed rebalance step immediately or after a backoff, without repeating the preparation. */
 export function retryRebalance(work: MemberWork, error: ErrorName, wait: 'atOnce' | 'afterBackoff'): void {
   const { step, rejoinReason } = work.state.group;
   changeMember(work, {
-    // Whoever was put out of the group begins at the beginning.
+    // A member that was removed from the group starts over.
     step: step.type === 'idle' ? step : { type: 'prepared' },
     rejoinReason:
       error === 'MEMBER_ID_REQUIRED' || step.type === 'idle' ? rejoinReason : `rebalance failed due to ${error}`,
@@ -51,7 +49,7 @@ export function retryRebalance(work: MemberWork, error: ErrorName, wait: 'atOnce
   });
 }
 
-/** The coordinator is another one, or cannot be reached: all that was under way there has failed, and it is looked for. */
+/** Fails all requests in flight to a moved or unreachable coordinator and starts rediscovery. */
 export function loseCoordinator(work: MemberWork, error: ErrorName): void {
   const { coordinator, commits, step, next } = work.state.group;
   if (coordinator.node === null) return;

@@ -16,11 +16,11 @@ import type { ConsumerCommand } from '../commands.ts';
 import { consumerClient, type ConsumerConfig, type ConsumerState } from '../consumer-client.ts';
 import { newTestCoordinator, type TestCoordinator } from './test-coordinator.ts';
 
-/** What a coordinator of the next generation protocol says to its one member. */
+/** The scripted responses of a KIP-848 coordinator to its only member. */
 interface Script {
   epoch: number;
   partitions: readonly number[];
-  /** The present assignment is in some answer already. */
+  /** Whether the current assignment has already been sent. */
   isTold: boolean;
   errors: ErrorName[];
 }
@@ -61,7 +61,7 @@ function start(setup: Partial<ConsumerConfig> = {}): Started {
 function answer(script: Script, request: ConsumerGroupHeartbeatRequest): ConsumerGroupHeartbeatResponse {
   const error = script.errors.shift() ?? 'NONE';
   const tells = error === 'NONE' && (!script.isTold || request.subscribedTopicNames !== null);
-  // An answer that was refused on its way counts as told for the coordinator.
+  // The coordinator considers the assignment sent even if the response is replaced by an error.
   script.isTold = true;
   const assignment = tells ? { topicPartitions: [{ topicId: TOPIC_ID, partitions: script.partitions }] } : null;
   return {
@@ -83,8 +83,8 @@ function told({ cluster }: Started, pattern: RegExp): string[] {
   return cluster.events.map(({ event }) => event.type).filter((type) => pattern.test(type));
 }
 
-describe('a member of a group whose coordinator assigns', () => {
-  test('joins, hears what it has and says that it has it', () => {
+describe('consumer protocol member (KIP-848)', () => {
+  test('joins, receives its assignment and acknowledges it', () => {
     const run = start();
     expect(owned(run)).toEqual(['orders-0', 'orders-1']);
     expect(run.heartbeats[0]).toMatchObject({
@@ -102,7 +102,7 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(run.heartbeats[2]).toMatchObject({ topicPartitions: null });
   });
 
-  test('commits and gives up what it shall not have, and reads the rest on', () => {
+  test('commits and revokes removed partitions and keeps reading the rest', () => {
     const run = start();
     Object.assign(run.script, { partitions: [1], isTold: false });
     run.cluster.runUntilMs(5000);
@@ -118,7 +118,7 @@ describe('a member of a group whose coordinator assigns', () => {
     ).toHaveLength(1);
   });
 
-  test('gives up at once what it cannot commit, as the topic was deleted', () => {
+  test('revokes immediately when the commit fails because the topic was deleted', () => {
     const run = start();
     run.coordinator.errors.OffsetCommit = Array.from({ length: 50 }, () => 'UNKNOWN_TOPIC_OR_PARTITION' as const);
     Object.assign(run.script, { partitions: [1], isTold: false });
@@ -126,7 +126,7 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(told(run, /^(CommitFailed|PartitionsRevoked)/)).toEqual(['CommitFailed', 'PartitionsRevoked']);
   });
 
-  test('is given records while the commit before that is under way', () => {
+  test('returns records during the commit before a revocation', () => {
     const run = start();
     run.coordinator.commitAfterUs = 3_000_000;
     Object.assign(run.script, { partitions: [1], isTold: false });
@@ -138,14 +138,14 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(mapGet(run.cluster.state().partitions, 'orders-1')?.position).toBe(3);
   });
 
-  test('says everything again after a refusal, and so hears again what it shall have', () => {
+  test('sends a full heartbeat after an error and receives its assignment again', () => {
     const run = start();
     Object.assign(run.script, { partitions: [0], isTold: false, errors: ['COORDINATOR_NOT_AVAILABLE'] });
     run.cluster.runUntilMs(8000);
     expect(owned(run)).toEqual(['orders-0']);
   });
 
-  test('has lost its partitions when it is fenced, and joins anew', () => {
+  test('loses its partitions and rejoins when it is fenced', () => {
     const run = start();
     Object.assign(run.script, { epoch: 4, errors: ['FENCED_MEMBER_EPOCH'] });
     run.cluster.runUntilMs(8000);
@@ -157,7 +157,7 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(run.cluster.state().group?.generation.id).toBe(4);
   });
 
-  test('does so while the application is at work', () => {
+  test('rejoins after fencing while the application is still processing', () => {
     const run = start({ processingMs: 10_000 });
     Object.assign(run.script, { epoch: 4, errors: ['FENCED_MEMBER_EPOCH'] });
     run.cluster.runUntilMs(5000);
@@ -169,7 +169,7 @@ describe('a member of a group whose coordinator assigns', () => {
     ]);
   });
 
-  test('waits for poll() when it left for want of it', () => {
+  test('rejoins only at the next poll() after a poll timeout', () => {
     const run = start({ configs: { 'max.poll.interval.ms': '6000' }, processingMs: 5000 });
     run.cluster.runUntilMs(9000);
     expect(told(run, /^(GroupLeft|GroupJoining|PartitionsLost)/)).toEqual([
@@ -181,14 +181,14 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(told(run, /^GroupJoining/)).toHaveLength(2);
   });
 
-  test('backs off when it is fenced again and again', () => {
+  test('backs off when it is fenced repeatedly', () => {
     const run = start();
     run.script.errors.push(...Array.from({ length: 1000 }, () => 'FENCED_MEMBER_EPOCH' as const));
     run.cluster.runUntilMs(13_000);
     expect(told(run, /^GenerationLost/).length).toBeLessThan(20);
   });
 
-  test('commits nothing beforehand that the application is still to process', () => {
+  test('delays a revocation so that it does not commit unprocessed records', () => {
     const run = start({ processingMs: 3000 });
     Object.assign(run.script, { partitions: [1], isTold: false });
     run.cluster.runUntilMs(5000);
@@ -198,7 +198,7 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(told(run, /^(PositionsCommitted|PartitionsRevoked)/)).toEqual(['PositionsCommitted', 'PartitionsRevoked']);
   });
 
-  test('keeps its id when it joins anew: once fenced, or once it has left as the application did not poll', () => {
+  test('keeps its member id when it rejoins after fencing or a poll timeout', () => {
     const run = start({ configs: { 'max.poll.interval.ms': '6000' }, processingMs: 5000 });
     run.script.errors.push('FENCED_MEMBER_EPOCH');
     run.cluster.runUntilMs(30_000);
@@ -208,7 +208,7 @@ describe('a member of a group whose coordinator assigns', () => {
     expect(new Set(ids.slice(1))).toEqual(new Set(['m1']));
   });
 
-  test('a commit of a member that is not known fails by itself; the next heartbeat tells why, and all is said when it joins anew', () => {
+  test('fails only the commit on UNKNOWN_MEMBER_ID and rejoins once a heartbeat confirms it', () => {
     const run = start({ configs: { 'auto.commit.interval.ms': '500' } });
     run.coordinator.errors.OffsetCommit = ['UNKNOWN_MEMBER_ID'];
     const before = run.heartbeats.length;
@@ -223,17 +223,17 @@ describe('a member of a group whose coordinator assigns', () => {
     });
   });
 
-  test('commitSync() throws when the epoch is over', () => {
+  test('throws from commitSync() when the member epoch is stale', () => {
     const run = start({ commit: 'afterProcessing', processingMs: 1000 });
     run.coordinator.errors.OffsetCommit = ['STALE_MEMBER_EPOCH'];
     run.cluster.runUntilMs(6000);
     const failed = run.cluster.events.flatMap(({ event }) => (event.type === 'CommitFailed' ? [event.error] : []));
     expect(failed).toEqual(['CommitFailedException']);
-    // One for what came from each broker.
+    // There is one commit for the records from each broker.
     expect(run.cluster.requests.filter(({ frame }) => frame.api === 'OffsetCommit')).toHaveLength(2);
   });
 
-  test('the commit before a revocation is tried again in the new epoch, one of each interval is not', () => {
+  test('retries a stale commit before a revocation but not a periodic one', () => {
     const run = start({ configs: { 'auto.commit.interval.ms': '2000' } });
     const commits = (): number => run.cluster.requests.filter(({ frame }) => frame.api === 'OffsetCommit').length;
     const before = commits();

@@ -15,12 +15,12 @@ import { loseCoordinator } from './membership.ts';
 import { giveUpPartitions, ownedPartitions, takePartitions } from './partitions.ts';
 
 const LEAVE_EPOCH = -1;
-/** Of a static member, which will be back. */
+/** The epoch with which a static member leaves temporarily. */
 const AWAY_EPOCH = -2;
-/** Of no generation: nothing is done with the answer. */
+/** The tag of a leave request. It matches no generation, so the response is ignored. */
 const FAREWELL_TAG = 'farewell';
 
-/** A member of such a group. */
+/** The working state of a member that uses the consumer protocol (KIP-848). */
 interface NextWork extends MemberWork {
   readonly state: MemberWork['state'] & { group: GroupMember & { readonly next: NextGeneration } };
 }
@@ -33,7 +33,9 @@ function changeNext(work: NextWork, fields: Partial<NextGeneration>): void {
   changeMember(work, { next: { ...work.state.group.next, ...fields } });
 }
 
-/** What ConsumerNetworkThread does, whatever the application is at: heartbeats, joining anew, and coming to what the member shall have. */
+/**
+ * Does the work of ConsumerNetworkThread, independently of the application: heartbeats, rejoining and reconciliation.
+ */
 export function keepMembership(work: NextWork): void {
   if (staysOut(work)) return;
   const { coordinator, state } = work.state.group;
@@ -46,7 +48,7 @@ export function keepMembership(work: NextWork): void {
   if (!next.isAsking && next.nextUs <= nowUs) sendHeartbeat(work);
 }
 
-/** Who left because the application did not poll waits for its next poll(), and who closes does not come back. */
+/** Returns whether the member must not rejoin, because it is closing or has not polled since its poll timeout. */
 function staysOut(work: NextWork): boolean {
   return (
     work.state.group.state === 'UNJOINED' &&
@@ -99,7 +101,7 @@ export function onNextHeartbeat(work: NextWork, tag: string, response: ConsumerG
   const error = errorName(response.errorCode);
   const { state, generation, next } = work.state.group;
   const { nowUs } = work.scope.context;
-  // An answer to a farewell, or to who this member was before.
+  // Ignore a response to a leave request or to an earlier epoch.
   if (state === 'UNJOINED' || tag !== generationTag(generation)) return;
   if (error !== 'NONE') return onHeartbeatRefused(work, error);
   if (state === 'PREPARING_REBALANCE') {
@@ -122,14 +124,15 @@ function onHeartbeatRefused(work: NextWork, error: ErrorName): void {
     const { nextUs } = work.state.group.next;
     traceMember(work, { type: 'GenerationLost', ...memberFacts(work), error });
     endMembership(work);
-    // The coordinator may refuse it until its old session is over (KAFKA-19233). `Simplified:` Kafka 3.9 asks again without any back-off.
+    // The coordinator may reject the member until its old session expires (KAFKA-19233). `Simplified:` Kafka 3.9
+    // retries without a backoff.
     if (failures > 0) changeNext(work, { nextUs });
     return;
   }
   if (!isRetriable(error)) failConsumer(work, error);
 }
 
-/** Out of the group and without any partitions. Joining anew, it has the same id. */
+/** Ends the membership and loses all partitions, but keeps the member id for rejoining. */
 function endMembership(work: NextWork): void {
   const { memberId } = work.state.group.generation;
   enter(work, 'UNJOINED');
@@ -138,13 +141,13 @@ function endMembership(work: NextWork): void {
   giveUpPartitions(work, ownedPartitions(work), 'lost');
 }
 
-/** What only poll() does: it lets a member back that left for want of it, and commits by the interval. */
+/** Does the work that needs poll(): rejoining after a poll timeout, and periodic auto-commits. */
 export function pollMembership(work: NextWork): void {
   keepMembership(work);
   if (work.state.group.step.type === 'idle') maybeAutoCommit(work);
 }
 
-/** MembershipManagerImpl.maybeReconcile. */
+/** Reconciles the target assignment once its topic names are known (MembershipManagerImpl.maybeReconcile). */
 function maybeReconcile(work: NextWork): void {
   const { target } = work.state.group.next;
   if (target === null) return;
@@ -153,7 +156,7 @@ function maybeReconcile(work: NextWork): void {
   else reconcile(work, partitions);
 }
 
-/** Null as long as some topic is not known by its id. */
+/** Resolves topic ids to names. Returns null if any id is unknown. */
 function withNames(work: NextWork, target: NonNullable<NextGeneration['target']>): readonly TopicPartition[] | null {
   const known = new Map(mapValues(work.state.metadata.topics).map((topic) => [topic.topicId, topic.name]));
   const partitions: TopicPartition[] = [];
@@ -165,13 +168,14 @@ function withNames(work: NextWork, target: NonNullable<NextGeneration['target']>
   return partitions;
 }
 
-/** What it read of partitions that go is committed first; those that stay are read on meanwhile. */
+/** Commits before revoking partitions, and keeps reading the retained ones in the meantime. */
 function reconcile(work: NextWork, target: readonly TopicPartition[]): void {
   const { settings, step, notBeforeUs, next } = work.state.group;
   const { nowUs } = work.scope.context;
   const keys = new Set(target.map(partitionKey));
   const revoked = ownedPartitions(work).filter((partition) => !keys.has(partitionKey(partition)));
-  // `Simplified:` Kafka 3.9 does not wait for poll(), and so commits records that the application has not processed yet (KAFKA-18641).
+  // `Simplified:` Kafka 3.9 does not wait for poll(), so it can commit records that the application has not processed
+  // yet (KAFKA-18641).
   if (revoked.length > 0 && work.state.application.status !== 'polling') return;
   if (revoked.length > 0 && settings.autoCommitIntervalMs !== null) {
     const untilUs = step.type === 'committing' ? step.untilUs : nowUs + msToUs(settings.maxPollIntervalMs);
@@ -189,7 +193,7 @@ function reconcile(work: NextWork, target: readonly TopicPartition[]): void {
     changeMember(work, { nextAutoCommitUs: nowUs + msToUs(settings.autoCommitIntervalMs) });
 }
 
-/** Says that it goes: for good, or as a static member for a while. */
+/** Sends a leave heartbeat. A static member leaves only temporarily. */
 export function leaveNextGroup(work: NextWork, reason: string): void {
   const { settings, coordinator, generation, state } = work.state.group;
   if (coordinator.node !== null && state !== 'UNJOINED' && generation.memberId !== '') {

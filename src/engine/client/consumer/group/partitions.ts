@@ -7,12 +7,15 @@ import { putPartition } from '../state/put-partition.ts';
 import { memberFacts, traceMember } from './ask-coordinator.ts';
 import type { MemberWork } from '../state/group-member.ts';
 
-/** SubscriptionState.assignedPartitions. */
+/** Returns the assigned partitions (SubscriptionState.assignedPartitions). */
 export function ownedPartitions(work: MemberWork): TopicPartition[] {
   return mapValues(work.state.partitions).map(({ topic, partition }) => ({ topic, partition }));
 }
 
-/** Given up as agreed (`revoked`), or gone because this member was put out of its group (`lost`): others may have them already. */
+/**
+ * Removes partitions that were `revoked` in a rebalance or `lost` with the membership. Lost partitions may already have
+ * a new owner.
+ */
 export function giveUpPartitions(
   work: MemberWork,
   partitions: readonly TopicPartition[],
@@ -31,7 +34,10 @@ export function giveUpPartitions(
   });
 }
 
-/** SubscriptionState.assignFromSubscribed: new ones begin where the group has committed; what stays goes on undisturbed. */
+/**
+ * Adds newly assigned partitions, which start at the committed offsets, and leaves existing ones unchanged
+ * (SubscriptionState.assignFromSubscribed).
+ */
 export function takePartitions(work: MemberWork, partitions: readonly TopicPartition[]): void {
   const { isPaused } = work.state.application;
   const added = partitions.filter((partition) => mapGet(work.state.partitions, partitionKey(partition)) === undefined);

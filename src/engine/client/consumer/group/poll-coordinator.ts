@@ -12,8 +12,8 @@ import { isOfNextGeneration, pollMembership } from './next-generation.ts';
 import { giveUpPartitions, ownedPartitions, takePartitions } from './partitions.ts';
 
 /**
- * ConsumerCoordinator.poll: the part of a member's life that goes on only inside of poll(). Partitions are given up and taken over here, never while the
- * application is at work on their records.
+ * Does the group work that runs only inside poll() (ConsumerCoordinator.poll). Partitions change here, never while the
+ * application is processing their records.
  */
 export function pollCoordinator(work: MemberWork): void {
   const { coordinator } = work.state.group;
@@ -26,12 +26,12 @@ export function pollCoordinator(work: MemberWork): void {
   if (!isRebalancing(work.state.group)) maybeAutoCommit(work);
 }
 
-/** AbstractCoordinator.rejoinNeededOrPending. */
+/** Returns whether a rebalance is needed or in progress (AbstractCoordinator.rejoinNeededOrPending). */
 export function isRebalancing({ step, rejoinReason }: GroupMember): boolean {
   return rejoinReason !== null || step.type !== 'idle';
 }
 
-/** One step of a rebalance; false: it waits for an answer or a time. */
+/** Runs one rebalance step. Returns false if it must wait for a response or a timer. */
 function advance(work: MemberWork): boolean {
   const { step, notBeforeUs } = work.state.group;
   const { nowUs } = work.scope.context;
@@ -63,7 +63,7 @@ function advance(work: MemberWork): boolean {
   }
 }
 
-/** What was read so far is committed first, so that whoever gets the partitions goes on from there. */
+/** Starts a rebalance, auto-committing first so that the next owner resumes from the current positions. */
 function beginRebalance(work: MemberWork): void {
   const { settings } = work.state.group;
   const untilUs = work.scope.context.nowUs + msToUs(settings.maxPollIntervalMs);
@@ -76,7 +76,10 @@ function commitBeforehand(work: MemberWork, untilUs: InstantUs): boolean {
   return true;
 }
 
-/** ConsumerCoordinator.onJoinPrepare: an eager member gives up all it has, a cooperative one keeps reading until it knows what moves. */
+/**
+ * Prepares to join (ConsumerCoordinator.onJoinPrepare). An eager member revokes all partitions, while a cooperative one
+ * keeps reading until it has the new assignment.
+ */
 function prepareJoin(work: MemberWork): void {
   const { settings, generation } = work.state.group;
   if (generation.id < 0 || generation.memberId === '') giveUpPartitions(work, ownedPartitions(work), 'lost');
@@ -84,11 +87,14 @@ function prepareJoin(work: MemberWork): void {
   changeMember(work, { step: { type: 'prepared' }, isLeader: false, assignedCounts: null });
 }
 
-/** ConsumerCoordinator.onJoinComplete. A cooperative member that has to give something up does so now, and all join once more. */
+/**
+ * Applies the new assignment (ConsumerCoordinator.onJoinComplete). A cooperative member that must revoke partitions
+ * does so and triggers another rebalance.
+ */
 function completeJoin(work: MemberWork, bytes: Uint8Array): void {
   const { settings, generation } = work.state.group;
   changeMember(work, { step: { type: 'idle' } });
-  // The leader has forgotten this member: poll() throws an IllegalStateException.
+  // The leader omitted this member, so poll() throws an IllegalStateException.
   if (bytes.length === 0) return failConsumer(work, 'UNKNOWN_SERVER_ERROR');
   const assigned = decodeAssignment(bytes);
   const keys = new Set(assigned.map(partitionKey));
@@ -104,7 +110,7 @@ function completeJoin(work: MemberWork, bytes: Uint8Array): void {
   checkPartitionCounts(work);
 }
 
-/** The leader sees to it that new partitions are handed out: it has all join again when a topic has others than it assigned. */
+/** Makes the leader trigger a rebalance when a topic's partition count has changed since the assignment. */
 export function checkPartitionCounts(work: MemberWork): void {
   const { isLeader, assignedCounts, rejoinReason } = work.state.group;
   if (!isLeader || assignedCounts === null || rejoinReason !== null) return;
@@ -113,7 +119,7 @@ export function checkPartitionCounts(work: MemberWork): void {
   if (!assignedCounts.every(isAsAssigned)) requestRejoin(work, 'cached metadata has changed');
 }
 
-/** When pollCoordinator has something to do again, if nothing else happens. */
+/** Returns the time of the next scheduled work for `pollCoordinator`. */
 export function nextCoordinatorWorkUs({ group }: { readonly group: GroupMember }, nowUs: InstantUs): InstantUs {
   if (group.coordinator.node === null) return nextLookupUs(group.coordinator);
   const autoCommitUs = group.settings.autoCommitIntervalMs === null ? Infinity : group.nextAutoCommitUs;

@@ -23,25 +23,25 @@ import { syncGroupResponse } from '../../../protocol/generated/sync-group-respon
 import type { TestBrokers } from '../../shared/test-brokers.ts';
 import type { Answer, Handler, ReceivedRequest } from '../../shared/test-cluster.ts';
 
-/** A coordinator that a test scripts: it knows one real member, and what others are said to have joined with it. */
+/** A scripted group coordinator with one real member and any number of fake ones. */
 export interface TestCoordinator {
-  /** The broker that coordinates; another one says NOT_COORDINATOR. */
+  /** The coordinating broker. Other brokers return NOT_COORDINATOR. */
   nodeId: number;
   generation: number;
-  /** Members besides the one under test, which is the leader unless `leader` names another. */
+  /** The other members. The member under test is the leader unless `leader` names another. */
   others: JoinGroupResponseJoinGroupResponseMember[];
   leader: string | null;
-  /** What SyncGroup gives to a member that does not lead. */
+  /** The assignment that SyncGroup returns to a member that is not the leader. */
   assignment: Uint8Array;
-  /** Taken by the next request of that API. */
+  /** The errors to return, one per request of each API. */
   readonly errors: { [Api in ApiName]?: ErrorName[] };
-  /** How long JoinGroup waits for others. */
+  /** The delay before the JoinGroup response. */
   joinAfterUs: number;
-  /** How long it takes to write a commit. */
+  /** The delay before the OffsetCommit response. */
   commitAfterUs: number;
-  /** By `topic-partition`. */
+  /** The entries are keyed by `topic-partition`. */
   readonly committed: Map<string, number>;
-  /** The leader epoch that all of them are said to have. */
+  /** The leader epoch reported with every committed offset. */
   committedEpoch: number;
   readonly handler: Handler;
 }

@@ -1,6 +1,6 @@
 import type { InstantUs, LeaderEpoch, Offset, PartitionId } from '../../../kernel/units.ts';
 
-/** Where a partition is read next. */
+/** The next position to read in a partition. */
 export interface ReadPlace {
   readonly topic: string;
   readonly partition: PartitionId;
@@ -8,32 +8,32 @@ export interface ReadPlace {
   readonly leaderEpoch: LeaderEpoch;
 }
 
-/** The program around the consumer: it polls, works through what it was given, and may commit by itself. */
+/** The application that uses the consumer. It polls, processes records and may commit manually. */
 export interface Application {
   /**
-   * `polling`: in poll(), where rebalances go on. `processing`: between two polls, where only heartbeats do. `committing`: in
-   * commitSync(). `closing`: in close().
+   * `polling` is inside poll(), where rebalances progress. `processing` is between polls, where only heartbeats
+   * continue. `committing` is inside commitSync(), and `closing` is inside close().
    */
   readonly status: 'polling' | 'processing' | 'committing' | 'closing';
-  /** What the last poll() returned; the one at `next` is being processed. */
+  /** The records from the last poll(). The one at `next` is being processed. */
   readonly records: readonly PolledRecord[];
   readonly next: number;
-  /** When that one is done, or a commit may be tried again. */
+  /** The time at which the current record is done or a commit may be retried. */
   readonly doneUs: InstantUs;
-  /** How far commitSync() is. */
+  /** The progress of commitSync(). */
   readonly commit: 'toSend' | 'sent' | 'committed' | 'refused';
-  /** In close(): the nodes have been told that nothing is fetched any more. */
+  /** Whether close() has sent the requests that close the fetch sessions. */
   readonly endsSessions: boolean;
   /**
-   * What commitSync() or close() commits, however often it has to try: where all partitions stood when it was called. A new leader may have made a position doubtful
-   * since.
+   * The positions captured when commitSync() or close() was called. Retries reuse them, because a leader change may
+   * since have invalidated a position.
    */
   readonly offsets: readonly ReadPlace[];
-  /** When commitSync() or close() gives up. */
+  /** The deadline of commitSync() or close(). */
   readonly untilUs: InstantUs;
-  /** When poll() last returned: `max.poll.interval.ms` counts from here. */
+  /** The time at which poll() last returned, from which `max.poll.interval.ms` counts. */
   readonly sinceUs: InstantUs;
-  /** All partitions are paused, also those that come later. */
+  /** Whether all partitions are paused, including those assigned later. */
   readonly isPaused: boolean;
   readonly processedCount: number;
   readonly failedCount: number;
@@ -45,7 +45,7 @@ interface Work {
   readonly commit?: 'beforeProcessing' | 'afterProcessing';
 }
 
-/** Whether an application has something to do with what it is given; else all that comes is done with at the same instant. */
+/** Returns whether the application simulates processing. Otherwise records are consumed instantly. */
 export function worksOnRecords({ processingMs, failEvery, commit }: Work, isMember: boolean): boolean {
   return (processingMs ?? 0) > 0 || (failEvery ?? 0) > 0 || (commit !== undefined && isMember);
 }

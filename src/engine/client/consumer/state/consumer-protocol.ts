@@ -23,8 +23,8 @@ import {
 import type { AssignorName, Subscription, TopicPartition } from '../../assignors/assignor.ts';
 
 /**
- * What members tell their leader and what it tells them, in Kafka's bytes: a version, then the message (ConsumerProtocol). Brokers carry it and do not look
- * inside.
+ * Subscriptions and assignments are encoded as a version followed by the message (ConsumerProtocol). Brokers relay them
+ * as opaque bytes.
  */
 const VERSION_BYTES = 2;
 const [, SUBSCRIPTION_VERSION] = consumerProtocolSubscriptionCodec.validVersions;
@@ -35,7 +35,7 @@ interface Topic {
   readonly partitions: readonly number[];
 }
 
-/** Topics and partitions in order. */
+/** Groups partitions by topic, with both sorted. */
 function groupByTopic(partitions: readonly TopicPartition[]): Topic[] {
   const topics: { topic: string; partitions: number[] }[] = [];
   for (const { topic, partition } of [...partitions].sort(
@@ -60,7 +60,7 @@ function withVersion(version: number, message: Uint8Array): Uint8Array {
   });
 }
 
-/** A message of a later version than ours is read as ours: new fields come at the end. */
+/** Splits off the version. A newer message is decoded as the latest known version, because new fields are appended. */
 function split(bytes: Uint8Array, latest: number): { readonly version: number; readonly message: Uint8Array } {
   return { version: Math.min(readInt16(newReader(bytes)), latest), message: bytes.subarray(VERSION_BYTES) };
 }
@@ -70,7 +70,7 @@ export interface OwnSubscription {
   readonly owned: readonly TopicPartition[];
   readonly generation: number;
   readonly rackId: string;
-  /** What the assignor remembers. */
+  /** The previous assignment, which the assignor remembers. */
   readonly last: { readonly generation: number; readonly partitions: readonly TopicPartition[] } | null;
 }
 
@@ -122,7 +122,10 @@ function userDataOf(assignor: AssignorName, last: OwnSubscription['last']): Uint
   return assignor === 'sticky' && last !== null ? writePreviousAssignment(last) : null;
 }
 
-/** StickyAssignor's schema, version 1: it gives up everything before it joins, so it has to say what it had. */
+/**
+ * Encodes StickyAssignor's version 1 user data. An eager member revokes everything before joining, so it must report
+ * its previous assignment here.
+ */
 function writePreviousAssignment({ generation, partitions }: NonNullable<OwnSubscription['last']>): Uint8Array {
   const topics = groupByTopic(partitions);
   const sizeBytes = topics.reduce(

@@ -3,7 +3,7 @@ import { assignorsOf } from '../../assignors/assignors.ts';
 import { configNumber, configText, CONSUMER_DEFAULTS } from '../../shared/client-configs.ts';
 import type { ConsumerConfig } from './consumer-state.ts';
 
-/** The configs of a consumer as numbers and choices. */
+/** The parsed consumer configs. */
 export interface ConsumerSettings {
   readonly minBytes: number;
   readonly maxWaitMs: number;
@@ -16,27 +16,27 @@ export interface ConsumerSettings {
   readonly retryBackoffMaxMs: number;
   readonly requestTimeoutMs: number;
   readonly apiTimeoutMs: number;
-  /** `client.rack`, empty for none. */
+  /** The value of `client.rack`, or an empty string. */
   readonly rackId: string;
 }
 
-/** GroupRebalanceConfig, with what ConsumerCoordinator adds. */
+/** The group configs of GroupRebalanceConfig and ConsumerCoordinator. */
 export interface GroupSettings {
   readonly groupId: string;
-  /** Null: a dynamic member. */
+  /** This is null for a dynamic member. */
   readonly instanceId: string | null;
-  /** `group.protocol`. */
+  /** The value of `group.protocol`. */
   readonly groupProtocol: 'classic' | 'consumer';
-  /** `group.remote.assignor`: what the coordinator shall assign by; null for its own choice. */
+  /** The value of `group.remote.assignor`, or null to let the coordinator choose. */
   readonly remoteAssignor: string | null;
-  /** Names of the assignors, the preferred one first. */
+  /** The assignor names in order of preference. */
   readonly assignors: readonly string[];
   readonly protocol: RebalanceProtocol;
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
-  /** `max.poll.interval.ms`, which is also how long a rebalance waits for this member. */
+  /** The value of `max.poll.interval.ms`, which is also this member's rebalance timeout. */
   readonly maxPollIntervalMs: number;
-  /** Null: nothing is committed on the way. */
+  /** This is null if auto-commit is disabled. */
   readonly autoCommitIntervalMs: number | null;
 }
 
@@ -71,7 +71,7 @@ export function groupSettings({ configs, commit }: ConsumerConfig, groupId: stri
       configText(configs, CONSUMER_DEFAULTS, 'group.protocol').toLowerCase() === 'consumer' ? 'consumer' : 'classic',
     remoteAssignor: configs['group.remote.assignor'] ?? null,
     assignors: assignors.map(({ name }) => name),
-    // What all of them can do, the better one first.
+    // Use the cooperative protocol only if all assignors support it.
     protocol: assignors.every(({ protocols }) => protocols.includes('COOPERATIVE')) ? 'COOPERATIVE' : 'EAGER',
     sessionTimeoutMs: value('session.timeout.ms'),
     heartbeatIntervalMs: value('heartbeat.interval.ms'),

@@ -20,25 +20,25 @@ export interface ConsumerConfig {
   readonly bootstrap: readonly { readonly host: HostName; readonly port: number }[];
   readonly configs: Configs;
   readonly topic: string;
-  /** Read besides `topic`. */
+  /** The topics to read in addition to `topic`. */
   readonly moreTopics?: readonly string[];
-  /** Assigned by hand; absent: all partitions of the topics. */
+  /** The manually assigned partitions. The default is all partitions of the topics. */
   readonly partitions?: readonly number[];
-  /** The group it subscribes in; absent: it assigns partitions to itself and commits nothing. */
+  /** The group to join. Without one, the consumer assigns partitions itself and commits nothing. */
   readonly group?: string;
-  /** What the application does with each record, one after another; absent: it needs no time. */
+  /** The processing time per record. The default is zero. */
   readonly processingMs?: number;
-  /** On average one in so many records fails, by chance, and is read again; absent: none. */
+  /** On average one in this many records fails at random and is read again. By default none fails. */
   readonly failEvery?: number;
-  /** When the application commits by itself (`commitSync` after each poll); absent: as `enable.auto.commit` says. */
+  /** When the application calls `commitSync` for each poll. By default `enable.auto.commit` applies. */
   readonly commit?: 'beforeProcessing' | 'afterProcessing';
 }
 
-/** One assigned partition (SubscriptionState.TopicPartitionState). */
+/** The state of an assigned partition (SubscriptionState.TopicPartitionState). */
 export interface ConsumedPartition {
   readonly topic: string;
   readonly partition: number;
-  /** Why it is not fetched, or that it may be. */
+  /** Whether the partition can be fetched, and otherwise what it is waiting for. */
   readonly status:
     | 'needsCommitted'
     | 'askingCommitted'
@@ -48,43 +48,46 @@ export interface ConsumedPartition {
     | 'needsValidation'
     | 'validating'
     | 'stopped';
-  /** Whether a reset goes by the policy, or where a person sent it. */
+  /** The target of an explicit seek, or null to use the reset policy. */
   readonly resetTo: 'earliest' | 'latest' | null;
-  /** Offset of the next record to hand to the application; null before the first look-up. */
+  /** The offset of the next record to return, or null before the first lookup. */
   readonly position: Offset | null;
-  /** Epoch of the last record read, -1 when none was. */
+  /** The leader epoch of the last record read, or -1. */
   readonly positionEpoch: LeaderEpoch;
   /** Leader epoch the position was last validated against. */
   readonly validatedEpoch: LeaderEpoch;
   readonly highWatermark: Offset;
-  /** Where the oldest open transaction begins, else the high watermark. */
+  /** The start of the oldest open transaction, or the high watermark if there is none. */
   readonly lastStableOffset: Offset;
   readonly logStartOffset: Offset;
   readonly consumed: number;
-  /** pause(): nothing is fetched or handed out. */
+  /** Whether pause() has stopped fetching and returning records. */
   readonly paused: boolean;
-  /** What this consumer last heard that its group has committed; null: nothing. */
+  /** The group's last known committed offset, or null. */
   readonly committed: Offset | null;
-  /** What came and waits for the application (CompletedFetch); nothing more is fetched meanwhile. */
+  /** The buffered records (CompletedFetch). The partition is not fetched again until they are consumed. */
   readonly fetched: Fetched | null;
   readonly notBeforeUs: InstantUs;
-  /** The broker that the leader sent this consumer to, as it is closer; -1: the leader itself (KIP-392). */
+  /** The closer replica that the leader recommended, or -1 to read from the leader (KIP-392). */
   readonly preferredReadReplica: BrokerId;
-  /** From then on the leader is asked again. */
+  /** The time at which the consumer goes back to the leader. */
   readonly preferredUntilUs: InstantUs;
 }
 
 export interface Fetched {
-  /** Who came first is handed out first. */
+  /** The arrival order, in which buffered fetches are returned. */
   readonly order: number;
-  /** The position that it goes on from (CompletedFetch.nextFetchOffset); at any other it is of no use. */
+  /**
+   * The position at which the buffer continues (CompletedFetch.nextFetchOffset). It is discarded if the position
+   * differs.
+   */
   readonly nextOffset: Offset;
   readonly batches: readonly Uint8Array[];
-  /** Transactions that were aborted, of the records in `batches`. */
+  /** The aborted transactions that overlap `batches`. */
   readonly aborted: readonly FetchResponseAbortedTransaction[];
 }
 
-/** No closer replica was named: the partition is read from its leader. */
+/** Means that there is no preferred read replica. */
 export const LEADER_ITSELF = -1;
 
 export interface ConsumerState {
@@ -93,30 +96,30 @@ export interface ConsumerState {
   readonly net: NetworkClientState;
   readonly metadata: ClientMetadata;
   readonly partitions: PersistentMap<ConsumedPartition>;
-  /** Nodes with a Fetch under way. */
+  /** The nodes with a Fetch request in flight. */
   readonly fetching: readonly number[];
-  /** By node: what it was last asked for (KIP-227). */
+  /** The fetch session for each node (KIP-227). */
   readonly sessions: PersistentMap<FetchSessionHandler>;
   readonly nextTag: number;
-  /** What an offset request under way asked for, by tag. */
+  /** The partitions of each offset request in flight, keyed by tag. */
   readonly asked: PersistentMap<readonly AskedPartition[]>;
-  /** Null: partitions are assigned by hand. */
+  /** This is null if partitions are assigned manually. */
   readonly group: GroupMember | null;
   readonly application: Application;
-  /** Records read from partitions that it has no more. */
+  /** The number of records read from partitions that are no longer assigned. */
   readonly consumedBefore: number;
 }
 
 export interface AskedPartition {
   readonly key: string;
   readonly offset: Offset;
-  /** Which end of the log a ListOffsets asks for. */
+  /** The end of the log that a ListOffsets request looks up. */
   readonly reset: ConsumerSettings['reset'];
 }
 
 export type ConsumerScope = Scope<SystemEffect<WireMessage, ClientTrace>>;
 
-/** A step's own copy of the state, changed in place until the step ends. */
+/** Returns a shallow copy that one step may mutate. */
 export function copyConsumer(state: ConsumerState): Mutable<ConsumerState> {
   const {
     config,
@@ -183,7 +186,7 @@ export function copyConsumed(part: ConsumedPartition): Mutable<ConsumedPartition
   };
 }
 
-/** No fetch has been answered yet. */
+/** The value of an offset before the first fetch response. */
 export const NOT_TOLD = -1;
 
 export function newPartition(

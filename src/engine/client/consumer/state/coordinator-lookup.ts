@@ -10,21 +10,27 @@ import type { FindCoordinatorResponse } from '../../../protocol/generated/find-c
 import type { ClientWork } from '../../shared/client-network.ts';
 import { leastLoadedNode, requestUpdate } from '../../shared/metadata.ts';
 
-/** Who coordinates a group, as far as its member knows (AbstractCoordinator.lookupCoordinator). A producer asks in its own way: `producer/txn-requests.ts`. */
+/**
+ * A member's coordinator discovery state (AbstractCoordinator.lookupCoordinator). Producers have their own in
+ * `producer/txn-requests.ts`.
+ */
 export interface CoordinatorLookup {
   readonly groupId: string;
-  /** Null: not known. It has a connection of its own, so that a Fetch that waits there keeps no heartbeat back. */
+  /**
+   * The coordinator, or null if it is unknown. It has a separate connection, so that a delayed Fetch cannot block
+   * heartbeats.
+   */
   readonly node: NodeAddress | null;
   readonly asking: boolean;
   readonly notBeforeUs: InstantUs;
   readonly attempts: number;
-  /** An answer that asking again would not better. */
+  /** A non-retriable lookup error. */
   readonly fatalError: ErrorName | null;
 }
 
 export const COORDINATOR_TAG = 'find-coordinator';
 
-/** FindCoordinatorRequest.CoordinatorType. */
+/** The group value of FindCoordinatorRequest.CoordinatorType. */
 const GROUP = 0;
 const LARGEST_NODE_ID = 2147483647;
 
@@ -32,14 +38,14 @@ export function newCoordinatorLookup(groupId: string): CoordinatorLookup {
   return { groupId, node: null, asking: false, notBeforeUs: 0, attempts: 0, fatalError: null };
 }
 
-/** The broker behind a coordinator's own connection. */
+/** Returns the broker id behind a coordinator connection's node id. */
 export function coordinatorId(node: NodeAddress): number {
   return LARGEST_NODE_ID - node.nodeId;
 }
 
 /**
- * Asks the least loaded node who it is, unless that is known, asked already, or held back. A coordinator that cannot be reached is looked
- * for anew: by then another broker may have its place.
+ * Sends FindCoordinator to the least loaded node, unless the coordinator is known, a request is in flight or a backoff
+ * applies. An unreachable coordinator is rediscovered, because it may have moved.
  */
 export function lookUpCoordinator(work: ClientWork, lookup: CoordinatorLookup): CoordinatorLookup {
   const { state, scope } = work;
@@ -58,7 +64,7 @@ export function lookUpCoordinator(work: ClientWork, lookup: CoordinatorLookup): 
   return { ...known, asking: true };
 }
 
-/** ConsumerNetworkClient.isUnavailable: the connection was lost, or could not be made, and is not to be tried yet. */
+/** Returns whether the node is disconnected and in reconnect backoff (ConsumerNetworkClient.isUnavailable). */
 function isUnavailable({ state, scope }: ClientWork, node: NodeAddress): boolean {
   const known = nodeOf(state.net, node.nodeId);
   return known?.status === 'disconnected' && known.deadlineUs > scope.context.nowUs;
@@ -77,7 +83,7 @@ export function onCoordinatorFound(
   return { ...lookup, node, asking: false, attempts: 0, notBeforeUs: 0 };
 }
 
-/** No answer, or that there is no coordinator now: asked again after the back-off, with fresh metadata. */
+/** Refreshes the metadata and backs off after a failed lookup. */
 export function onCoordinatorNotFound(work: ClientWork, lookup: CoordinatorLookup): CoordinatorLookup {
   work.state.metadata = requestUpdate(work.state.metadata);
   return backOff(work, lookup);
@@ -90,8 +96,8 @@ function backOff({ state, scope }: ClientWork, lookup: CoordinatorLookup): Coord
 }
 
 /**
- * AbstractCoordinator.markCoordinatorUnknown: it said that it is not the one, or did not answer. Its connection is closed, and with it goes all
- * that was under way there: no events tell of that, the caller knows what it was.
+ * Clears the coordinator and closes its connection (AbstractCoordinator.markCoordinatorUnknown). Requests in flight are
+ * dropped without events, so the caller must fail them.
  */
 export function forgetCoordinator({ state, scope }: ClientWork, lookup: CoordinatorLookup): CoordinatorLookup {
   if (lookup.node === null) return lookup;
@@ -99,7 +105,7 @@ export function forgetCoordinator({ state, scope }: ClientWork, lookup: Coordina
   return { ...lookup, node: null };
 }
 
-/** When there is something to do again; Infinity while it is known or asked for. */
+/** Returns the time of the next lookup, or Infinity if none is needed. */
 export function nextLookupUs(lookup: CoordinatorLookup): InstantUs {
   return lookup.node !== null || lookup.asking || lookup.fatalError !== null ? Infinity : lookup.notBeforeUs;
 }

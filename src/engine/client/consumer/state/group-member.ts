@@ -9,7 +9,7 @@ import type { GroupSettings } from './consumer-settings.ts';
 import type { ConsumerState, Work } from './consumer-state.ts';
 import { NEXT_GENERATION, type NextGeneration } from './next-generation-state.ts';
 
-/** AbstractCoordinator.MemberState. */
+/** The states of AbstractCoordinator.MemberState. */
 export type MemberState = 'UNJOINED' | 'PREPARING_REBALANCE' | 'COMPLETING_REBALANCE' | 'STABLE';
 
 export const MEMBER_CHART: Chart<MemberState> = {
@@ -30,11 +30,11 @@ export const MEMBER_CHART: Chart<MemberState> = {
   },
 };
 
-/** AbstractCoordinator.Generation. */
+/** A member's current generation (AbstractCoordinator.Generation). */
 export interface Generation {
-  /** -1: in none. */
+  /** This is -1 outside a generation. */
   readonly id: number;
-  /** Empty until the coordinator has given one. */
+  /** This is empty until the coordinator issues an id. */
   readonly memberId: string;
   /** The assignor that the members agreed on. */
   readonly protocol: string | null;
@@ -42,35 +42,35 @@ export interface Generation {
 
 export const NO_GENERATION: Generation = { id: -1, memberId: '', protocol: null };
 
-/** How far this member is with the rebalance that it takes part in; `needed` or not is `rejoinReason`. */
+/** The member's progress in a rebalance. `rejoinReason` determines whether one is needed. */
 export type RebalanceStep =
   | { readonly type: 'idle' }
-  /** What was read is committed before partitions are given up; not waited for longer than until then. */
+  /** Committing offsets before revoking partitions, for no longer than `untilUs`. */
   | { readonly type: 'committing'; readonly state: 'toSend' | 'sent' | 'done'; readonly untilUs: InstantUs }
-  /** Nothing is left to do before JoinGroup. */
+  /** Ready to send JoinGroup. */
   | { readonly type: 'prepared' }
   | { readonly type: 'joining' }
-  /** The answer to JoinGroup lies unread until the next poll(). */
+  /** The JoinGroup response is waiting for the next poll(). */
   | { readonly type: 'answered'; readonly answer: JoinGroupResponse }
-  /** The leader waits until it knows all topics of the group. */
+  /** The leader is waiting for the metadata of all subscribed topics. */
   | { readonly type: 'assigning'; readonly answer: JoinGroupResponse }
   | { readonly type: 'syncing' }
-  /** The next poll() takes over what SyncGroup gave. */
+  /** The SyncGroup assignment is waiting for the next poll(). */
   | { readonly type: 'synced'; readonly assignment: Uint8Array };
 
 export interface Heartbeats {
   readonly nextUs: InstantUs;
-  /** Without an answer until then the coordinator is given up. */
+  /** The coordinator is considered lost if it has not responded by this time. */
   readonly sessionEndUs: InstantUs;
   readonly failures: number;
 }
 
-/** A commit on its way. */
+/** An offset commit in flight. */
 export interface Commit {
   readonly tag: string;
   readonly generation: Generation;
   readonly offsets: readonly CommittedOffset[];
-  /** Who waits for it: nobody, a rebalance, or the application in commitSync() or close(). */
+  /** The trigger: the auto-commit interval, a rebalance, or the application's commitSync() or close(). */
   readonly by: 'interval' | 'rebalance' | 'application';
 }
 
@@ -79,26 +79,26 @@ export interface CommittedOffset extends TopicPartition {
   readonly leaderEpoch: number;
 }
 
-/** A consumer as a member of its group, as it believes itself (AbstractCoordinator, ConsumerCoordinator). */
+/** A consumer's own view of its group membership (AbstractCoordinator, ConsumerCoordinator). */
 export interface GroupMember {
   readonly settings: GroupSettings;
   readonly coordinator: CoordinatorLookup;
   readonly state: MemberState;
   readonly generation: Generation;
   readonly isLeader: boolean;
-  /** Why it has to join (again); null: it has not. */
+  /** The reason why the member must join or rejoin, or null. */
   readonly rejoinReason: string | null;
   readonly step: RebalanceStep;
-  /** After a failure nothing is tried before. */
+  /** The end of the backoff after a failure. */
   readonly notBeforeUs: InstantUs;
   readonly heartbeats: Heartbeats;
   readonly nextAutoCommitUs: InstantUs;
   readonly commits: readonly Commit[];
-  /** What it was last given, which the sticky assignor remembers. */
+  /** The last assignment, which the sticky assignor remembers. */
   readonly lastAssignment: { readonly generation: number; readonly partitions: readonly TopicPartition[] } | null;
-  /** The leader's: how many partitions the group's topics had when it assigned them. */
+  /** On the leader, the partition counts that the assignment was based on. */
   readonly assignedCounts: readonly (readonly [topic: string, partitionCount: number])[] | null;
-  /** Of a member by the next generation protocol; null for the classic one. */
+  /** The consumer protocol (KIP-848) state, or null for the classic protocol. */
   readonly next: NextGeneration | null;
 }
 
@@ -121,7 +121,7 @@ export function newGroupMember(settings: GroupSettings): GroupMember {
   };
 }
 
-/** A consumer's step while it has a group. */
+/** The working state of a consumer that has a group. */
 export interface MemberWork extends Work {
   readonly state: Work['state'] & { group: GroupMember };
 }
@@ -138,15 +138,15 @@ export function enter(work: MemberWork, state: MemberState): void {
   changeMember(work, { state: stepChart(MEMBER_CHART, work.state.group.state, state) });
 }
 
-/** In the group, as far as it knows: heartbeats are due. */
+/** Returns whether the member has joined and must send heartbeats. */
 export function hasJoined({ state }: GroupMember): boolean {
   return state === 'STABLE' || state === 'COMPLETING_REBALANCE';
 }
 
 /**
- * SubscriptionState.markPendingRevocation: an eager member that commits what it has read, before it gives up all partitions, is given no more records of them. Those
- * would lie behind the commit, and the next owner would read them again. With the next generation protocol reading goes on; only an application that works on its records
- * waits, as its next ones would be a whole poll() behind the commit.
+ * Returns whether records are withheld during the commit before a revocation (SubscriptionState.markPendingRevocation).
+ * An eager member withholds them because the next owner would read them again. Under KIP-848 reading continues, except
+ * for an application with processing time, which would get a full poll() ahead of the commit.
  */
 export function isPendingRevocation({ config, group }: Pick<ConsumerState, 'config' | 'group'>): boolean {
   if (group === null || group.step.type !== 'committing') return false;

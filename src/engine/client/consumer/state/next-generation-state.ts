@@ -1,15 +1,16 @@
 import type { InstantUs, PartitionId, Uuid } from '../../../kernel/units.ts';
 
 /**
- * `group.protocol=consumer` (KIP-848; ConsumerMembershipManager, ConsumerHeartbeatRequestManager): there is no leader among the members and no moment when all have to
- * stop. Each says in heartbeats what it has and hears what it shall have; the member epoch is its generation.
+ * The member state for `group.protocol=consumer` (KIP-848; ConsumerMembershipManager, ConsumerHeartbeatRequestManager).
+ * There is no group leader and no group-wide pause. Heartbeats carry the owned partitions and the target, and the
+ * member epoch serves as the generation.
  */
 export interface NextGeneration {
-  /** What it was told that it shall have, until it has come to that. */
+  /** The target assignment, until it has been reconciled. */
   readonly target: readonly { readonly topicId: Uuid; readonly partitions: readonly PartitionId[] }[] | null;
   /**
-   * What the next heartbeat says besides who it is: its partitions when they are others now, everything when it joins or the last one, or the answer to it, may not
-   * have arrived. The coordinator repeats what it shall have only to whoever says everything.
+   * The optional fields of the next heartbeat: the owned partitions after a change, or all fields when joining or after
+   * a possibly lost heartbeat. The coordinator repeats the assignment only in response to a full heartbeat.
    */
   readonly tells: 'nothing' | 'owned' | 'all';
   readonly isAsking: boolean;

@@ -23,7 +23,7 @@ import { putPartition, stop } from './put-partition.ts';
 import type { ConsumerSettings } from './consumer-settings.ts';
 import type { AskedPartition, ConsumedPartition, Work } from './consumer-state.ts';
 
-/** Where a consumer starts, and whether where it stands is still true after a leader change (OffsetFetcher). */
+/** The ListOffsets timestamps for the end and start of a log. */
 const LATEST = -1;
 const EARLIEST = -2;
 const CONSUMER_REPLICA = -1;
@@ -36,7 +36,7 @@ interface ToAsk {
   readonly parts: ConsumedPartition[];
 }
 
-/** Asks each leader about the partitions that wait for an offset or a validation. */
+/** Sends each leader the offset lookups and position validations that are due (OffsetFetcher). */
 export function sendOffsetRequests(work: Work): NetworkResult {
   let net = work.state.net;
   if (work.state.settings.reset === 'none') stopWithoutOffset(work);
@@ -87,7 +87,7 @@ function byLeader(work: Work, status: ConsumedPartition['status']): ToAsk[] {
   return asks;
 }
 
-/** There is no committed offset and no policy that gives one. */
+/** Stops the partitions that have neither a committed offset nor a reset policy. */
 function stopWithoutOffset(work: Work): void {
   for (const part of mapValues(work.state.partitions))
     if (part.status === 'needsOffset' && part.resetTo === null) stop(work, part, 'NoOffsetForPartitionException');
@@ -97,7 +97,7 @@ function epochOf(work: Work, part: ConsumedPartition): number {
   return partitionOf(work.state.metadata, part.topic, part.partition)?.leaderEpoch ?? -1;
 }
 
-/** Partitions of one request, topic by topic. */
+/** Groups partitions by topic. */
 function byTopic(parts: readonly ConsumedPartition[]): ReadonlyMap<string, readonly ConsumedPartition[]> {
   const topics = new Map<string, ConsumedPartition[]>();
   for (const part of parts) {
@@ -170,7 +170,7 @@ export function onListedOffsets(work: Work, asked: readonly AskedPartition[], re
       const key = `${topic.name}-${answer.partitionIndex}`;
       const part = mapGet(work.state.partitions, key);
       if (part === undefined || part.status !== 'listing') continue;
-      // A later seek wants the other end, and has asked for it (SubscriptionState.maybeSeekUnvalidated).
+      // A later seek has requested the other end of the log (SubscriptionState.maybeSeekUnvalidated).
       if (asked.find((one) => one.key === key)?.reset !== resetOf(work, part)) continue;
       const error = errorName(answer.errorCode);
       if (error !== 'NONE') {
@@ -213,7 +213,10 @@ function tryAgain(work: Work, part: ConsumedPartition, status: ConsumedPartition
   work.state.metadata = requestUpdate(work.state.metadata);
 }
 
-/** The leader's end of our epoch lies before our position: what we read was cut off there, so we go on from there. */
+/**
+ * Validates positions. If the epoch ends before the position, the log was truncated and reading resumes at the epoch's
+ * end.
+ */
 export function onEpochEndOffsets(
   work: Work,
   asked: readonly AskedPartition[],
@@ -228,7 +231,7 @@ export function onEpochEndOffsets(
         tryAgain(work, part, 'needsValidation');
         continue;
       }
-      // A position that moved since the question was asked is validated anew.
+      // A position that has moved since the request must be validated again.
       if (asked.find((one) => one.key === key)?.offset !== part.position) {
         putPartition(work, changed(copyConsumed(part), { status: 'needsValidation' }));
         continue;
@@ -241,7 +244,7 @@ export function onEpochEndOffsets(
       const truncated = unknown || answer.endOffset < part.position;
       if (truncated && work.state.settings.reset === 'none') stop(work, part, 'LogTruncationException');
       else if (unknown) {
-        // The leader knows nothing of our epoch, so there is no offset to go back to but the policy's.
+        // The leader does not know the epoch, so the reset policy applies.
         putPartition(work, changed(copyConsumed(part), { status: 'needsOffset' }));
       } else if (truncated) {
         putPartition(work, { ...validated, position: answer.endOffset, positionEpoch: answer.leaderEpoch });

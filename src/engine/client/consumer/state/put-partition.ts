@@ -9,7 +9,10 @@ export function putPartition(work: Work, part: ConsumedPartition): void {
   work.state.partitions = mapSet(work.state.partitions, `${part.topic}-${part.partition}`, part);
 }
 
-/** KafkaConsumer.seek: an offset without an epoch has nothing to be compared by, so a validation or a reset that was due is called off. */
+/**
+ * Seeks to an offset and cancels any pending reset or validation, because the offset has no epoch to validate
+ * (KafkaConsumer.seek).
+ */
 export function seekTo(work: Work, part: ConsumedPartition, position: Offset): void {
   const validatedEpoch = partitionOf(work.state.metadata, part.topic, part.partition)?.leaderEpoch ?? -1;
   putPartition(
@@ -26,7 +29,7 @@ export function seekTo(work: Work, part: ConsumedPartition, position: Offset): v
   );
 }
 
-/** poll() throws: the application hears the error, and this partition is not fetched any more. */
+/** Stops fetching a partition and reports the error that poll() would throw. */
 export function stop(work: Work, part: ConsumedPartition, error: string): void {
   putPartition(work, changed(copyConsumed(part), { status: 'stopped' }));
   work.scope.effects.push({
@@ -41,11 +44,14 @@ export function stop(work: Work, part: ConsumedPartition, error: string): void {
   });
 }
 
-/** A newer leader epoch makes a position doubtful until it is validated (KIP-320), and the new leader may know another replica that is close. */
+/**
+ * Marks a position for validation after a leader epoch change (KIP-320). It also clears the preferred read replica,
+ * which the new leader may choose differently.
+ */
 export function doubtPosition(work: Work, part: ConsumedPartition): void {
   const leaderEpoch = partitionOf(work.state.metadata, part.topic, part.partition)?.leaderEpoch ?? -1;
   if (part.status !== 'fetching' || leaderEpoch <= part.validatedEpoch) return;
-  // Nothing was read yet in any epoch: there is nothing to compare.
+  // If no record has been read, there is no epoch to validate.
   const preferredReadReplica = LEADER_ITSELF;
   if (part.positionEpoch < 0)
     putPartition(work, changed(copyConsumed(part), { validatedEpoch: leaderEpoch, preferredReadReplica }));

@@ -1,6 +1,6 @@
 import type { ConsumerConfig } from './consumer-state.ts';
 
-/** All topics that this consumer reads. */
+/** Returns all topics that the consumer reads. */
 export function subscribedTopics({ topic, moreTopics }: ConsumerConfig): readonly string[] {
   return moreTopics === undefined ? [topic] : [topic, ...moreTopics.filter((more) => more !== topic)];
 }
