@@ -8,11 +8,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
 
 /**
- * Chromium as a reader has it. Playwright holds each new Worker until it has attached a debugger to it, and has the browser note who asked for each
- * file: with eleven Workers that is a good part of the time to open the page. Here nothing is attached but to go to an address and ask one thing.
+ * Chromium without instrumentation. Playwright pauses each new Worker to attach a debugger and tracks request
+ * initiators, which with eleven Workers is a large part of the load time. This only navigates and evaluates one
+ * expression.
  */
 export interface BareBrowser {
-  /** Opens an address in a profile of its own, with `before` run ahead of the page's scripts, and answers with what `asked` resolves to there. */
+  /**
+   * Opens an address in a fresh profile, runs `before` ahead of the page's scripts, and returns the value of `asked`.
+   */
   readonly visit: <Answer>(
     address: string,
     scripts: { readonly before: string; readonly asked: string },
@@ -28,7 +31,7 @@ const QUIET = [
   '--disable-sync',
   '--disable-extensions',
 ];
-/** The new window has come to rest by then, and the one before has gone. */
+/** Long enough for the new window to settle and the previous one to close. */
 const REST_MS = 1000;
 
 export function launchBare(executablePath: string): BareBrowser {
@@ -80,7 +83,7 @@ interface Reply {
   readonly error?: { readonly message: string };
 }
 
-/** The DevTools protocol over a pair of pipes: JSON, each message ended by a zero byte. */
+/** A DevTools protocol client over a pair of pipes. Messages are JSON, terminated by a zero byte. */
 function devTools(
   input: Writable,
   output: Readable,

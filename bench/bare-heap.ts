@@ -1,12 +1,12 @@
 import { EVENT_CLASS, type MachineEvent } from '../src/engine/machine/contract.ts';
 import { newEventHeap, peekEvent, popEvent, pushEvent, type EventHeap } from '../src/engine/machine/event-heap.ts';
 
-/** About as many events wait in the heaps of the cluster that is measured. */
+/** Roughly the number of pending events in the benchmark cluster. */
 const WAITING = 128;
 
 /**
- * The least that any simulation does: takes the earliest event and puts another in its place. A step of the engine is told in
- * multiples of one of its events, so that the number means the same on every machine.
+ * Creates the baseline: an event heap that only pops the earliest event and pushes another. Engine steps are reported
+ * as multiples of this cost, so that results are comparable across machines.
  */
 export function newBareHeap(): EventHeap {
   const heap = newEventHeap();

@@ -17,7 +17,7 @@ const CRC_REPEATS = 256;
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
-/** Batches encoded and decoded beside kafkajs, the same records. Rounds of both, in turn. */
+/** Compares batch encoding and decoding with kafkajs on the same records, in alternating rounds. */
 export async function measureBatches(say: (text: string) => void): Promise<readonly Line[]> {
   const encoding = await alternately(encodeOurs, encodeTheirs);
   const bytes = encodeOurs();
@@ -34,7 +34,7 @@ export async function measureBatches(say: (text: string) => void): Promise<reado
   ];
 }
 
-/** CRC-32C of a large batch beside a loop over one table, in a process that has done nothing else. */
+/** Compares CRC-32C of a large batch with a single-table loop, in a fresh process. */
 export async function measureCrc(say: (text: string) => void): Promise<readonly Line[]> {
   const data = Uint8Array.from({ length: CRC_BYTES }, (_, i) => (i * 31) & 255);
   if (crc32c(data) !== byteTableCrc(data)) throw new Error('the two CRCs differ');
@@ -61,7 +61,7 @@ function perBatchUs(ms: number): string {
 interface Pair {
   readonly oursMs: number;
   readonly theirsMs: number;
-  /** How many times faster ours is: the median of what each pair of rounds says. */
+  /** Our speed-up: the median ratio over all pairs of rounds. */
   readonly ratio: number;
 }
 
@@ -71,7 +71,7 @@ async function alternately(ours: () => unknown, theirs: () => unknown, repeats =
     const oursMs = await cost(ours, repeats);
     pairs.push({ oursMs, theirsMs: await cost(theirs, repeats) });
   }
-  // The first rounds are slower on either side: code is still being compiled.
+  // Discard the first rounds, in which code is still being compiled.
   const warm = pairs.slice(Math.floor(ROUNDS / 4));
   return {
     oursMs: median(warm.map((pair) => pair.oursMs)),
@@ -80,7 +80,9 @@ async function alternately(ours: () => unknown, theirs: () => unknown, repeats =
   };
 }
 
-/** kafkajs answers with promises: they are awaited one after the other, as its producer does. */
+/**
+ * Returns the CPU time of repeated calls. kafkajs returns promises, which are awaited in sequence as its producer does.
+ */
 async function cost(work: () => unknown, repeats: number): Promise<number> {
   const first = work();
   if (!(first instanceof Promise)) {

@@ -1,6 +1,9 @@
 import type { Scenario } from '../src/engine/world/scenario.ts';
 
-/** The cluster that the numbers are about: three brokers, 12 partitions on all three, 100 records a second, one consumer of them all. */
+/**
+ * Returns the benchmark cluster: three brokers, 12 partitions replicated on all three, 100 records per second and one
+ * consumer.
+ */
 export function benchScenario(timing: 'classroom' | 'kafka'): Scenario {
   return {
     format: 1,
@@ -31,7 +34,10 @@ export function benchScenario(timing: 'classroom' | 'kafka'): Scenario {
 
 const CROWD_TOPICS = ['orders', 'clicks', 'payments', 'audit'];
 
-/** The most that the stage is made for: 12 brokers of 200 replicas, each topic written and read, which keeps over 300 messages under way. */
+/**
+ * Returns the largest cluster that the stage is designed for: 12 brokers with 200 replicas each, and over 300 messages
+ * in flight.
+ */
 export function crowdScenario(): Scenario {
   const small = benchScenario('classroom');
   return {
@@ -40,7 +46,7 @@ export function crowdScenario(): Scenario {
     cluster: {
       ...small.cluster,
       brokers: Array.from({ length: 12 }, (_, i) => ({ brokerId: i + 1 })),
-      // With Kafka's ten, the controller takes minutes of classroom timing to make the partitions.
+      // With Kafka's default of 10, creating the partitions takes minutes in classroom timing.
       brokerConfigs: { 'zookeeper.max.in.flight.requests': '200' },
       topics: CROWD_TOPICS.map((topic) => ({ topic, partitionCount: 200, replicationFactor: 3 })),
       producers: [...CROWD_TOPICS, ...CROWD_TOPICS].map((topic, i) => ({

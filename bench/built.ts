@@ -22,8 +22,8 @@ export const IN_NODE = [
 ];
 
 /**
- * Builds `in-node.ts` by the page's own tool. As tsx runs sources it gives every function its name anew each time one is made; the page,
- * which is what these numbers are about, does not pay for that.
+ * Bundles `in-node.ts` with Vite. tsx adds a naming call to every function creation, a cost that the page does not
+ * have.
  */
 export async function buildForNode(): Promise<void> {
   await build({
@@ -40,7 +40,7 @@ export async function buildForNode(): Promise<void> {
   });
 }
 
-/** One measurement in a process of its own, as a run has its Worker: none inherits another's heap, or code made for another's shapes. */
+/** Runs one measurement in its own process, so that it inherits neither the heap nor the JIT state of another. */
 export function measureInNode(name: string, say: (text: string) => void): readonly Line[] {
   const { status, stdout, stderr } = spawnSync(process.execPath, ['--expose-gc', join(BUILT, 'in-node.js'), name], {
     encoding: 'utf8',

@@ -6,11 +6,14 @@ import { median, processorMs, shown, type Line } from './measure.ts';
 const GROUPS = 20;
 const MEMBERS = 10;
 const PRODUCERS = 100;
-/** All topics are made by then, one after the other, and all groups have shared them out. */
+/** By then all topics exist and all groups are stable. */
 const STANDS_SECONDS = 150;
 const REPETITIONS = 7;
 const SECONDS = 10;
-/** 100 producers, 20 groups of 10 members, 200 partitions on 6 brokers, in one thread: a topic, five producers and a group each. */
+/**
+ * Measures 100 producers, 20 groups of 10 members and 200 partitions on 6 brokers in one thread. Each topic has five
+ * producers and one group.
+ */
 export function measureClients(say: (text: string) => void): Line[] {
   const player = newPlayer(clientsScenario(), { unchecked: true });
   const startMs = processorMs(() => playUntil(player, STANDS_SECONDS * 1000));

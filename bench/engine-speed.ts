@@ -8,9 +8,9 @@ import { median, processorMs, shown, timeMs, type Line } from './measure.ts';
 
 interface Plan {
   readonly timing: 'classroom' | 'kafka';
-  /** Virtual seconds played before the first number: the cluster stands, and the code is compiled. */
+  /** The virtual seconds played before measuring, so that the cluster is up and the code is compiled. */
   readonly warmUpSeconds: number;
-  /** Virtual seconds of one repetition. */
+  /** The virtual seconds per repetition. */
   readonly seconds: number;
   readonly repetitions: number;
 }
@@ -21,7 +21,7 @@ const PLANS: Readonly<Record<Plan['timing'], Plan>> = {
 };
 
 const FRAMES_PER_SECOND = 60;
-/** The bare heap does so many times the events, as it needs no more than a few milliseconds for each time. */
+/** The baseline heap processes this multiple of the events, because one pass takes only a few milliseconds. */
 const HEAP_TURNS = 10;
 
 interface Repetition {
@@ -32,8 +32,8 @@ interface Repetition {
 }
 
 /**
- * Virtual seconds a second, in one thread, beside a bare heap that does the same number of events in the same run. A second is one of this
- * thread on a processor, as the machine may be doing other things; what the clock on the wall said of the same run stands beside it.
+ * Measures virtual seconds per second of thread CPU time, and compares each step with the baseline heap. Wall time is
+ * reported too, but depends on the machine's load.
  */
 export function measureEngine(timing: Plan['timing'], say: (text: string) => void): Line[] {
   const plan = PLANS[timing];
@@ -75,7 +75,10 @@ export function measureEngine(timing: Plan['timing'], say: (text: string) => voi
   ];
 }
 
-/** As the history Worker runs it while the page plays: every trace record past the invariants, the view projected each frame. */
+/**
+ * Measures the engine as the history Worker runs it: with invariant checks on every trace record and a view projection
+ * every frame.
+ */
 export function measureWatched(timing: Plan['timing'], say: (text: string) => void): Line {
   const plan = PLANS[timing];
   const player = warm({ ...plan, warmUpSeconds: plan.warmUpSeconds / 4 }, {});

@@ -11,7 +11,7 @@ const SEEKS = 200;
 const STEPS = 200;
 const MINUTE_US = 60_000_000;
 
-/** An hour of the default scene in the history Worker, as the page asks it: looks at any moment, and back from event to event or a little at a time. */
+/** Measures random seeks and small backward steps in the history Worker, over one hour of the default scenario. */
 export function measureHistory(say: (text: string) => void): Line[] {
   const before = heapMegabytes();
   let looked: Extract<FromViewPort, { type: 'looked' }> | null = null;
@@ -35,7 +35,7 @@ export function measureHistory(say: (text: string) => void): Line[] {
   }
   const heap = heapMegabytes() - before;
   const look = (at: LookAt): number => processorMs(() => page.give({ type: 'look', at }));
-  // Moments spread over the hour, in no order.
+  // Times spread over the hour, in scattered order.
   const seeks = Array.from({ length: SEEKS }, (_, i) =>
     look({ kind: 'moment', atUs: (i * 0.618034 * HOUR_US) % HOUR_US }),
   );
@@ -65,7 +65,7 @@ export function measureHistory(say: (text: string) => void): Line[] {
   ];
 }
 
-/** A port whose other end is this bench. */
+/** Creates a port whose other end is the benchmark. */
 function handPort<Out, In>(
   take: (message: Out) => void,
 ): { readonly port: Port<Out, In>; readonly give: (message: In) => void } {
@@ -76,7 +76,7 @@ function handPort<Out, In>(
   };
 }
 
-/** Arena bytes live outside the heap, in array buffers. */
+/** Includes array buffers, because arena bytes are outside the JavaScript heap. */
 function heapMegabytes(): number {
   globalThis.gc?.();
   const { heapUsed, arrayBuffers } = process.memoryUsage();

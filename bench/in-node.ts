@@ -9,7 +9,10 @@ import { measureRebalance } from './rebalance.ts';
 import { measureScale } from './scale.ts';
 import { measureSeek } from './seek.ts';
 
-/** One measurement in this process, named on the command line: what it says goes to stdout, and its lines, as JSON, in the last one. */
+/**
+ * Runs the measurement named on the command line. It prints progress to stdout, and the results as JSON on the last
+ * line.
+ */
 const MEASUREMENTS: Readonly<
   Record<string, (say: (text: string) => void) => readonly Line[] | Promise<readonly Line[]>>
 > = {

@@ -1,4 +1,4 @@
-/** The parts of kafkajs that are measured; it has no types for them. */
+/** Types for the kafkajs internals that are measured, which it does not declare. */
 declare module 'kafkajs/src/protocol/decoder.js' {
   export interface Decoder {
     readInt32(): number;

@@ -10,7 +10,10 @@ declare const highwaterHosts: typeof HostsPage;
 
 const REPETITIONS = 3;
 
-/** Twelve brokers in Chromium, a Worker over IndexedDB each, played as fast as they go: more than 1 keeps pace with a person's clock. */
+/**
+ * Measures twelve brokers in Chromium at full speed, each with a Worker and IndexedDB. A result above 1 is faster than
+ * real time.
+ */
 export async function measureLiveHost(say: (text: string) => void): Promise<Line[]> {
   const executablePath = await findBrowser();
   if (executablePath === null) throw new Error('no browser to measure the live host in');

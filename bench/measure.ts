@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 
-/** Numbers of several repetitions; a median says more than a mean on a machine that does other things too. */
+/** Returns a quantile of repeated measurements. On a shared machine the median is more reliable than the mean. */
 export function quantile(values: readonly number[], fraction: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))] ?? Number.NaN;
@@ -10,7 +10,7 @@ export function median(values: readonly number[]): number {
   return quantile(values, 0.5);
 }
 
-/** What `work` takes, in milliseconds of wall time. */
+/** Returns the wall time of `work` in milliseconds. */
 export function timeMs(work: () => void): number {
   const startMs = performance.now();
   work();
@@ -18,8 +18,8 @@ export function timeMs(work: () => void): number {
 }
 
 /**
- * What `work` takes of the processor in this thread, in milliseconds: on a machine that has a core free for it, its wall time. Linux counts
- * it for each thread, in nanoseconds; elsewhere it is the whole process's, with the engine's helper threads, so never less.
+ * Returns the CPU time of `work` in milliseconds. On Linux it covers only this thread. Elsewhere it covers the whole
+ * process, including V8's helper threads, so it can be higher.
  */
 export function processorMs(work: () => void): number {
   const before = processorTimeMs();
@@ -31,7 +31,7 @@ const SCHEDULED = `/proc/self/task/${process.pid}/schedstat`;
 const countsThreads = existsSync(SCHEDULED);
 
 function processorTimeMs(): number {
-  // Asked first also on Linux: it brings the threads' counts up to this moment, which else are some milliseconds old.
+  // Call this on Linux too, because it refreshes the per-thread counters, which otherwise lag by some milliseconds.
   const { user, system } = process.cpuUsage();
   return countsThreads ? Number(readFileSync(SCHEDULED, 'utf8').split(' ')[0]) / 1e6 : (user + system) / 1000;
 }

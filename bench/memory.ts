@@ -5,7 +5,7 @@ import { shown, type Line } from './measure.ts';
 const MINUTES = 30;
 const CHECKPOINT_EVERY_SECONDS = 10;
 
-/** The heap after half an hour of the run in classroom timing, with a checkpoint each ten virtual seconds kept. */
+/** Measures the heap after 30 virtual minutes in classroom timing, keeping a checkpoint every ten virtual seconds. */
 export function measureMemory(say: (text: string) => void): Line[] {
   const player = warm({ timing: 'classroom', warmUpSeconds: 30 }, { unchecked: true });
   const kept: WorldCheckpoint[] = [];
@@ -35,7 +35,7 @@ export function measureMemory(say: (text: string) => void): Line[] {
   ];
 }
 
-/** Arena bytes live outside the heap, in array buffers. */
+/** Includes array buffers, because arena bytes are outside the JavaScript heap. */
 function heapMegabytes(): number {
   globalThis.gc?.();
   const { heapUsed, arrayBuffers } = process.memoryUsage();

@@ -11,7 +11,7 @@ const COMMAND_COUNT = 200;
 const MOMENT_US = 600_000_000;
 const ROUNDS = 5;
 
-/** A link of 200 commands that leads ten virtual minutes into the first scenario: reading it, and replaying the run as the history Worker does to open it. */
+/** Measures decoding and replaying a link with 200 commands over ten virtual minutes of the default scenario. */
 export function measureOpenLink(say: (text: string) => void): Line[] {
   const encoded = encodeLink(runOfManyCommands());
   if (!encoded.ok) throw new Error(encoded.reason);
@@ -42,7 +42,7 @@ export function measureOpenLink(say: (text: string) => void): Line[] {
   ];
 }
 
-/** What people do: cables cut and healed, processes killed and started, records sent. */
+/** Returns a run with typical commands: links cut and healed, processes paused and resumed, and records sent. */
 export function runOfManyCommands(): SharedRun {
   const kinds: readonly Command[] = [
     { type: 'cutLink', from: 'b2', to: 'b3' },

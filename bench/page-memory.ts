@@ -3,7 +3,7 @@ import { byPalette, hasMachines, openPanel } from '../e2e/reader.ts';
 import { shown, type Line } from './measure.ts';
 import { bytesOf, workerHeaps } from './worker-heaps.ts';
 
-/** Until the first, code is compiled and what is kept of the past fills up. */
+/** Before the first sample, code is still being compiled and the history is filling up. */
 const MINUTES = { first: 10, last: 30 } as const;
 const PANELS = [
   'Events',
@@ -17,12 +17,12 @@ const PANELS = [
   'Lens',
 ] as const;
 
-/** Bytes, but for the last two. */
+/** Sizes in bytes, except `nodes` and `listeners`, which are counts. */
 type Held = Readonly<Record<'page' | 'brokers' | 'history' | 'others' | 'nodes' | 'listeners', number>>;
 
 /**
- * Half an hour of the default scene, in which a reader goes through the panels, and kills a broker and starts it again, every five minutes.
- * What is held after 10 and after 30 minutes, garbage collected. At 1× they are minutes by the clock on the wall too.
+ * Measures retained memory after 10 and 30 minutes of the default scenario. Every five minutes it opens all panels, and
+ * kills and restarts a broker. At 1× this takes 30 real minutes.
  */
 export async function measureMemory(
   browser: Browser,
@@ -67,7 +67,7 @@ export async function measureMemory(
   ];
 }
 
-/** Five minutes from `minute` on. */
+/** Plays five minutes, starting at `minute`. */
 async function play(page: Page, minute: number): Promise<void> {
   const until = (wanted: number): Promise<unknown> =>
     page.waitForFunction(

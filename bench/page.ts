@@ -17,17 +17,17 @@ import { measureMemory } from './page-memory.ts';
 import { TRACE_CATEGORIES, workPerFrameMs } from './work-per-frame.ts';
 
 const WATCHED_MS = 12_000;
-/** The first seconds compile the page's code; they are told with the start. */
+/** The first seconds compile the page's code, so they count as start-up. */
 const SETTLE_MS = 3_000;
 /** A shared machine has slow spells of up to a minute. So start-up times and frames are measured in several rounds, minutes apart, and all of them count. */
 const ROUNDS = 3;
-/** Of each kind, in a round. */
+/** Page loads of each kind per round. */
 const OPENINGS = 5;
 const BRANCHES = 7;
-/** All 800 partitions are written and read by then. */
+/** By then all 800 partitions are being written and read. */
 const CROWD_STANDS_US = 50_000_000;
 
-/** The built page in Chromium, its default scene playing on the live engine: how long until a picture, how much script a frame. */
+/** Measures the built page in Chromium: load times, and script time per frame while it plays. */
 export function measurePage(say: (text: string) => void): Promise<Line[]> {
   return withBuiltPage(async (executablePath, url) => {
     const rounds: Round[] = [];
@@ -47,7 +47,7 @@ export function measurePage(say: (text: string) => void): Promise<Line[]> {
   });
 }
 
-/** The page's memory over half an hour by the clock on the wall, with every frame of it. */
+/** Measures the page's memory over 30 real minutes at 1×. */
 export function soakPage(say: (text: string) => void): Promise<Line[]> {
   return withBuiltPage((executablePath, url) =>
     inBrowser(executablePath, (browser) => measureMemory(browser, { url, speed: '1×' }, say)),
@@ -116,7 +116,7 @@ function crowdLink(): string {
   return linkOf({ ...runOfManyCommands(), scenario: crowdScenario(), commands: [], momentUs: CROWD_STANDS_US });
 }
 
-/** A run is the same wherever it is played, so what is under way while its frames are watched is counted here. */
+/** Counts the messages in flight during the measured frames. Runs are deterministic, so this can be done in Node. */
 function crowdMessages(): Line {
   const player = newPlayer(crowdScenario(), {});
   const fromMs = CROWD_STANDS_US / 1000 + SETTLE_MS;
@@ -132,7 +132,10 @@ function crowdMessages(): Line {
   };
 }
 
-/** Notes when the cluster is first seen and when it can be played, closer than the test driver looks. Text, since the page forbids code made of it. */
+/**
+ * Records when the cluster is first drawn and when it can be played, more precisely than the test driver polls. It is a
+ * string because the page's CSP forbids eval.
+ */
 const WATCH_START = `(function look() {
   const seen = (window.seen ??= {});
   const now = performance.now();
@@ -144,10 +147,10 @@ const WATCH_START = `(function look() {
 })()`;
 
 interface Seen {
-  /** ms since the page was asked for. */
+  /** Milliseconds since navigation started. */
   readonly picture: number;
   readonly live: number;
-  /** Every machine runs in its Worker. */
+  /** When every machine runs in its Worker. */
   readonly seated: number;
 }
 
@@ -156,7 +159,7 @@ const WHEN_LIVE = `(async () => {
   return window.seen;
 })()`;
 
-/** Opens the page and the long link in turn, each time in a fresh profile: nothing cached, no run left behind. */
+/** Alternately opens the page and the long link, each time in a fresh profile with no cache or stored run. */
 async function openAnew(executablePath: string, url: string): Promise<Pick<Round, 'first' | 'linked'>> {
   const browser = launchBare(executablePath);
   const visit = (address: string): Promise<Seen> => browser.visit(address, { before: WATCH_START, asked: WHEN_LIVE });
@@ -215,7 +218,9 @@ async function openPage(page: Page, url: string): Promise<void> {
   await page.locator('.transport[data-host=workers] .play:enabled').waitFor({ timeout: 60_000 });
 }
 
-/** Presses Open, and answers when the clock shows the link's moment. Text, as `WATCH_START`. */
+/**
+ * Clicks Open and resolves when the clock shows the link's time. It is a string for the same reason as `WATCH_START`.
+ */
 const OPEN_PASTED = `(async () => {
   const startMs = performance.now();
   document.querySelector('dialog button[type=submit]').click();
@@ -224,7 +229,7 @@ const OPEN_PASTED = `(async () => {
   return performance.now() - startMs;
 })()`;
 
-/** The long link once more, given to a page that is open: its history Worker has played a few seconds of another run. */
+/** Measures opening the long link in a page whose history Worker is already warm from another run. */
 async function pasteLink(browser: Browser, url: string): Promise<number[]> {
   const taken: number[] = [];
   for (let i = 0; i < OPENINGS; i++) {
@@ -244,7 +249,7 @@ async function pasteLink(browser: Browser, url: string): Promise<number[]> {
   return taken;
 }
 
-/** From pressing play in the past until the machines of the new branch, with disks of their own, have moved on. */
+/** Measures the time from pressing Play in the past until the new branch's machines, with their own disks, advance. */
 async function measureBranch(browser: Browser, url: string, say: (text: string) => void): Promise<Line> {
   const page = await (await browser.newContext()).newPage();
   await openPage(page, url);
@@ -253,14 +258,14 @@ async function measureBranch(browser: Browser, url: string, say: (text: string) 
   for (let i = 0; i < BRANCHES; i++) {
     await page.getByRole('slider', { name: 'The moment that is shown' }).press('ArrowLeft');
     await page.getByText('This is the past.').waitFor();
-    // The clock has yet to go back, which is not to be taken for the branch.
+    // Wait for the clock to go back, so that this is not mistaken for the branch starting.
     await page.waitForTimeout(500);
     taken.push(
       await page.evaluate(async () => {
         const startMs = performance.now();
         document.querySelector<HTMLButtonElement>('.transport .play')?.click();
         const clock = document.querySelector('.playhead span');
-        // The clock stands while the branch begins.
+        // The clock does not move while the branch starts.
         const before = clock?.textContent;
         while (clock?.textContent === before) await new Promise(requestAnimationFrame);
         return performance.now() - startMs;
@@ -277,13 +282,13 @@ async function measureBranch(browser: Browser, url: string, say: (text: string) 
   };
 }
 
-/** From a press to the picture that answers it, as the browser tells it, while the cluster plays. */
+/** Measures the latency from input to the next paint during playback, using the Event Timing API. */
 async function measureInput(browser: Browser, url: string, say: (text: string) => void): Promise<Line> {
   const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
   await openPage(page, url);
   await page.waitForTimeout(SETTLE_MS);
   await page.evaluate(() => {
-    // A press is several events; it takes as long as the longest of them.
+    // One interaction has several events. Its latency is that of the longest.
     const taken = new Map<unknown, number>();
     Object.assign(window, { taken });
     new PerformanceObserver((list) => {
@@ -310,7 +315,7 @@ async function measureInput(browser: Browser, url: string, say: (text: string) =
   await page.context().close();
   if (taken.length === 0) throw new Error('the browser told of no press');
   const presses = PRESS_ROUNDS * 9;
-  // What took less than a frame is not told.
+  // The browser does not report interactions shorter than a frame.
   const all = [...taken, ...Array.from({ length: Math.max(0, presses - taken.length) }, () => 8)];
   say(
     `page: a press is answered after ${shown(median(all))} ms, p95 ${shown(quantile(all, 0.95))} ms, of ${all.length}`,
@@ -323,14 +328,14 @@ async function measureInput(browser: Browser, url: string, say: (text: string) =
 }
 
 const PRESS_ROUNDS = 8;
-/** Here neither a term nor the wide tank beside a narrow one takes the pointer. */
+/** At this position, neither a glossary term nor an adjacent wide tank takes the click. */
 const UPPER_END = { x: 5, y: 10 };
 
 interface Frames {
-  /** Milliseconds of each frame: of script, and of all work with style, layout and paint. */
+  /** Milliseconds per frame: of script, and of all work including style, layout and paint. */
   readonly script: readonly number[];
   readonly all: readonly number[];
-  /** How far the run's clock went meanwhile, to the second: a run that stands still has cheap frames. */
+  /** The virtual time that passed, to the second. It guards against measuring a stalled run, whose frames are cheap. */
   readonly playedMs: number;
 }
 

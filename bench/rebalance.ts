@@ -4,7 +4,7 @@ import { median, processorMs, shown, type Line } from './measure.ts';
 const FEW = 500;
 const MANY = 2000;
 const ROUNDS = 7;
-/** What a rebalance of a group costs its coordinator. */
+/** Measures the coordinator's CPU time for a rebalance. */
 export function measureRebalance(say: (text: string) => void): readonly Line[] {
   const few = groupOfMany(FEW);
   const many = groupOfMany(MANY);

@@ -25,8 +25,8 @@ export interface RecoveryRound {
 }
 
 /**
- * A log of 64 MiB that lost its clean shutdown file: read from IndexedDB, each CRC verified, its indexes rebuilt; beside reading its bytes
- * from the same database into one array, and no more. Rounds of both, in turn.
+ * Measures recovery of a 64 MiB log after an unclean shutdown: reading IndexedDB, verifying CRCs and rebuilding
+ * indexes. It alternates with a baseline that only reads the bytes.
  */
 export async function measureRecovery(roundCount: number): Promise<readonly RecoveryRound[]> {
   await store();
@@ -44,7 +44,7 @@ async function timed(work: () => Promise<void>): Promise<number> {
   return performance.now() - startMs;
 }
 
-/** The log as write-back leaves it: rows of as many batches as fit. */
+/** Stores the log as write-back would, with as many batches per row as fit. */
 async function store(): Promise<void> {
   let files = emptyTree();
   let sizeBytes = 0;

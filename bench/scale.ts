@@ -4,7 +4,9 @@ import { median, processorMs, shown, type Line } from './measure.ts';
 const REPETITIONS = 5;
 const SECONDS = 4;
 
-/** 5 ZooKeeper servers, 50 brokers, 2,000 partitions with three replicas, in one thread and Kafka's own timing. */
+/**
+ * Measures 5 ZooKeeper servers, 50 brokers and 2,000 partitions with three replicas, in one thread with Kafka's timing.
+ */
 export function measureScale(say: (text: string) => void): Line[] {
   const name = `${WHOLE_SIZE.brokers} brokers, ${WHOLE_SIZE.topics * WHOLE_SIZE.partitionsPerTopic} partitions`;
   const cluster = newBigCluster(WHOLE_SIZE, { unchecked: true });

@@ -3,10 +3,10 @@ import { newPlayer, playUntil } from '../src/runtime/in-process/player.ts';
 import { firstLook } from '../src/scenario/built-in/first-look.ts';
 import { median, processorMs, quantile, shown, type Line } from './measure.ts';
 
-/** As far apart as checkpoints stand at the most: what a look at the past costs at worst. */
+/** The maximum distance between checkpoints, which is the worst case for a seek. */
 const APART_MS = 10_000;
 const SEEKS = 40;
-/** A look at the past in the scenario that the page opens with: a world from a checkpoint, and the ten virtual seconds up to the moment. */
+/** Measures a seek in the default scenario: restoring a checkpoint and replaying ten virtual seconds. */
 export function measureSeek(say: (text: string) => void): Line[] {
   const player = newPlayer(firstLook);
   const takenMs: number[] = [];

@@ -9,7 +9,10 @@ declare const highwaterBench: typeof StorageInPage;
 
 const ROUNDS = 5;
 
-/** A produce path's device in IndexedDB, as a share of the speed of plain puts of the same bytes in the same transactions, in Chromium. */
+/**
+ * Measures the device store's write speed in Chromium, relative to plain IndexedDB puts of the same bytes in the same
+ * transactions.
+ */
 export async function measureStorageInBrowser(say: (text: string) => void): Promise<Line[]> {
   const executablePath = await findBrowser();
   if (executablePath === null) throw new Error('no browser to measure IndexedDB in');

@@ -10,7 +10,10 @@ import type { Scenario } from '../src/engine/world/scenario.ts';
 
 export { measureRecovery } from './recovery-in-page.ts';
 
-/** What runs inside a browser: a broker's device as a producer makes it, kept in IndexedDB, beside plain puts of the same bytes. */
+/**
+ * The browser side of the storage benchmark. It persists a broker's disk writes to IndexedDB and compares that with
+ * plain puts.
+ */
 
 const VALUE_BYTES = 1000;
 const RECORDS_PER_SECOND = 1500;
@@ -55,7 +58,7 @@ interface Transaction {
   readonly changes: readonly DeviceChange[];
 }
 
-/** The changes of the broker's device, those of one instant together, as a window of the live host commits them. */
+/** Returns the broker's device changes grouped by instant, as the live host commits them. */
 function transactionsOf(): Transaction[] {
   const world = newWorld(producing());
   const transactions: { atUs: number; changes: DeviceChange[] }[] = [];
@@ -81,7 +84,7 @@ export interface StorageReport {
   readonly rounds: readonly Round[];
 }
 
-/** Rounds of both, in turn. */
+/** Runs both variants in alternating rounds. */
 export async function measureStorage(roundCount: number): Promise<StorageReport> {
   const transactions = transactionsOf();
   const rows = rowsOf(transactions);
@@ -102,7 +105,7 @@ interface Rows {
   readonly extents: readonly Uint8Array[];
 }
 
-/** The bytes of each transaction as the disk writes them, made before the clock runs. */
+/** Precomputes the bytes that each transaction writes, outside the timed section. */
 function rowsOf(transactions: readonly Transaction[]): Rows[] {
   const table = emptyInodeTable();
   return transactions.map(({ changes }) => {

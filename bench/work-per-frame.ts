@@ -1,7 +1,10 @@
-/** What Chromium must record for `workPerFrameMs`. */
+/** The trace categories that `workPerFrameMs` needs. */
 export const TRACE_CATEGORIES = ['devtools.timeline', 'disabled-by-default-devtools.timeline', '__metadata'];
 
-/** Everything in which the page's own code runs on a thread, collecting its garbage included. They nest; the outermost counts. */
+/**
+ * The trace events that count as script time, including garbage collection. They nest, and only the outermost is
+ * counted.
+ */
 const SCRIPT = new Set([
   'FunctionCall',
   'EvaluateScript',
@@ -25,16 +28,15 @@ interface TraceEvent {
   readonly tid: number;
   readonly ts: number;
   readonly dur?: number;
-  /** The thread's own time and how much of it passed: waiting for a processor does not count. */
+  /** The thread's CPU timestamp and duration, which exclude waiting for a processor. */
   readonly tts?: number;
   readonly tdur?: number;
   readonly args?: { readonly name?: string };
 }
 
 /**
- * Milliseconds of script, or of all work with style, layout and paint, on the page's main thread for each frame: from one frame of the browser to the next, so that the messages
- * from Workers handled between two frames count too. It is the thread's own time: a machine that gives the processor to somebody
- * else in the middle of a frame does not make the page's code slower.
+ * Returns the main thread's CPU milliseconds per frame, for script only or for all work. A frame lasts until the next
+ * one, so it includes Worker messages handled in between. Using CPU time excludes preemption by other processes.
  */
 export function workPerFrameMs(traceJson: string, counted: 'script' | 'all'): number[] {
   const { traceEvents } = JSON.parse(traceJson) as { readonly traceEvents: readonly TraceEvent[] };
@@ -56,7 +58,7 @@ export function workPerFrameMs(traceJson: string, counted: 'script' | 'all'): nu
   return spent.slice(0, -1);
 }
 
-/** The renderer's main thread that had most animation frames. */
+/** Returns the renderer thread with the most animation frames. */
 function mainThread(events: readonly TraceEvent[]): { pid: number; tid: number } {
   const counts = new Map<string, { pid: number; tid: number; count: number }>();
   for (const { name, pid, tid } of events) {
@@ -69,7 +71,7 @@ function mainThread(events: readonly TraceEvent[]): { pid: number; tid: number }
   return most;
 }
 
-/** When each task began in which the browser made a frame, whether a script had asked for it or not. */
+/** Returns the start time of each task that produced a frame, whether or not a script requested it. */
 function frameStarts(events: readonly TraceEvent[]): number[] {
   const starts: number[] = [];
   let taskUs = -Infinity;

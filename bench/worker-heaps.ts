@@ -6,12 +6,12 @@ interface HeapUsage {
   readonly embedderHeapUsedSize: number;
 }
 
-/** Objects, buffers, and what the browser keeps on their behalf: nodes, styles, shaped text. */
+/** Returns the total of JavaScript objects, buffers and embedder memory (DOM nodes, styles and shaped text). */
 export function bytesOf({ usedSize, backingStorageSize, embedderHeapUsedSize }: HeapUsage): number {
   return usedSize + backingStorageSize + embedderHeapUsedSize;
 }
 
-/** Bytes that each Worker of the browser holds, its garbage collected; by its name. */
+/** Returns each Worker's retained bytes after garbage collection, by name. */
 export async function workerHeaps(browser: Browser): Promise<ReadonlyMap<string, number>> {
   const devtools = await browser.newBrowserCDPSession();
   const { targetInfos } = await devtools.send('Target.getTargets');
@@ -25,7 +25,10 @@ export async function workerHeaps(browser: Browser): Promise<ReadonlyMap<string,
   return heaps;
 }
 
-/** Playwright has no session for a Worker, so the browser's own passes the question on. One at a time. */
+/**
+ * Sends a DevTools command to a Worker through the browser's session, since Playwright has no Worker sessions. Calls
+ * must not overlap.
+ */
 function ask<Result>(devtools: CDPSession, sessionId: string, method: string): Promise<Result> {
   return new Promise((resolve, reject) => {
     const hear = ({ message }: { readonly message: string }): void => {

@@ -45,7 +45,7 @@ function sessionOf(query: URLSearchParams, link: DecodedLink | null): Session {
   });
 }
 
-/** A link in the address leads to a moment of a run, or to a lesson. */
+/** Decodes the link in the URL, which points to a run or a lesson. */
 async function openAddress({ hash }: Location, query: URLSearchParams): Promise<OpenedAddress> {
   if (hash.startsWith('#/1/lesson/')) return (await import('./ui/lessons/open-address.ts')).openLessonAddress(hash);
   const link = hash.startsWith('#/') ? (await import('./scenario/links/link.ts')).decodeLink(hash) : null;
@@ -60,12 +60,12 @@ interface OpenedAddress {
   readonly begin: (playground: Playground) => void;
 }
 
-// A link put into the address of an open page is opened as if the page came with it.
+// Reload when a link is pasted into the address bar of an open page.
 window.addEventListener('hashchange', () => {
   if (window.location.hash.startsWith('#/')) window.location.reload();
 });
 
-/** Resolves when the page has nothing else to do. */
+/** Resolves when the page is idle. */
 function idle(): Promise<void> {
   return new Promise((resolve) => {
     if ('requestIdleCallback' in window) requestIdleCallback(() => resolve(), { timeout: 1000 });
@@ -78,7 +78,7 @@ interface Opening {
   readonly preferences: Preferences;
 }
 
-/** Shows what the address asks for. */
+/** Renders the page that the URL selects. */
 export async function openPage(opening: Opening): Promise<void> {
   const { query, preferences } = opening;
   const container = document.getElementById('page');
@@ -88,7 +88,7 @@ export async function openPage(opening: Opening): Promise<void> {
   else await openPlayground(container, opening);
 }
 
-/** The playground, or what a page around it shows of it. */
+/** Opens the playground, either standalone or embedded. */
 async function openPlayground(page: HTMLElement, { query, preferences }: Opening): Promise<void> {
   const words = fetchWords(preferences.language);
   const address = await openAddress(window.location, query);
@@ -105,10 +105,10 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
       if (text !== undefined) showNotice({ kind: 'done', text });
     };
     const forget = playground.store.subscribe(({ phase, status }) => {
-      // Not before the machines run: starting them takes every core.
+      // Wait until the machines are running, because starting them uses every core.
       if (phase === 'loading' || phase === 'failed' || status?.host === 'in-process') return;
       forget();
-      // Without a network a part is fetched when it is shown.
+      // If preloading fails, each chunk is fetched when it is first shown.
       void loadParts(idle)
         .catch(() => undefined)
         .then(() => keepForOffline(tellNewer));

@@ -28,37 +28,37 @@ import {
   type Preferences,
 } from './store/playground-store.ts';
 
-/** The application without React: one store, one session, and the life they share. */
+/** The application without React: a store, a session and their shared lifecycle. */
 export interface Playground {
   readonly store: PlaygroundStore;
   readonly session: Session;
-  /** For the wave under the timeline. */
+  /** The data for the traffic graph under the timeline. */
   readonly traffic: Traffic;
-  /** Shows the tree of that ZooKeeper server in the store; null: nobody looks any more. */
+  /** Publishes a ZooKeeper server's tree to the store. Null unsubscribes. */
   watchZnodes(host: string | null): void;
-  /** Shows in the store what the controller does, until the answer is called. */
+  /** Publishes the controller's activity to the store. Returns an unsubscribe function. */
   watchControllers(watch: ControllersWatch): () => void;
-  /** Shows in the store what clients do; null: nobody looks any more. */
+  /** Publishes client activity to the store. Null unsubscribes. */
   watchClients(watch: ClientsWatch | null): void;
-  /** Shows in the store these series, beside those that others look at, until the answer is called. */
+  /** Adds these series to those published to the store. Returns an unsubscribe function. */
   watchMetrics(series: readonly string[]): () => void;
-  /** Keeps all messages under way in the view, also where the stage draws none, until the answer is called. */
+  /** Includes all in-flight messages in the view, even if the stage draws none. Returns an unsubscribe function. */
   watchMessages(): () => void;
-  /** Shows in the store who told whom what; null: nobody looks any more. */
+  /** Publishes the message flow to the store. Null unsubscribes. */
   watchFlow(watch: FlowWatch | null): void;
-  /** Keeps in the store what the run answers to these expressions; null: nobody asks any more. */
+  /** Publishes the values of these expressions to the store. Null unsubscribes. */
   watchReadings(watch: ReadingsWatch | null): void;
-  /** Finds out why something is as it is; null: the answer is closed. */
+  /** Requests an explanation. Null closes it. */
   askWhy(question: WhyQuestion | null): void;
   /** Starts another run. */
   openScenario(choice: ScenarioChoice): void;
-  /** Starts a run that came from outside. */
+  /** Starts an imported run. */
   openRun(run: SharedRun): void;
-  /** Closes the news that a link could not be read: the run behind it is looked at. */
+  /** Dismisses the invalid link notice and reveals the run behind it. */
   dismissLink(): void;
-  /** Plays the run on without its storage, after that failed. */
+  /** Continues the run in memory after a storage failure. */
   continueInMemory(): void;
-  /** Ends the session and everything with it. */
+  /** Closes the session and releases its resources. */
   close(): void;
 }
 
@@ -78,7 +78,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     store.setState({ phase, status: snapshot.context.status, failure: snapshot.context.failure });
   });
   lifecycle.start();
-  // First, as a link may open files at once.
+  // Subscribe first, because a link may open the Files panel immediately.
   const forgetFiles = holdFiles(store, session);
   const watchMessages = thinCrowds(store, session);
   session.open({
@@ -149,7 +149,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   };
 }
 
-/** Whichever way a command comes, the store knows which events were there before it. */
+/** Wraps a session so that the store records the last event before each command. */
 function notingDeeds(store: PlaygroundStore, session: Session): Session {
   return {
     ...session,
@@ -160,7 +160,7 @@ function notingDeeds(store: PlaygroundStore, session: Session): Session {
   };
 }
 
-/** Only an open Files panel holds the subscription. Answers with what ends that. */
+/** Subscribes to files only while the Files panel is open. Returns an unsubscribe function. */
 function holdFiles(store: PlaygroundStore, session: Session): () => void {
   return store.subscribe((state, before) => {
     const [now, then] = [state.look.files, before.look.files];
@@ -178,7 +178,7 @@ function holdFiles(store: PlaygroundStore, session: Session): () => void {
   });
 }
 
-/** What open panels ask of the session. */
+/** Returns the subscription methods for panels. */
 function panelsOf(
   store: PlaygroundStore,
   session: Session,
@@ -196,7 +196,7 @@ function panelsOf(
         if (watch === null) store.setState({ controllers: null });
         session.watchControllers(watch);
       },
-      // All look at the partition in focus.
+      // All subscribers watch the focused partition.
       (watches) => watches.at(-1) ?? { focus: null },
     ),
     watchClients: (watch) => {

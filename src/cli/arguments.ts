@@ -2,17 +2,17 @@ import type { Language } from '../projection/narration/sentence.ts';
 import { InvalidArgumentError } from 'commander';
 
 export interface RunArguments {
-  /** A path, or the name of a shipped scenario. */
+  /** A path or the name of a built-in scenario. */
   readonly scenario: string;
   readonly untilMs: number | null;
   readonly seed: number | null;
   readonly trace: boolean;
   readonly language: Language;
-  /** A folder that is to be made, for the disks as they are at the end. */
+  /** The directory to create for the final contents of the disks. */
   readonly diskOut: string | null;
-  /** A file that is to be made, for every event of the engine as JSON Lines. */
+  /** The file to create for all engine events, as JSON Lines. */
   readonly traceOut: string | null;
-  /** A consumer group to describe as it is at the end. */
+  /** The consumer group to describe at the end of the run. */
   readonly describeGroup: string | null;
 }
 
@@ -21,7 +21,7 @@ const LONGEST_MS = 86_400_000;
 const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 
 export interface LessonsArguments {
-  /** Ids or files; empty: all that are shipped. */
+  /** Lesson ids or files. Empty means all built-in lessons. */
   readonly lessons: readonly string[];
   readonly what: 'list' | 'claims' | 'check';
   readonly seedCount: number;
@@ -30,12 +30,12 @@ export interface LessonsArguments {
 
 export interface SeedArguments {
   readonly seed: number;
-  /** Of several seeds the last; null when there is one, which is then told in full. */
+  /** The last seed of a range, or null for a single seed, which is narrated in full. */
   readonly last: number | null;
   readonly language: Language;
 }
 
-/** `60s`, `1500ms`, `2m`, `1.5s`; milliseconds. */
+/** Parses a duration such as `60s`, `1500ms`, `2m` or `1.5s` into milliseconds. */
 export function parseDuration(text: string): number {
   const found = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/.exec(text);
   const ms =

@@ -18,7 +18,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Runs the program as a function: its lines and its exit status. */
+/** Runs the CLI in-process and returns its output and exit status. */
 function run(...words: readonly string[]): { status: number; out: string[]; err: string[] } {
   const out: string[] = [];
   const err: string[] = [];
@@ -32,11 +32,11 @@ function file(name: string, content: unknown): string {
   return path;
 }
 
-/** A short run of three machines' start, enough to look at the program. */
+/** A short scenario in which three machines start, enough to exercise the CLI. */
 const short: Scenario = { ...firstLook, untilMs: 3000, claims: [{ type: 'zooKeeperQuorum', atMs: 3000, holds: true }] };
 
 describe('run', () => {
-  test('a scenario that keeps its claims: narration, claims, hash, status 0', () => {
+  test('prints the narration, claims and hash, and exits with 0 if the claims hold', () => {
     const { status, out, err } = run('run', file('short.json', short));
     expect({ status, err }).toEqual({ status: 0, err: [] });
     expect(out).toContain('A first look (first-look)');
@@ -46,14 +46,14 @@ describe('run', () => {
     expect(out.at(-1)).toBe('1 claims hold, 0 fail');
   });
 
-  test('in Korean', () => {
+  test('prints in Korean with --lang ko', () => {
     const { status, out } = run('run', file('short.json', short), '--lang', 'ko');
     expect(status).toBe(0);
     expect(out).toContain('  맞음  3초에 과반수를 이끄는 ZooKeeper 서버가 있습니다.');
     expect(out.at(-1)).toBe('주장 1개가 맞고 0개가 틀립니다');
   });
 
-  test('a false claim: what was found instead, status 1', () => {
+  test('prints the actual state for a false claim and exits with 1', () => {
     const { status, out } = run(
       'run',
       file('false.json', { ...short, claims: [{ type: 'zooKeeperQuorum', atMs: 3000, holds: true, leader: 1 }] }),
@@ -64,7 +64,7 @@ describe('run', () => {
     expect(out.at(-1)).toBe('0 claims hold, 1 fail');
   });
 
-  test('a refused command that no claim speaks of: status 1', () => {
+  test('exits with 1 if a command is rejected unexpectedly', () => {
     const { status, out } = run(
       'run',
       file('refused.json', { ...short, commands: [{ atMs: 1000, command: { type: 'resumeProcess', machine: 'b1' } }] }),
@@ -73,13 +73,13 @@ describe('run', () => {
     expect(out.at(-1)).toBe('1 claims hold, 0 fail; 1 command was refused that no claim speaks of');
   });
 
-  test('--until ends sooner: the claims beyond are said to be unjudged, status 1', () => {
+  test('reports claims after --until as not evaluated and exits with 1', () => {
     const { status, out } = run('run', 'first-look', '--until=1500ms');
     expect(status).toBe(1);
     expect(out.at(-1)).toMatch(/^0 claims hold, 0 fail, \d+ lie beyond the end/);
   });
 
-  test('--seed and --trace: another run, every event as JSON', () => {
+  test('--seed changes the run and --trace prints every event as JSON', () => {
     const plain = run('run', file('short.json', short));
     const traced = run('run', '--trace', '--seed', '1', file('short.json', short));
     expect(traced.out.at(-2)).toBe(plain.out.at(-2));
@@ -87,7 +87,7 @@ describe('run', () => {
     expect(run('run', '--seed=2', file('short.json', short)).out.at(-2)).not.toBe(plain.out.at(-2));
   });
 
-  test('texts of a scenario cannot steer the terminal', () => {
+  test('removes control characters from scenario text', () => {
     const { out } = run(
       'run',
       file('escape.json', {
@@ -122,14 +122,14 @@ describe('run', () => {
       /claims\[0\]\.event there is no event named "Boom"/,
     ],
     ['no text at all', new Uint8Array([0xff, 0xfe, 0]), /this is no UTF-8 text/],
-  ])('%s: one sentence with place and reason, status 2', (_, content, sentence) => {
+  ])('rejects a file with %s, giving the location and reason, and exits with 2', (_, content, sentence) => {
     const { status, out, err } = run('run', file('bad.json', content));
     expect({ status, out }).toEqual({ status: 2, out: [] });
     expect(err.join('\n')).toMatch(sentence);
   });
 });
 
-describe('bad usage', () => {
+describe('invalid usage', () => {
   test.each([
     [['play'], /unknown command 'play'/],
     [['run'], /missing required argument 'scenario'/],
@@ -151,7 +151,7 @@ describe('bad usage', () => {
     [['seed', 'x'], /whole number/],
     [['seed', '1..x'], /'1..x' is invalid/],
     [['seed', '3..2'], /ends before it begins/],
-  ])('%j: status 2, nothing on the standard output', (words, sentence) => {
+  ])('exits with 2 and an empty stdout for %j', (words, sentence) => {
     const { status, out, err } = run(...words);
     expect({ status, out }).toEqual({ status: 2, out: [] });
     expect(err).toEqual([expect.stringMatching(sentence)]);
@@ -164,12 +164,12 @@ describe('bad usage', () => {
     ['1.5s', 1500],
     ['0.001ms', 0.001],
     ['0s', 0],
-  ])('%s is a time', (text, ms) => {
+  ])('parses the duration %s', (text, ms) => {
     expect(parseDuration(text)).toBe(ms);
   });
 });
 
-describe('the other commands', () => {
+describe('other commands', () => {
   test('prints the usage and exits with 2 when no command is given', () => {
     const { status, out, err } = run();
     expect({ status, out }).toEqual({ status: 2, out: [] });
@@ -188,24 +188,21 @@ describe('the other commands', () => {
     for (const { name } of builtInScenarios) expect(run('run', '--help').out.join('\n')).toContain(name);
   });
 
-  test.each(['en', 'ko'] as const)(
-    'lessons --claims --lang %s prints each lesson, and what must hold for what it says',
-    (language) => {
-      const { status, out } = run('lessons', '--claims', '--lang', language);
-      expect(status).toBe(0);
-      const printed = out.join('\n').split('\n');
-      for (const { id, title, situation, task } of ALL_LESSONS) {
-        expect(printed).toContain(`${id}: ${title[language]}`);
-        const claims = [...situation.flatMap(({ holds }) => holds ?? []), ...task.goals.map(({ when }) => when)];
-        expect(
-          claims.filter((claim) => !printed.includes(`    ${claim}`)),
-          id,
-        ).toEqual([]);
-      }
-    },
-  );
+  test.each(['en', 'ko'] as const)('lessons --claims --lang %s prints each lesson and its claims', (language) => {
+    const { status, out } = run('lessons', '--claims', '--lang', language);
+    expect(status).toBe(0);
+    const printed = out.join('\n').split('\n');
+    for (const { id, title, situation, task } of ALL_LESSONS) {
+      expect(printed).toContain(`${id}: ${title[language]}`);
+      const claims = [...situation.flatMap(({ holds }) => holds ?? []), ...task.goals.map(({ when }) => when)];
+      expect(
+        claims.filter((claim) => !printed.includes(`    ${claim}`)),
+        id,
+      ).toEqual([]);
+    }
+  });
 
-  test('conformance: facts that hold, facts that do not, nothing to check', () => {
+  test('conformance passes on the recordings and fails on a folder with nothing to check', () => {
     const goldens = run('conformance', new URL('../testing/goldens', import.meta.url).pathname);
     expect(goldens.status).toBe(0);
     expect(goldens.out.at(-1)).toMatch(/^[1-9]\d* passed, 0 failed$/);
@@ -213,7 +210,7 @@ describe('the other commands', () => {
     expect(run('conformance', folder).out.at(-1)).toBe('0 passed, 1 failed');
   });
 
-  test('seed FROM..TO: a line each, and how many were healed', () => {
+  test('seed FROM..TO prints one line per seed and a total', () => {
     const { status, out } = run('seed', '1..2');
     expect(status).toBe(0);
     expect(out.slice(0, -1).map((line) => line.replace(/[0-9a-f]{16}$/, 'HASH'))).toEqual(
@@ -222,7 +219,7 @@ describe('the other commands', () => {
     expect(out.at(-1)).toBe('2 passed, 0 failed');
   });
 
-  test('seed: the faults are told, and whether all was healed', () => {
+  test('seed narrates the faults and reports whether the cluster recovered', () => {
     const { status, out } = run('seed', '1');
     expect(status).toBe(0);
     expect(out).toContainEqual(expect.stringMatching(/SIGKILL|SIGSTOP|SIGTERM|lost power|is cut/));
@@ -232,12 +229,12 @@ describe('the other commands', () => {
 });
 
 describe('--describe-group', () => {
-  test('a group that there is not is told as Kafka’s tool tells it', () => {
+  test('reports an unknown group like Kafka’s tool', () => {
     const { out } = run('run', 'first-look', '--until', '1s', '--describe-group', 'nobody');
     expect(out).toContain("Error: Consumer group 'nobody' does not exist.");
   });
 
-  test('a group at work: the columns of Kafka’s tool, what was committed, and the lag behind the end', () => {
+  test("prints an active group's committed offsets and lag in the columns of Kafka’s tool", () => {
     const scenario = file('group.json', {
       ...oneConsumerTooMany,
       untilMs: 45_000,
@@ -292,7 +289,7 @@ describe('--describe-group', () => {
 });
 
 describe('--disk-out', () => {
-  test('every machine’s files at their full size; what dump-log reads; nothing is overwritten', () => {
+  test('writes every machine’s files at full size, readable by dump-log, and overwrites nothing', () => {
     const target = join(folder, 'disks');
     const scenario = file('disks.json', { ...firstLook, claims: [] });
     const { status, out } = run('run', scenario, '--disk-out', target);

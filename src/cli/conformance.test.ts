@@ -22,14 +22,19 @@ function run(where: string): Conformance & { readonly lines: readonly string[]; 
   return { ...result, lines, failures: lines.filter((line) => line.startsWith('FAIL')) };
 }
 
+/** Kafka's message table is kept with the code generator, and all other recordings in the goldens folder. */
+function sourceOf(path: string): string {
+  return path === 'messages.json' ? join(goldens, '../../engine/protocol/spec', path) : join(goldens, path);
+}
+
 function copy(...paths: string[]): void {
-  for (const path of paths) cpSync(join(goldens, path), join(folder, path), { recursive: true });
+  for (const path of paths) cpSync(sourceOf(path), join(folder, path), { recursive: true });
 }
 
 type Edit = (rows: Record<string, unknown>[]) => void;
 
 function edit(path: string, change: Edit): void {
-  const rows = JSON.parse(readFileSync(join(goldens, path), 'utf8')) as Record<string, unknown>[];
+  const rows = JSON.parse(readFileSync(sourceOf(path), 'utf8')) as Record<string, unknown>[];
   change(rows);
   mkdirSync(join(folder, path, '..'), { recursive: true });
   writeFileSync(join(folder, path), JSON.stringify(rows));
@@ -41,11 +46,11 @@ const set =
     rows[row] = { ...rows[row], [field]: value };
   };
 
-/** Dozens of clusters are played; a machine with other work takes its time. */
+/** The suite simulates dozens of clusters, which is slow on a busy machine. */
 const WHOLE_MS = 300_000;
 
 describe('conformance', () => {
-  test('what a tool prints otherwise is found at its command', () => {
+  test('reports differing tool output with its command', () => {
     mkdirSync(join(folder, 'cli'));
     const lines = [
       '$ kafka-topics.sh --create --topic a',
@@ -66,7 +71,7 @@ describe('conformance', () => {
     ]);
   });
 
-  test('the text about a group is ours, to the last space', () => {
+  test('compares a group description exactly, including whitespace', () => {
     const path = 'cli/groups.txt';
     copy(path);
     expect(run(folder)).toMatchObject({ passed: 6, failed: 0 });
@@ -80,7 +85,7 @@ describe('conformance', () => {
     expect(run(folder).failures).toEqual([expect.stringContaining('FAIL cli/groups.txt line 9 (')]);
   });
 
-  test('an answer about configs that is not ours is found at its line', () => {
+  test('reports a differing config response with its line', () => {
     mkdirSync(join(folder, 'configs'));
     const call = {
       call: 'alter',
@@ -97,11 +102,11 @@ describe('conformance', () => {
     ]);
   });
 
-  test('a log that our cleaner does not turn into the one that a real cleaner left', () => {
+  test("fails if the simulated cleaner's output differs from the real cleaner's", () => {
     copy('segments/g-compact-0-before', 'segments/g-compact-0-after');
     const before = join(folder, 'segments/g-compact-0-before/00000000000000000076.log');
     const bytes = readFileSync(before);
-    // Its last batch goes: other records are the newest of their keys then.
+    // Remove the last batch, which changes the latest record of some keys.
     writeFileSync(before, bytes.subarray(0, bytes.length - 40));
     expect(run(folder).failures).toContainEqual(
       expect.stringContaining('g-compact-0-after/00000000000000000076.log cleaned by us from the log before'),
@@ -109,7 +114,7 @@ describe('conformance', () => {
   });
 
   test(
-    'the recorded facts pass, and what is not checked is named',
+    'passes on the recordings and lists the unchecked files',
     () => {
       const { passed, failed, lines } = run(goldens);
       expect(failed).toBe(0);
@@ -156,14 +161,14 @@ describe('conformance', () => {
       set(0, 'validVersions', '0-5'),
       'FAIL messages.json [0] AddOffsetsToTxnRequest: versions: expected 0-5, got 0-4',
     ],
-  ])('a changed fact of %s is found at its place', (path, change, expected) => {
+  ])('reports a changed value in %s with its location', (path, change, expected) => {
     edit(path, change);
     const { failed, failures } = run(folder);
     expect(failed).toBe(1);
     expect(failures[0]).toContain(expected);
   });
 
-  test('fields of a request are held against the text Kafka printed', () => {
+  test('compares request fields with the text that Kafka printed', () => {
     copy('messages.json');
     edit('vectors/requests.json', (rows) => {
       rows[0] = { ...rows[0], text: String(rows[0]?.['text']).replace('1.0', '1.1') };
@@ -171,7 +176,7 @@ describe('conformance', () => {
     expect(run(folder).failures).toEqual([expect.stringContaining('vectors/requests.json [0]: fields: expected')]);
   });
 
-  test('a flipped bit in a log, a cut log, a log without its dump', () => {
+  test('reports a flipped bit, a truncated log and a log without its dump', () => {
     copy(
       'segments/g-none-0',
       'segments/g-none-0.00000000000000000000.dump.txt',
@@ -209,7 +214,7 @@ describe('conformance', () => {
     '[{"brokers": [], "partitions": 1e15, "assignment": {}}]',
     '[{"value": "zero", "varlong": "0"}]',
     '[{"name": "constructor", "validVersions": "0"}]',
-  ])('%j in every file is a failure and nothing worse', (text) => {
+  ])('fails without crashing when every file contains %j', (text) => {
     mkdirSync(join(folder, 'vectors'));
     const paths = [
       'messages.json',
@@ -227,7 +232,7 @@ describe('conformance', () => {
       ).toBe(true);
   });
 
-  test('a damaged row stands alone: the others are still checked', () => {
+  test('still checks the other rows when one is malformed', () => {
     edit('vectors/partitioner.json', (rows) => {
       rows[1] = {};
     });
@@ -238,7 +243,7 @@ describe('conformance', () => {
     });
   });
 
-  test('no folder, a file instead of one, or nothing to check: one failure that says so', () => {
+  test('reports one failure for a missing folder, a plain file or nothing to check', () => {
     expect(run(join(folder, 'nowhere')).failures).toEqual([expect.stringContaining('there is no such folder')]);
     writeFileSync(join(folder, 'notes.txt'), '');
     expect(run(join(folder, 'notes.txt')).failures).toEqual([expect.stringContaining('this is not a folder')]);
@@ -265,12 +270,12 @@ describe('timelines', () => {
     return found;
   };
 
-  test('another offset of a record, or another refusal, is found', () => {
+  test('detects a different record offset or error', () => {
     timeline('isr-shrink-expand', (lines) => (lineWith(lines, { value: 'b1' })['offset'] = 5));
     expect(run(folder).failures).toContainEqual(expect.stringContaining('offset: expected 5, got 2'));
   });
 
-  test('a state that never came, or came in another order, is found', () => {
+  test('detects a missing or reordered state change', () => {
     timeline('reassign', (lines) => {
       const states = lines.filter((line) => String(line['path']).endsWith('/state'));
       const [, second] = states;
@@ -282,7 +287,7 @@ describe('timelines', () => {
     );
   });
 
-  test('a survivor more or less is found', () => {
+  test('detects a different set of surviving records', () => {
     timeline(
       'acks1-divergence',
       (lines) =>
@@ -291,7 +296,7 @@ describe('timelines', () => {
     expect(run(folder).failures).toContainEqual(expect.stringContaining('records: expected'));
   });
 
-  test('another leader in the description of a topic is found', () => {
+  test('detects a different leader in a topic description', () => {
     timeline('reassign', (lines) => {
       const line = lineWith(lines, { event: 'describe' });
       line['f9'] = String(line['f9']).replace('(id: 2 rack: r2)', '(id: 3 rack: r3)');
@@ -299,7 +304,7 @@ describe('timelines', () => {
     expect(run(folder).failures.join()).toContain('(describe): partitions');
   });
 
-  test('a change that took much longer is found, and so is one that nobody recorded', () => {
+  test('detects a change with very different timing and one that was not recorded', () => {
     timeline('reassign', (lines) => {
       for (const line of lines) if (Number(line['ms']) >= 566) line['ms'] = Number(line['ms']) + 4000;
     });
@@ -313,7 +318,7 @@ describe('timelines', () => {
     expect(run(folder).failures).toContainEqual(expect.stringContaining('which was not recorded'));
   });
 
-  test('another file in a folder, another size, another checkpoint is found', () => {
+  test('detects a different file, file size or checkpoint', () => {
     timeline('reassign', (lines) => {
       const dirs = lines
         .filter((line) => line['event'] === 'dir')
@@ -332,7 +337,7 @@ describe('timelines', () => {
     expect(failures).toContainEqual(expect.stringContaining('replication-offset-checkpoint: expected f9 0 7, got'));
   });
 
-  test('lines that make no sense are failures with their number', () => {
+  test('reports invalid lines with their line number', () => {
     timeline('isr-shrink-expand', (lines) => (lineWith(lines, { event: 'signal' })['signal'] = 'HUP'));
     expect(run(folder).failures).toContainEqual(
       expect.stringContaining('"signal" must be one of KILL, TERM, STOP, CONT, got HUP'),

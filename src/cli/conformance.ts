@@ -20,7 +20,7 @@ import {
   varintsChecker,
 } from '../conformance/checks/vectors.ts';
 
-/** Who checks what. The first that knows a file takes it; a part of the engine that can check more adds its line here. */
+/** All checkers. The first one that recognizes a file checks it. Register new checkers here. */
 export const CHECKERS: readonly Checker[] = [
   messagesChecker,
   partitionerChecker,
@@ -41,7 +41,7 @@ export const CHECKERS: readonly Checker[] = [
   groupsToolChecker,
 ];
 
-/** Files that hold no facts to check. */
+/** Files that contain nothing to check. */
 const PROSE = ['README.md'];
 
 export interface Conformance {
@@ -50,9 +50,9 @@ export interface Conformance {
 }
 
 /**
- * Holds the engine against the facts recorded in `folder`, file by file: each failure is printed with its place, then
- * what was not checked, and at last `N passed, N failed`. Nothing that stands in the folder, or does not, makes it throw; a
- * folder in which nothing could be checked is a failure.
+ * Compares the engine with the recordings in `folder`, file by file. Prints each failure with its location, then the
+ * unchecked files, then `N passed, N failed`. Never throws because of the folder's contents. A folder with nothing to
+ * check counts as a failure.
  */
 export function runConformance(
   folder: string,
@@ -118,7 +118,7 @@ function checkFile(
   return found;
 }
 
-/** What the checker itself throws is about the file as a whole, such as JSON that cannot be parsed. */
+/** Runs a checker. Anything it throws, such as a JSON parse error, is reported as a failure of the entire file. */
 function runChecker(checker: Checker, file: GoldenFile, report: Parameters<Checker['check']>[1]): void {
   checkPlace({ ...report, pass: () => undefined }, 'file', () => {
     checker.check(file, report);
@@ -136,7 +136,7 @@ function otherFile(folder: string, name: string): Uint8Array | null {
   return typeof bytes === 'string' ? null : bytes;
 }
 
-/** The bytes of a file, or why there are none. */
+/** Returns a file's bytes, or an error message. */
 function readOrProblem(path: string): Uint8Array | string {
   try {
     return readFileSync(path);
@@ -150,7 +150,7 @@ function messageOf(error: unknown): string {
 }
 
 interface Listing {
-  /** Files below the folder, sorted. */
+  /** The files under the folder, sorted. */
   readonly paths: readonly string[];
   readonly problems: readonly string[];
 }
@@ -175,7 +175,7 @@ function listFiles(folder: string): Listing {
   return { paths: paths.sort(compareTexts), problems };
 }
 
-/** Links to folders are not followed, as they may lead in a circle. */
+/** Returns true for a symlink to a file. Symlinks to directories are not followed, since they may form a cycle. */
 function isLinkToFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 }
@@ -186,7 +186,7 @@ function whyNoFolder(path: string): string | null {
   return stats.isDirectory() ? null : 'this is not a folder';
 }
 
-/** One line a folder, with the only file's name or the number of files. */
+/** Returns one line per folder that lists its files. */
 function summarize(paths: readonly string[]): readonly string[] {
   const byFolder = new Map<string, string[]>();
   for (const path of paths) {

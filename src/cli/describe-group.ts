@@ -4,7 +4,10 @@ import { groupsOf } from '../projection/groups/project-groups.ts';
 
 const REPORTS: readonly GroupReport[] = ['offsets', 'members', 'state'];
 
-/** A group as `kafka-consumer-groups.sh --describe` prints it, then with `--members --verbose`, then with `--state`; a group that there is not is told once. */
+/**
+ * Describes a group like `kafka-consumer-groups.sh --describe`, then with `--members --verbose`, then with `--state`.
+ * An unknown group is reported only once.
+ */
 export function describeGroupOf(world: World, groupId: string): readonly string[] {
   const group = groupsOf(world).find((each) => each.groupId === groupId) ?? null;
   if (group === null) return [...describeGroup(groupId, null, 'offsets', ''), ''];

@@ -6,7 +6,7 @@ import { mapGet, mapKeys } from '../engine/kernel/persistent-map.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { UsageProblem, type Io } from '../kafka-tools/output.ts';
 
-/** Refuses a folder for `--disk-out` that has something in it, before anything is played. */
+/** Rejects a non-empty `--disk-out` directory before the run starts. */
 export function checkDiskOut(folder: string): void {
   const stats = statSync(folder, { throwIfNoEntry: false });
   if (stats === undefined) return;
@@ -15,7 +15,10 @@ export function checkDiskOut(folder: string): void {
     throw new UsageProblem(`--disk-out ${folder}: the folder is not empty, and nothing in it is overwritten`);
 }
 
-/** Writes what the page cache of each machine shows to `folder/b1/...`, `folder/zk1/...`: files at their full size, preallocated zeros included, and with their times. */
+/**
+ * Writes each machine's files, as seen through its page cache, to `folder/b1/...`, `folder/zk1/...` and so on. Files
+ * keep their timestamps and their full size, including preallocated zeros.
+ */
 export function writeDisks(world: World, folder: string, io: Io): void {
   try {
     for (const runner of world.runners)

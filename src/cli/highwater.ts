@@ -1,6 +1,6 @@
 import { runCli } from './cli.ts';
 
-// Whoever reads may stop reading (`| head`): then there is nobody left to tell.
+// Exit quietly when the reader closes the pipe, as `| head` does.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
   process.exit();

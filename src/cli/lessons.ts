@@ -8,7 +8,7 @@ import { parseLessonText } from '../lessons/parse-lesson.ts';
 import type { LessonsArguments } from './arguments.ts';
 import { printable, UsageProblem, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 
-/** Lists lessons or what they claim, or plays them and tells what is not true; 0 when everything is. */
+/** Lists lessons or their claims, or runs them and reports false claims. Returns 0 if all claims hold. */
 export function runLessons(given: LessonsArguments, io: Io): ExitStatus {
   if (given.what === 'check') return checkLessons(given, io);
   if (given.lessons.length > 0 || given.what === 'claims') {
@@ -51,7 +51,7 @@ function checkLessons(given: LessonsArguments, io: Io): ExitStatus {
   return failed === 0 ? 0 : 1;
 }
 
-/** Those that were asked for; null: one of them is no lesson, which was told. */
+/** Loads the requested lessons. If one is invalid, prints the errors and returns null. */
 function lessonsOf(given: LessonsArguments, io: Io): readonly Lesson[] | null {
   if (given.lessons.length === 0) return ALL_LESSONS;
   const found: Lesson[] = [];

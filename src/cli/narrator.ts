@@ -9,13 +9,15 @@ import { serversOf } from '../engine/world/cluster-image.ts';
 
 export interface NarratorOptions {
   readonly language: Language;
-  /** Every event as it is, too: one JSON object a line after its time and machine. */
+  /** Also prints every raw event as one line of JSON after its time and machine. */
   readonly trace: boolean;
-  /** Records that it sends by hand are followed by their values; null: none are. */
+  /** The scenario whose manually produced records are tracked by value, or null to track none. */
   readonly scenario: Scenario | null;
 }
 
-/** Tells each event worth a line, and what becomes of the records that a scenario sends by hand. */
+/**
+ * Creates a trace listener that narrates notable events and the outcome of the scenario's manually produced records.
+ */
 export function newNarrator(options: NarratorOptions, io: Io): (record: TraceRecord, world: World) => void {
   const told = newToldOnce();
   const byHand = new Set(

@@ -14,7 +14,10 @@ import { findScenario } from './scenario-file.ts';
 import { newTraceFile } from './trace-out.ts';
 import type { World } from '../engine/world/world-state.ts';
 
-/** Plays a scenario in this thread and prints what happened, which claims hold, and the trace hash. 0 only when everything holds. */
+/**
+ * Runs a scenario on this thread and prints the narration, the claim results and the trace hash. Returns 0 only if
+ * everything holds.
+ */
 export function runScenario(given: RunArguments, io: Io): ExitStatus {
   const scenario = findScenario(given.scenario);
   const { language } = given;

@@ -1,6 +1,6 @@
 import type { Language } from '../projection/narration/sentence.ts';
 
-/** What `run` says besides the narration and the claims themselves. */
+/** The strings that `run` prints besides the narration and the claims. */
 export interface RunWords {
   heading(run: { readonly seed: number; readonly timing: string; readonly untilMs: number }): string;
   readonly claims: string;

@@ -4,10 +4,10 @@ import { builtInScenario, builtInScenarios } from '../scenario/built-in/built-in
 import { MOST_SCENARIO_CHARS, parseScenarioText } from '../scenario/format/parse-scenario.ts';
 import { UsageProblem } from '../kafka-tools/output.ts';
 
-/** Of UTF-8, whose characters have at most four bytes. */
+/** A UTF-8 character takes at most four bytes. */
 const MOST_BYTES = 4 * MOST_SCENARIO_CHARS;
 
-/** A shipped scenario by its name, else the one in a file. */
+/** Returns the built-in scenario with this name, or else loads the file at this path. */
 export function findScenario(nameOrPath: string): Scenario {
   return builtInScenario(nameOrPath) ?? readScenario(nameOrPath);
 }

@@ -3,7 +3,7 @@ import type { SeedArguments } from './arguments.ts';
 import { newNarrator } from './narrator.ts';
 import { printable, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 
-/** Plays seeds from one to another, a line each; 0 when every one was healed. */
+/** Runs a range of seeds and prints one line for each. Returns 0 if the cluster recovered in all of them. */
 function runSeeds(first: number, last: number, io: Io): ExitStatus {
   let failed = 0;
   for (let seed = first; seed <= last; seed++) {
@@ -16,7 +16,9 @@ function runSeeds(first: number, last: number, io: Io): ExitStatus {
   return failed === 0 ? 0 : 1;
 }
 
-/** Plays the random faults of one seed, telling the run; 0 when everything was healed and no invariant was broken. */
+/**
+ * Runs and narrates the random faults of one seed. Returns 0 if the cluster recovered and no invariant was violated.
+ */
 export function runSeed(given: SeedArguments, io: Io): ExitStatus {
   if (given.last !== null) return runSeeds(given.seed, given.last, io);
   const report = playSeed(given.seed, {

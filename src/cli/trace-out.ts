@@ -10,7 +10,7 @@ export interface TraceFile {
   end(): void;
 }
 
-/** Makes the file of `--trace-out`; one that is there already is left alone. Null path: none is wanted. */
+/** Creates the `--trace-out` file without overwriting an existing one. Does nothing if the path is null. */
 export function newTraceFile(path: string | null): TraceFile {
   if (path === null) return { take: () => undefined, end: () => undefined };
   const file = openNew(path);

@@ -1,25 +1,25 @@
 import { quoted } from '../scenario/links/readable-command.ts';
 
-/** Where a command writes: results, and what is wrong with the way it was called. */
+/** The standard output and standard error of a command. */
 export interface Io {
   out(line: string): void;
   err(line: string): void;
-  /** Whether lines go to a terminal, which control characters could steer. */
+  /** True if the output is a terminal, where control characters are unsafe. */
   readonly isTerminal?: boolean;
 }
 
-/** 0: all is well. 1: it ran, and something does not hold. 2: it could not be run as it was asked for. */
+/** 0 means success, 1 means that a check failed, and 2 means invalid usage or input. */
 export type ExitStatus = 0 | 1 | 2;
 
-/** What a command line or a file has wrong; its message is one plain sentence. */
+/** An error in the command line or an input file. Its message is one plain sentence. */
 export class UsageProblem extends Error {}
 
-/** Texts of scenarios are only ever text: control characters, which could steer a terminal, are shown as a box. */
+/** Replaces control characters with U+FFFD so that text from a scenario cannot inject terminal escape sequences. */
 export function printable(text: string): string {
   return text.replaceAll(/\p{Cc}/gu, '\u{FFFD}');
 }
 
-/** `12.345 s`, so that points stand below one another. */
+/** Formats a time as `12.345 s`, padded so that the decimal points line up. */
 export function instant(atUs: number): string {
   return `${(atUs / 1_000_000).toFixed(3).padStart(9)} s`;
 }

@@ -7,13 +7,13 @@ import { OUTAGES } from './outages.ts';
 
 const SEED = 1;
 
-/** The lesson with something wrong in it, and the places at which that is told. */
+/** Checks a modified lesson and returns the locations of its errors. */
 function placesOf(wrong: Partial<Lesson>): readonly string[] {
   return checkLesson({ ...highWatermark, ...wrong }, SEED).problems.map(({ place }) => place);
 }
 
-describe('a lesson that lies is found out', () => {
-  test('a statement that does not hold', () => {
+describe('detects incorrect lessons', () => {
+  test('reports a statement that does not hold', () => {
     expect(
       placesOf({
         situation: [{ en: 'Broker 2 leads.', ko: '리더는 브로커 2입니다.', holds: 'leader("orders-0") == 2' }],
@@ -21,12 +21,12 @@ describe('a lesson that lies is found out', () => {
     ).toEqual(['situation[0].holds']);
   });
 
-  test('a text that speaks of what is not there, and one that points at nothing', () => {
+  test('reports a text with an unknown value or a missing target', () => {
     const explanation = [{ en: 'It leads {leader("payments-0")}.', ko: '{leader("payments-0")}', at: 'b9' }];
     expect([...new Set(placesOf({ explanation }))]).toEqual(['explanation[0]', 'explanation[0].at']);
   });
 
-  test('two answers that come true, and none', () => {
+  test('reports a prediction with several correct answers or none', () => {
     const answers = (holds: string): Partial<Lesson> => ({
       prediction: {
         ...highWatermark.prediction,
@@ -37,13 +37,13 @@ describe('a lesson that lies is found out', () => {
     expect(placesOf(answers('!quorum()'))).toEqual(['prediction.answers']);
   });
 
-  test('a command that makes no sense, and a goal that the solution does not reach', () => {
+  test('reports an invalid command and goals that the solution does not reach', () => {
     const places = placesOf({ solution: [{ command: { type: 'killProcess', machine: 'b9' } }] });
     expect(places).toEqual(['solution', 'task.goals[0]', 'task.goals[1]']);
   });
 });
 
-test('a goal that is reached by doing nothing', () => {
+test('reports a goal that is reached by doing nothing', () => {
   const goals = [
     ...highWatermark.task.goals,
     { en: 'Water rises', ko: '수면이 오른다', when: 'count("RecordsAppended role=leader") > 3' },
@@ -51,23 +51,23 @@ test('a goal that is reached by doing nothing', () => {
   expect(placesOf({ task: { ...highWatermark.task, goals, inOrder: false } })).toEqual(['task.goals[2].when']);
 });
 
-test('a Korean particle that is left unchosen', () => {
+test('reports an unresolved Korean particle', () => {
   expect(
     placesOf({ situation: [{ en: 'Broker {controller()}.', ko: '브로커 {controller()}(가)이 컨트롤러입니다.' }] }),
   ).toEqual(['situation[0].ko']);
 });
 
-test('a statement that is true for a quick reader only', () => {
+test('reports a statement that holds only for a fast learner', () => {
   const explanation = [{ en: 'That was quick.', ko: '금방 끝났습니다.', holds: 'now() < 20' }];
   expect(placesOf({ explanation, run: { ...highWatermark.run, seed: SEED } })).toEqual(['explanation[0].holds']);
 });
 
-test('an anchor that the recording or the run does not have', () => {
+test('reports an anchor that is missing from the recording or the run', () => {
   expect(placesOf({ anchor: { real: 'KILL b3', here: ['LinkCut'] } })).toEqual(['anchor.real']);
   expect(placesOf({ anchor: { real: 'STOP b3', here: ['ProcessKilled'] } })).toEqual(['anchor.here']);
 });
 
-test('goals that an outage reaches, with a wrong answer coming true', () => {
+test('reports goals that an outage reaches with a wrong answer', () => {
   const { task } = rollingUpgrade;
   const { problems } = checkLesson(
     { ...rollingUpgrade, task: { ...task, goals: task.goals.slice(0, 3) } },

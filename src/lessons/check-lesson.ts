@@ -11,29 +11,29 @@ import { neededForSolution, nextMove, NOTHING_GIVEN } from './solution.ts';
 import { isOnStage } from './target.ts';
 import { neededFor, pointedAt, said, textsOf, type LessonText, type SaidAt } from './texts.ts';
 
-/** What is wrong with a lesson, and where in it. */
+/** An error in a lesson and its location. */
 export interface LessonProblem {
-  /** As in `explanation[1].holds`. */
+  /** A path such as `explanation[1].holds`. */
   readonly place: string;
   readonly reason: string;
 }
 
 export interface CheckedLesson {
   readonly problems: readonly LessonProblem[];
-  /** Virtual seconds from the opening to the last goal; null: not reached. */
+  /** The virtual seconds from the opening to the last goal, or null if it was not reached. */
   readonly solvedS: number | null;
 }
 
-/** The goals are looked at so often, in the learner's time, and commands of the solution given then. */
+/** The interval in the learner's time at which goals are checked and the solution's commands are issued. */
 const STEP_US = 100_000;
-/** Seconds of the learner's, at the lesson's speed. */
+/** The limit is in real seconds at the lesson's speed. */
 const LONGEST_SOLUTION_S = 60;
-/** So long a slow reader takes over the task, while the cluster runs. */
+/** The time that a slow learner spends reading the task while the cluster runs. */
 const READING_S = 20;
-/** A Korean particle that was not chosen, or a number that is none. */
+/** Matches an unresolved Korean particle or a non-finite number. */
 const UNFILLED = /\([이은을과으가는를와]\)[가-힣]|\bNaN\b|\bInfinity\b/;
 
-/** The lesson's own seed first, then such as a teacher might hand out. */
+/** Returns the lesson's own seed, followed by seeds that a teacher might hand out. */
 export function seedsOf({ run }: Lesson, count: number): readonly number[] {
   return [run.seed, ...Array.from({ length: count }, (_, i) => i + 1).filter((seed) => seed !== run.seed)].slice(
     0,
@@ -42,8 +42,8 @@ export function seedsOf({ run }: Lesson, count: number): readonly number[] {
 }
 
 /**
- * Plays the solution of a lesson, and holds everything that the lesson says against that run (R2); then plays it without doing anything (R3), and on its own
- * seed also as a slow reader (R10) and through outages (R14).
+ * Plays a lesson's solution and verifies its statements against the run, then checks that doing nothing reaches no
+ * goal. On the lesson's own seed it also tests a slow learner and outages.
  */
 export function checkLesson(lesson: Lesson, seed: number): CheckedLesson {
   const player = LessonPlayer.open(lesson, seed);
@@ -57,7 +57,7 @@ export function checkLesson(lesson: Lesson, seed: number): CheckedLesson {
   if (missed.length > 0) return { problems, solvedS: null };
   problems.push(...untrue(texts, player, 'end'), ...wrongAnswers(lesson, player), ...looseAnchor(lesson, player));
   problems.push(...reachedByNothing(lesson, idle, openedUsOf(lesson) + 2 * (player.nowUs - openedUsOf(lesson))));
-  // What is wrong already would only be told twice.
+  // Skip the variants after an error, since they would only repeat it.
   if (slow !== null && problems.length === 0)
     problems.push(...wrongWhenLate(lesson, slow, trueAnswers(lesson, player)));
   if (shaken !== null && problems.length === 0)
@@ -65,7 +65,7 @@ export function checkLesson(lesson: Lesson, seed: number): CheckedLesson {
   return { problems, solvedS: (player.nowUs - openedUsOf(lesson)) / 1_000_000 };
 }
 
-/** Plays the solution up to the moment at which the last goal is reached, beginning after `lateS` seconds of the learner's. */
+/** Plays the solution until the last goal is reached, starting after `lateS` real seconds. */
 export function solve(lesson: Lesson, player: LessonPlayer, lateS = 0): Reached {
   const secondUs = 1_000_000 * (lesson.run.speed ?? 1);
   const beginUs = openedUsOf(lesson) + lateS * secondUs;
@@ -103,7 +103,7 @@ function wrongWhenLate(lesson: Lesson, player: LessonPlayer, expected: readonly 
   }));
 }
 
-/** An outage may reach the goals, but then it must teach what the solution does: the same answer, with its reply. */
+/** An outage may reach the goals only if it makes the same answer and reply true as the solution does. */
 function wrongAfterOutage(lesson: Lesson, opened: LessonPlayer, expected: readonly number[]): readonly LessonProblem[] {
   const replies = textsOf(lesson).filter(({ place }) =>
     expected.some((i) => place === `prediction.answers[${i}].reply`),
@@ -130,7 +130,7 @@ function refusals({ refusals: given }: LessonPlayer, place: string): LessonProbl
     .map(({ command, reason }) => ({ place, reason: `${JSON.stringify(command)} is refused: ${reason}` }));
 }
 
-/** Texts of that moment that are not true now, or speak of what is not there. */
+/** Returns errors for the texts of one phase that are false or refer to something missing. */
 function untrue(texts: readonly LessonText[], player: LessonPlayer, saidAt: SaidAt): readonly LessonProblem[] {
   const those = texts.filter((text) => text.saidAt === saidAt);
   const values = player.read(those.flatMap(neededFor));
@@ -153,7 +153,7 @@ function problemsOf(text: LessonText, values: Readonly<Record<string, Value>>, v
   ];
 }
 
-/** By their index. */
+/** Returns the indexes of the answers that hold. */
 export function trueAnswers({ prediction: { answers } }: Lesson, player: LessonPlayer): readonly number[] {
   const values = player.read(answers.map(({ holds }) => holds));
   return answers.flatMap(({ holds }, i) => (values[holds] === true ? [i] : []));

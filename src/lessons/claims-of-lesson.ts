@@ -2,14 +2,14 @@ import type { Lesson, Words } from './format/lesson.ts';
 import { expressionsIn } from '../runtime/expressions/words.ts';
 import { textsOf } from './texts.ts';
 
-/** Something that a lesson says of its run, and what must hold for it. */
+/** A lesson's statement about its run, and the expressions that must hold for it. */
 export interface LessonClaim {
   readonly place: string;
   readonly words: Words;
   readonly holds: readonly string[];
 }
 
-/** Everything in a lesson that could be false. */
+/** Returns all verifiable statements of a lesson. */
 export function claimsOfLesson(lesson: Lesson): readonly LessonClaim[] {
   const { prediction, task } = lesson;
   const said = textsOf(lesson).map(({ place, words, holds }) => ({

@@ -4,7 +4,7 @@ import { COURSE } from './course/course.ts';
 
 const IN_ORDER = COURSE.flatMap(({ lessons }) => lessons.map(({ id }) => id));
 
-test('the plan for a class has lessons of the course, each once and in its order, and fills the time', () => {
+test('the class plan lists unique course lessons in order and fills the class time', () => {
   const places = CLASS_PLAN.map(({ lesson }) => IN_ORDER.indexOf(lesson));
   expect(places).not.toContain(-1);
   expect(places).toEqual([...new Set(places)].toSorted((a, b) => a - b));

@@ -1,17 +1,17 @@
 import type { Words } from './format/lesson.ts';
 
-/** One lesson in a class: how long it takes there, and what the teacher does with it. */
+/** One lesson in the class plan, with its duration and instructions for the teacher. */
 export interface ClassStep {
   readonly minutes: number;
-  /** Its id. */
+  /** The lesson's id. */
   readonly lesson: string;
   readonly does: Words;
 }
 
-/** How long a class is. */
+/** The duration of a class. */
 export const CLASS_MINUTES = 50;
 
-/** The course in one class, for people who have never seen Kafka: each step needs only what came before it (R8). */
+/** A single class for people who are new to Kafka. Each step depends only on earlier ones. */
 export const CLASS_PLAN: readonly ClassStep[] = [
   {
     minutes: 5,

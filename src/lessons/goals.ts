@@ -2,14 +2,14 @@ import type { InstantUs } from '../engine/kernel/units.ts';
 import type { Task } from './format/lesson.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 
-/** When each goal was reached; null: not yet. */
+/** The time at which each goal was reached, or null if it has not been. */
 export type Reached = readonly (InstantUs | null)[];
 
 export function noneReached({ goals }: Task): Reached {
   return goals.map(() => null);
 }
 
-/** A goal stays reached, whatever comes later. With `inOrder` one counts only after all before it. */
+/** Updates the reached goals. A goal stays reached, and with `inOrder` it counts only after all earlier ones. */
 export function reachedAfter(
   before: Reached,
   { goals, inOrder }: Task,

@@ -10,11 +10,11 @@ import { openedUsOf, runOfLesson } from './lesson-run.ts';
 import { lessonGuide, textsAt } from '../app/lessons/lesson-guide.ts';
 import { expressionsOf, type OpenLesson } from './open-lesson.ts';
 
-/** A lesson that was opened, on a session that answers what the test says. */
+/** Opens a lesson on a fake session whose readings the test controls. */
 function opened() {
   const watched: (ReadingsWatch | null)[] = [];
   const finished: (readonly string[])[] = [];
-  /** Of the transport; a number is a moment that is sought. */
+  /** The playback calls. A number is a seek target. */
   const asked: (string | number)[] = [];
   const runs: SharedRun[] = [];
   let listener: SessionListener | null = null;
@@ -34,7 +34,7 @@ function opened() {
   const playground = startPlayground(session, { language: 'en', theme: 'dark' });
   const guide = lessonGuide(playground, { read: () => [], write: (ids) => finished.push(ids) });
   guide.open(highWatermark);
-  /** The run answers that everything the lesson asks is so, but for `untrue`. */
+  /** Reports all of the lesson's expressions as true, except `untrue`. */
   const reachAll = (untrue?: string): void => {
     const values = Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, source !== untrue]));
     listener?.readings({ values, atUs: openedUsOf(highWatermark) + 1 });
@@ -49,7 +49,7 @@ function opened() {
     return now;
   };
   const step = () => open().steps[open().at]?.kind;
-  /** As the button of the transport does. */
+  /** Simulates the Play button. */
   const pressPlay = (): void => {
     playground.store.setState({ phase: 'paused' });
     playground.store.setState({ phase: 'playing' });
@@ -57,7 +57,7 @@ function opened() {
   return { playground, guide, watched, finished, asked, runs, reachAll, predict, open, step, pressPlay };
 }
 
-test('a lesson is finished once its goals are reached, and remembered', () => {
+test('finishes a lesson and saves the progress once its goals are reached', () => {
   const { guide, finished, reachAll, predict } = opened();
   predict();
   reachAll();
@@ -65,7 +65,7 @@ test('a lesson is finished once its goals are reached, and remembered', () => {
   expect(finished).toEqual([[highWatermark.id]]);
 });
 
-test('whoever opens another run has left the lesson: it asks that run nothing, and cannot be finished there', () => {
+test('closes the lesson and stops evaluating it when another run is opened', () => {
   const { playground, guide, watched, finished, reachAll } = opened();
   playground.openScenario({ name: 'first-look' });
   expect(guide.store.getState().open).toBeNull();
@@ -75,7 +75,7 @@ test('whoever opens another run has left the lesson: it asks that run nothing, a
   expect(playground.store.getState().look.marks).toEqual([]);
 });
 
-test('one lesson may follow another at once', () => {
+test('opens one lesson directly after another', () => {
   const { playground, guide, watched } = opened();
   guide.open({ ...highWatermark, id: 'next-one' });
   expect(guide.store.getState().open?.lesson.id).toBe('next-one');
@@ -83,7 +83,7 @@ test('one lesson may follow another at once', () => {
   expect(watched.at(-1)).not.toBeNull();
 });
 
-test('an explanation that does not hold is no step, and leaves no gap among the numbers', () => {
+test('skips an explanation that does not hold, without a gap in the numbering', () => {
   const { guide, predict, reachAll, open, step } = opened();
   predict();
   reachAll(highWatermark.explanation[0]?.holds);
@@ -95,7 +95,7 @@ test('an explanation that does not hold is no step, and leaves no gap among the 
 
 const OPENED_US = openedUsOf(highWatermark);
 
-test('a run that moves before the prediction reaches no goal, and is taken back to the opening', () => {
+test('rewinds a run that advances before the prediction, and reaches no goal', () => {
   const { finished, asked, reachAll, open, step } = opened();
   reachAll();
   expect(open()).toMatchObject({ reached: [null, null], end: null });
@@ -104,7 +104,7 @@ test('a run that moves before the prediction reaches no goal, and is taken back 
   expect(asked).toEqual(['pause', OPENED_US]);
 });
 
-test('Play leads to the prediction, and with an answer it runs the lesson', () => {
+test('Play jumps to the prediction, and runs the lesson once it is answered', () => {
   const { guide, asked, step, pressPlay } = opened();
   pressPlay();
   expect([step(), asked]).toEqual(['prediction', ['pause']]);
@@ -113,7 +113,7 @@ test('Play leads to the prediction, and with an answer it runs the lesson', () =
   expect([step(), asked]).toEqual(['task', ['pause', 'play']]);
 });
 
-test('back from the task the cluster stands as it opened; back from the outcome it stays', () => {
+test('rewinds when going back from the task, but not from the outcome', () => {
   const { guide, asked, predict, reachAll, open, step } = opened();
   guide.previous();
   expect(open().at).toBe(0);
@@ -137,7 +137,7 @@ const RELOADED: SharedRun = {
   traceHash: 'abc',
 };
 
-test('a lesson that was left before its prediction is at its opening again, and stands still', () => {
+test('resumes paused at the opening if no prediction was made', () => {
   const { guide, runs, open } = opened();
   guide.next();
   guide.resume(open(), RELOADED);
@@ -145,7 +145,7 @@ test('a lesson that was left before its prediction is at its opening again, and 
   expect(open().at).toBe(1);
 });
 
-test('one that was left later has the learner’s deeds, and not the power cut of the reload', () => {
+test("resumes later steps with the learner's commands but without the reload's power cut", () => {
   const { guide, runs, open, predict, reachAll } = opened();
   predict();
   guide.resume(open(), RELOADED);

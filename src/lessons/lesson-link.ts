@@ -4,25 +4,25 @@ import { lessonOf } from './course/course.ts';
 import type { Lesson } from './format/lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 
-/** `open-page.tsx` looks for it too, to know that this script is needed. */
+/** `open-page.tsx` also checks for this prefix to decide whether to load this module. */
 const HEAD = '#/1/lesson/';
 const GREATEST_SEED = 4_294_967_295;
 
-/** Seeds to hand out: every lesson of the course is found true on them, besides its own. */
+/** Seeds to hand out in class. Every course lesson is verified on them as well as on its own. */
 export const CLASS_SEEDS: readonly number[] = [1, 2, 3, 4];
 
 export type DecodedLessonLink =
   | { readonly ok: true; readonly lesson: Lesson; readonly seed: number }
-  /** `position` is the index in the link of the first character that cannot be read. */
+  /** `position` is the index of the first invalid character in the link. */
   | { readonly ok: false; readonly position: number; readonly reason: string };
 
-/** The fragment of a link that opens a lesson: by its id when it is one of the course, else whole. A class gets the same lesson with a `seed` of its own. */
+/** Returns the URL fragment for a lesson and seed. Course lessons are referenced by id and others are embedded. */
 export function encodeLessonLink(lesson: Lesson, seed: number): string {
   const which = lessonOf(lesson.id) === lesson ? lesson.id : `~${packJson(lesson)}`;
   return `${HEAD}${which}${seed === lesson.run.seed ? '' : `?seed=${seed}`}`;
 }
 
-/** Reads such a link; what cannot be read whole is refused. */
+/** Decodes a lesson link, or returns an error with its position. */
 export function decodeLessonLink(link: string): DecodedLessonLink {
   const [which = '', ...query] = link.slice(HEAD.length).split('?');
   try {

@@ -3,10 +3,10 @@ import { ENGINE_VERSION } from '../scenario/engine-version.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
 import type { Lesson } from './format/lesson.ts';
 
-/** How long a lesson may be played on for. */
+/** How long the run can continue after the lesson opens. */
 const AFTERWARDS_MS = 600_000;
 
-/** The scenario that a lesson runs on. */
+/** Returns the scenario that a lesson runs on. */
 export function scenarioOf({ id, title, run }: Lesson): Scenario {
   return {
     format: 1,
@@ -20,7 +20,7 @@ export function scenarioOf({ id, title, run }: Lesson): Scenario {
   };
 }
 
-/** The run at the moment at which the lesson opens; `seed`: another one than the lesson's own. */
+/** Returns the run at the lesson's opening time, optionally with another seed. */
 export function runOfLesson(lesson: Lesson, seed: number = lesson.run.seed): SharedRun {
   return {
     scenario: scenarioOf(lesson),

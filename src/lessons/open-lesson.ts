@@ -9,25 +9,25 @@ import { neededForSolution, nextMove, NOTHING_GIVEN, type Progress } from './sol
 import { partOf, stepsOf, type Part, type Step } from './steps.ts';
 import { neededFor, textsOf } from './texts.ts';
 
-/** A lesson that somebody plays, and how far. */
+/** A lesson in progress. */
 export interface OpenLesson {
   readonly lesson: Lesson;
   readonly seed: number;
   readonly steps: readonly Step[];
-  /** Index in `steps`. */
+  /** The current index in `steps`. */
   readonly at: number;
-  /** Index of the answer that was chosen; null: none yet. */
+  /** The index of the chosen answer, if any. */
   readonly chosen: number | null;
-  /** What the run answers now. */
+  /** The current values of the lesson's expressions. */
   readonly values: Readonly<Record<string, Value>>;
   readonly reached: Reached;
-  /** What the run answered when the last goal was reached: what is said of it stays true while the run goes on. */
+  /** The values when the last goal was reached, so that the explanation stays true while the run continues. */
   readonly end: Readonly<Record<string, Value>> | null;
-  /** Hints that are shown, 0 to 2. */
+  /** The number of hints shown, from 0 to 2. */
   readonly hints: number;
-  /** Of the solution, as far as the learner had it shown. */
+  /** How much of the solution has been demonstrated. */
   readonly progress: Progress;
-  /** The next move of the solution is to be given as soon as its time has come. */
+  /** True if the next move of the solution should be issued once it is due. */
   readonly isShowing: boolean;
 }
 
@@ -55,7 +55,7 @@ export function firstStepOf({ steps }: OpenLesson, part: Part): number {
   return steps.findIndex((step) => partOf(step) === part);
 }
 
-/** What the texts of this step go by. */
+/** Returns the values used by the current step's texts. */
 export function valuesAt(open: OpenLesson): OpenLesson['values'] {
   return partAt(open) === 'after' ? (open.end ?? open.values) : open.values;
 }
@@ -64,14 +64,17 @@ export function atPrediction(open: OpenLesson): OpenLesson {
   return { ...open, at: firstStepOf(open, 'doing') - 1 };
 }
 
-/** Everything that a lesson asks of its run. */
+/** Returns all expressions that a lesson evaluates. */
 export function expressionsOf(lesson: Lesson): readonly string[] {
   const { prediction, task } = lesson;
   const conditions = [...prediction.answers.map(({ holds }) => holds), ...task.goals.map(({ when }) => when)];
   return [...new Set([...textsOf(lesson).flatMap(neededFor), ...conditions, ...neededForSolution(lesson)])];
 }
 
-/** The lesson after the run has answered, and the command that is to be given for it. Before the prediction no goal counts (R15). */
+/**
+ * Applies new readings and returns the updated lesson with any command to issue. Goals do not count before the
+ * prediction.
+ */
 export function withReadings(
   open: OpenLesson,
   { values, atUs }: Readings,
@@ -89,13 +92,13 @@ export function withReadings(
   return withNextMove({ ...open, values, reached }, atUs);
 }
 
-/** At the moment at which it opens nothing has happened yet. */
+/** Resets the progress for a run that is back at its opening time. */
 function begunAgain(open: OpenLesson): OpenLesson {
   const at = partAt(open) === 'before' ? open.at : atPrediction(open).at;
   return { ...open, at, reached: noneReached(open.lesson.task), end: null, progress: NOTHING_GIVEN, isShowing: false };
 }
 
-/** The next move of the solution, when it is to be shown and its time has come. */
+/** Returns the next move of the solution if it was requested and is due. */
 export function withNextMove(
   open: OpenLesson,
   atUs: InstantUs,
@@ -105,7 +108,7 @@ export function withNextMove(
   return { open: { ...open, progress, isShowing: command === null }, command };
 }
 
-/** The answer that came true, once there is one. */
+/** Returns the index of the correct answer once it is known. */
 export function cameTrue({ lesson, end }: OpenLesson): number | null {
   if (end === null) return null;
   const index = lesson.prediction.answers.findIndex(({ holds }) => end[holds] === true);

@@ -3,19 +3,19 @@ import { isAllReached, noneReached, reachedAfter } from './goals.ts';
 import type { Task } from './format/lesson.ts';
 import type { LessonPlayer } from './play-lesson.ts';
 
-/** What somebody tries who has not understood a lesson: all goes down, and comes back. */
+/** A brute-force attempt at a lesson, which takes machines down and restarts them. */
 export interface Outage {
   readonly name: string;
-  /** Each with the virtual seconds that pass after it. */
+  /** The command groups, each with the virtual seconds to wait after it. */
   readonly blows: (
     hosts: readonly string[],
   ) => readonly { readonly commands: readonly Command[]; readonly thenS: number }[];
 }
 
-/** Within a broker's session, and beyond it. */
+/** One outage is shorter than a broker's session timeout and the other is longer. */
 const SHORT_S = 2;
 const LONG_S = 12;
-/** Until the cluster has settled. */
+/** The time for the cluster to settle. */
 const AFTERWARDS_S = 45;
 const STEP_US = 500_000;
 
@@ -48,7 +48,7 @@ function downAndUp(
   ];
 }
 
-/** Whether it reaches all goals; the player then stands where it did. */
+/** Returns whether the outage reaches all goals, leaving the player at that point. */
 export function isWonBy({ blows }: Outage, task: Task, player: LessonPlayer): boolean {
   const asked = task.goals.map(({ when }) => when);
   let reached = noneReached(task);

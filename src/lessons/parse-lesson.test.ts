@@ -9,13 +9,13 @@ import { lessonSchema } from './lesson-schema.ts';
 
 const fitsSchema = new Ajv().compile({ ...lessonSchema() } as object);
 
-test('the schema that is served is the parser’s; `npm run lessons` writes it', () => {
+test('the published schema matches the parser (run `npm run lessons` to update it)', () => {
   expect(JSON.parse(readFileSync(new URL('../../public/lesson.schema.json', import.meta.url), 'utf8'))).toEqual(
     lessonSchema(),
   );
 });
 
-test('schema and parser take every lesson of the course, also when it names its schema', () => {
+test('the schema and parser accept every course lesson with a $schema field', () => {
   const files = ALL_LESSONS.map((lesson) => ({ $schema: './lesson.schema.json', ...lesson }));
   expect(files.filter((file) => !parseLesson(file).ok || !fitsSchema(file))).toEqual([]);
 });
@@ -29,12 +29,12 @@ test.each<[string, object]>([
   ['a cluster without anything', { run: { ...highWatermark.run, cluster: {} } }],
   ['an opening that no link leads to', { run: { ...highWatermark.run, openMs: 7_200_001 } }],
   ['a timeline that nobody recorded', { recorded: 'nothing' }],
-])('schema and parser both refuse %s', (_, wrong) => {
+])('the schema and parser both reject %s', (_, wrong) => {
   const file = { ...highWatermark, ...wrong };
   expect([fitsSchema(file), parseLesson(file).ok]).toEqual([false, false]);
 });
 
-test('a teacher’s own lesson travels whole in its link, with its seed; one with an error is refused by place', () => {
+test('round-trips a custom lesson and seed in a link, and rejects an invalid one with a location', () => {
   const lesson = { ...highWatermark, title: { en: 'Mine', ko: '내 레슨' } };
   expect(decodeLessonLink(encodeLessonLink(lesson, 3))).toEqual({ ok: true, lesson, seed: 3 });
   expect(decodeLessonLink(encodeLessonLink({ ...lesson, situation: [] }, 3))).toMatchObject({

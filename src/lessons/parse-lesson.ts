@@ -40,11 +40,11 @@ import { RECORDED_NAMES } from './recorded/recorded.ts';
 
 const MOST_CHARS = 1000;
 
-/** A text with expressions in it. */
+/** A text that may contain expressions. */
 const speaking: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (said) =>
   problemAt(textProblem(said)),
 );
-/** A text that says nothing of a run. */
+/** A text without expressions. */
 const plain: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (said) =>
   /[{}]/.test(said) ? { path: '', reason: 'may have no expressions: it is read before there is a run' } : null,
 );
@@ -73,7 +73,7 @@ const run: Parser<LessonRun> = object({
   seed: integer({ least: 0, most: 4_294_967_295 }),
   cluster: clusterParser,
   commands: list(timedCommand, MOST_COMMANDS),
-  // A lesson travels as a link.
+  // The opening time must fit in a link.
   openMs: real({ least: 0, most: LINK_LIMITS.momentUs / 1000 }),
   speed: optional<Speed>(oneOf(...SPEEDS)),
 });
@@ -122,7 +122,7 @@ export const LESSON_FIELDS: {
 export type ParsedLesson =
   { readonly ok: true; readonly lesson: Lesson } | { readonly ok: false; readonly problems: readonly LessonProblem[] };
 
-/** A lesson from outside, checked as far as it can be without playing it. Of each of its fields the first error is told (R6). */
+/** Parses an untrusted lesson without playing it, and reports the first error in each field. */
 export function parseLesson(value: unknown): ParsedLesson {
   if (!isObject(value)) return { ok: false, problems: [{ place: '', reason: 'a lesson is an object' }] };
   const problems: LessonProblem[] = Object.keys(value)
@@ -144,7 +144,7 @@ export function parseLesson(value: unknown): ParsedLesson {
     : { ok: false, problems };
 }
 
-/** A lesson as a file holds it. */
+/** Parses the text of a lesson file. */
 export function parseLessonText(source: string): ParsedLesson {
   if (source.length > MOST_SCENARIO_CHARS)
     return {

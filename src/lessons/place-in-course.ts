@@ -3,7 +3,7 @@ import type { Lesson } from './format/lesson.ts';
 
 const IN_ORDER = COURSE.flatMap(({ lessons }) => lessons);
 
-/** Where a lesson stands in the course; null: it is an incident, or comes from outside. */
+/** Returns a lesson's position in the course, or null for an incident or a custom lesson. */
 export function placeInCourse(
   lesson: Lesson,
 ): { readonly number: number; readonly all: number; readonly next: Lesson | null } | null {

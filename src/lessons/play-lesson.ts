@@ -14,12 +14,12 @@ import { openedUsOf, scenarioOf } from './lesson-run.ts';
 import { RunReader } from '../runtime/expressions/run-reader.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 
-/** The cluster of a lesson in this thread, written down and read as the page does it. */
+/** Runs a lesson's cluster in this thread, recording and evaluating it as the page does. */
 export class LessonPlayer {
   readonly refusals: { readonly command: Command; readonly reason: string }[] = [];
   private readonly shown: ShownLine;
   private readonly reader: RunReader;
-  /** Of the lesson itself, still to come. */
+  /** The lesson's scripted commands that have not run yet. */
   private readonly pending: TimedCommand[];
 
   private constructor(line: Line, recorded: RecordedRun, openedUs: InstantUs, pending: readonly TimedCommand[]) {
@@ -28,7 +28,7 @@ export class LessonPlayer {
     this.pending = pending.slice();
   }
 
-  /** As the lesson opens. */
+  /** Returns a player at the lesson's opening time. */
   static open(lesson: Lesson, seed: number): LessonPlayer {
     const line = new Line(newWorld(scenarioOf(lesson), seed, { codecs }));
     const commands = lesson.run.commands.toSorted((a, b) => a.atMs - b.atMs);
@@ -37,7 +37,7 @@ export class LessonPlayer {
     return player;
   }
 
-  /** Another one that goes on from here on its own. */
+  /** Returns an independent copy that continues from the current time. */
   fork(): LessonPlayer {
     const { line, recorded } = this.shown;
     const other = line.fork(line.world.nowUs);

@@ -4,17 +4,17 @@ import type { Lesson, Move } from './format/lesson.ts';
 import { expressionsIn, fillIn } from '../runtime/expressions/words.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 
-/** How far the solution of a lesson was played. */
+/** How much of a lesson's solution has been played. */
 export interface Progress {
-  /** Moves given. */
+  /** The number of moves issued. */
   readonly given: number;
-  /** Since when the next one may be given; null: not yet. */
+  /** The time at which the next move's condition first held, or null if it has not. */
   readonly readyUs: InstantUs | null;
 }
 
 export const NOTHING_GIVEN: Progress = { given: 0, readyUs: null };
 
-/** The expressions that the solution asks. */
+/** Returns the expressions that the solution uses. */
 export function neededForSolution({ solution }: Lesson): readonly string[] {
   return solution.flatMap(({ when, command }) => [
     ...(when === undefined ? [] : [when]),
@@ -22,13 +22,13 @@ export function neededForSolution({ solution }: Lesson): readonly string[] {
   ]);
 }
 
-/** At any depth. */
+/** Returns all strings in a value, at any depth. */
 function textsIn(part: unknown): readonly string[] {
   if (typeof part === 'string') return [part];
   return typeof part === 'object' && part !== null ? Object.values(part).flatMap(textsIn) : [];
 }
 
-/** The next move, as soon as its time has come. */
+/** Returns the next move's command once it is due. */
 export function nextMove(
   { solution }: Lesson,
   { given, readyUs }: Progress,
@@ -47,7 +47,7 @@ function isReady({ when }: Move, values: Readonly<Record<string, Value>>): boole
   return when === undefined || values[when] === true;
 }
 
-/** A command with its expressions answered, in texts at any depth. */
+/** Replaces the expressions in all strings of a value, at any depth. */
 export function filled<T>(part: T, values: Readonly<Record<string, Value>>): T {
   if (typeof part === 'string') return fillIn(part, 'en', (source) => values[source] ?? null) as T;
   if (Array.isArray(part)) return part.map((item: unknown) => filled(item, values)) as T;

@@ -1,12 +1,12 @@
 import type { Lesson } from './format/lesson.ts';
 import { textsOf, type LessonText } from './texts.ts';
 
-/** One thing at a time, as a teacher steps through it with the arrow keys. */
+/** One step of a lesson, which the arrow keys move through. */
 export type Step =
   | { readonly kind: 'situation' | 'explanation'; readonly text: LessonText; readonly index: number }
   | { readonly kind: 'prediction' | 'task' | 'reply' | 'remember' };
 
-/** `before`: nothing moves yet. `doing`: the learner acts. `after`: the goals are reached. */
+/** `before`: the run is paused. `doing`: the learner works on the task. `after`: the goals are reached. */
 export type Part = 'before' | 'doing' | 'after';
 
 export function stepsOf(lesson: Lesson): readonly Step[] {

@@ -1,14 +1,14 @@
 import type { View } from '../projection/view.ts';
 
-/** What a text of a lesson points at, once its expressions are answered. */
+/** The resolved target of a lesson text. */
 export type PointedAt =
   | { readonly kind: 'machine'; readonly host: string }
   | { readonly kind: 'zookeeper' }
-  /** `host`: one replica of it; null: all. */
+  /** `host` selects one replica; null means all of them. */
   | { readonly kind: 'partition'; readonly key: string; readonly host: string | null }
   | { readonly kind: 'group'; readonly groupId: string };
 
-/** Null: there is no such thing on the stage. */
+/** Resolves a target, or returns null if it is not on the stage. */
 export function targetIn(target: string, view: View): PointedAt | null {
   if (target === 'zookeeper') return { kind: 'zookeeper' };
   if (target.startsWith('group:')) {
@@ -35,7 +35,7 @@ export function isOnStage(target: string, view: View): boolean {
   return targetIn(target, view) !== null;
 }
 
-/** A partition as its replicas, a group as its consumers; anything else is one thing. */
+/** Expands a partition into its replicas and a group into its consumers. */
 export function partsOf(target: PointedAt, view: View): readonly PointedAt[] {
   if (target.kind === 'group')
     return view.consumers

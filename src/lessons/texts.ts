@@ -3,11 +3,14 @@ import type { Lesson, Statement, Words } from './format/lesson.ts';
 import { expressionsIn, fillIn } from '../runtime/expressions/words.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 
-/** When a text is said, and of which moment it speaks: as the lesson opened, or once its goals are reached. `never`: it says nothing of a run. */
+/**
+ * The time that a text refers to: the opening, or when the goals are reached. `never` means that it does not refer to
+ * the run.
+ */
 export type SaidAt = 'opening' | 'end' | 'never';
 
 export interface LessonText {
-  /** As in `explanation[1]`. */
+  /** A path such as `explanation[1]`. */
   readonly place: string;
   readonly words: Words;
   readonly saidAt: SaidAt;
@@ -15,7 +18,7 @@ export interface LessonText {
   readonly at?: string;
 }
 
-/** Every text of a lesson, in the order in which it is read. */
+/** Returns all texts of a lesson in reading order. */
 export function textsOf(lesson: Lesson): readonly LessonText[] {
   const { prediction, task } = lesson;
   return [
@@ -48,12 +51,12 @@ function statement(place: string, { holds, at, en, ko }: Statement, saidAt: Said
   };
 }
 
-/** An expression as it is asked for a text: what is said of the opening stays true while the run goes on. */
+/** Wraps an expression in `opening()` if its text refers to the opening, so that the value does not change later. */
 export function asked(source: string, saidAt: SaidAt): string {
   return saidAt === 'opening' ? `opening(${source})` : source;
 }
 
-/** The expressions that a text needs to be said. */
+/** Returns the expressions needed to render a text. */
 export function neededFor({ words, saidAt, holds, at }: LessonText): readonly string[] {
   const sources = [
     ...expressionsIn(words.en),
@@ -64,13 +67,13 @@ export function neededFor({ words, saidAt, holds, at }: LessonText): readonly st
   return sources.map((source) => asked(source, saidAt));
 }
 
-/** A text as it is said; null when it does not hold. */
+/** Renders a text, or returns null if its condition does not hold. */
 export function said(text: LessonText, language: Language, values: Readonly<Record<string, Value>>): string | null {
   const read = (source: string): Value => values[asked(source, text.saidAt)] ?? null;
   return text.holds === undefined || read(text.holds) === true ? fillIn(text.words[language], language, read) : null;
 }
 
-/** What a text points at on the stage; null: nothing. */
+/** Returns a text's target with its expressions resolved, or null if it has none. */
 export function pointedAt(text: LessonText, values: Readonly<Record<string, Value>>): string | null {
   return text.at === undefined ? null : fillIn(text.at, 'en', (source) => values[asked(source, text.saidAt)] ?? null);
 }

@@ -3,10 +3,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** Files of `public/` that the page itself shows or needs; pictures of the README are not among them. */
+/** The files in `public/` that the page needs. The README's images are excluded. */
 const PUBLIC = /^(icon.*\.(svg|png)|manifest\.webmanifest)$/;
 
-/** Only the page's own host is ever asked for anything, and no script stands in the page. Styles are also set on elements. */
+/**
+ * The content security policy allows only same-origin requests and no inline scripts. Inline styles are allowed,
+ * because elements set them.
+ */
 const POLICY = [
   "default-src 'self'",
   "script-src 'self' 'wasm-unsafe-eval'",
@@ -21,7 +24,7 @@ const POLICY = [
 
 export const SERVICE_WORKER = 'src/offline/service-worker.ts';
 
-/** Tells the service worker which files make this version, and the page's policy to the browser. */
+/** Injects this version's file list into the service worker, and the content security policy into the page. */
 export function precache(): Plugin {
   return {
     name: 'highwater-precache',

@@ -1,9 +1,9 @@
-/** Answers the page's requests from what was kept of this version. Built into `sw.js`, where the build puts in the two constants. */
+/** The service worker serves requests from this version's cache. The build injects these two constants into `sw.js`. */
 declare const PRECACHED_FILES: readonly string[];
 declare const PRECACHED_VERSION: string;
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
-/** Several folders of a host may hold a Highwater each. */
+/** The cache name includes the scope, because one host may serve several copies of Highwater. */
 const OWN = `highwater ${worker.registration.scope} `;
 const KEPT = OWN + PRECACHED_VERSION;
 
@@ -17,11 +17,11 @@ worker.addEventListener('fetch', (event) => {
 
 async function keepFiles(): Promise<void> {
   const cache = await caches.open(KEPT);
-  // What the browser itself remembers may be of an older version.
+  // Bypass the HTTP cache, which may hold an older version.
   await cache.addAll(PRECACHED_FILES.map((file) => new Request(file, { cache: 'reload' })));
 }
 
-/** Runs when no tab of an older version is open any more. */
+/** Deletes older caches. It runs once no tab of an older version is open. */
 async function forgetOthers(): Promise<void> {
   for (const name of await caches.keys()) if (name.startsWith(OWN) && name !== KEPT) await caches.delete(name);
   await worker.clients.claim();

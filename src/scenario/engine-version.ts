@@ -1,2 +1,4 @@
-/** Rises whenever a recorded trace hash changes (`npm run goldens` sees to it): links and kept runs say which engine made them. */
+/**
+ * Links and persisted runs record this version. `npm run goldens` increments it whenever a golden trace hash changes.
+ */
 export const ENGINE_VERSION = 40;

@@ -16,14 +16,14 @@ import type { WhyAnswer, WhyQuestion } from '../projection/why/why-view.ts';
 const KEPT_EVERY_MS = 5000;
 const SEQUENCE_SPAN = 4294967296;
 
-/** A run that can be asked Why? as the history Worker is asked, with all that really happened in it written down beside. */
+/** A test run that answers Why? questions as the history Worker does, and records its full trace for comparison. */
 export interface AskedRun {
   readonly world: World;
   readonly log: readonly TraceRecord[];
   playTo(ms: number): void;
   view(): View;
   ask(question: WhyQuestion): WhyAnswer;
-  /** About the latest event of a type whose fields are these. */
+  /** Asks Why? about the latest event with this type and these fields. */
   askEvent(type: EventView['event']['type'], where?: Readonly<Record<string, unknown>>): WhyAnswer;
   hasStep(id: EventId): boolean;
   /** Whether a message with this id (as in `MessageView`) was sent. */

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { give } from '../runtime/in-process/player.ts';
 import { newBigCluster, playFor, REPLICATION_FACTOR, SMALL_SIZE, STANDS_MS, WHOLE_SIZE } from './big-cluster.ts';
 
-/** `npm run test:scale` plays the whole size. */
+/** `npm run test:scale` uses the full size. */
 const SIZE = import.meta.env.MODE === 'scale' ? WHOLE_SIZE : SMALL_SIZE;
 const PARTITIONS = SIZE.topics * SIZE.partitionsPerTopic;
-/** A session of six seconds ends at a tick, and then all that was led is elected for. */
+/** The six-second session expires on a tick, and then leaders are elected for all of the broker's partitions. */
 const MISSED_MS = 12_000;
 
 test(
-  `${SIZE.brokers} brokers and ${PARTITIONS} partitions start, take records, lose a broker, and lose their controller`,
+  `${SIZE.brokers} brokers and ${PARTITIONS} partitions start, accept records, and survive a broker failure and a controller failure`,
   { timeout: 1_200_000 },
   () => {
     const cluster = newBigCluster(SIZE);

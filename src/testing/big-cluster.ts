@@ -4,7 +4,7 @@ import { newPlayer, playUntil, type Player, type PlayerOptions } from '../runtim
 import type { PartitionView, MetadataView } from '../projection/view.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 
-/** How large a cluster is that is played to see that it runs. */
+/** The size of a cluster for the scale test. */
 export interface ClusterSize {
   readonly zookeeperServers: 5;
   readonly brokers: number;
@@ -12,16 +12,19 @@ export interface ClusterSize {
   readonly partitionsPerTopic: number;
 }
 
-/** Issue 5 of the project asks for this much in the in-process host. */
+/** The scale target for the in-process host (issue 5). */
 export const WHOLE_SIZE: ClusterSize = { zookeeperServers: 5, brokers: 50, topics: 4, partitionsPerTopic: 500 };
-/** The same in a few seconds. */
+/** A reduced size that runs in a few seconds. */
 export const SMALL_SIZE: ClusterSize = { zookeeperServers: 5, brokers: 12, topics: 4, partitionsPerTopic: 60 };
 
 export const REPLICATION_FACTOR = 3;
-/** Virtual seconds until all topics are there and records flow. */
+/** The virtual time until all topics exist and records flow. */
 export const STANDS_MS = 16_000;
 
-/** Kafka's own timing, but for a session that ends sooner, as a death is waited for. */
+/**
+ * Returns the scale scenario. It uses Kafka's default timing, except for a shorter session timeout so that failures are
+ * detected sooner.
+ */
 export function bigScenario(size: ClusterSize): Scenario {
   return {
     format: 1,
@@ -63,10 +66,10 @@ export function bigScenario(size: ClusterSize): Scenario {
   };
 }
 
-/** A big cluster, and what is seen of it. */
+/** A running large cluster and its counters. */
 export interface BigCluster {
   readonly player: Player;
-  /** Records acknowledged with acks=all, and read, so far. */
+  /** The records acknowledged (acks=all) and consumed so far. */
   readonly counts: { acknowledged: number; consumed: number };
 }
 
@@ -82,7 +85,7 @@ export function newBigCluster(size: ClusterSize, options: PlayerOptions = {}): B
   return { player, counts };
 }
 
-/** What ZooKeeper says after so many virtual milliseconds more. */
+/** Advances by `ms` of virtual time and returns the committed metadata and the number of invariant violations. */
 export function playFor(
   cluster: BigCluster,
   ms: number,

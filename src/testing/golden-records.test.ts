@@ -22,7 +22,7 @@ import { mapValues } from '../engine/kernel/persistent-map.ts';
 import { buildBatch, type RecordToWrite } from '../engine/protocol/record-batch.ts';
 import { codecs } from '../runtime/compression/loaded-codecs.ts';
 
-/** Bytes are in hex. */
+/** Bytes are hex-encoded. */
 interface RecordedMember extends Pick<
   GroupMember,
   'memberId' | 'groupInstanceId' | 'clientId' | 'clientHost' | 'rebalanceTimeoutMs' | 'sessionTimeoutMs'
@@ -66,7 +66,7 @@ function memberOf({ subscription, assignment, ...fields }: RecordedMember, proto
   };
 }
 
-describe('keys and values are written and read as Kafka’s coordinators do', () => {
+describe("encodes and decodes keys and values like Kafka's coordinators", () => {
   test.each(RECORDED.filter((one) => one.kind === 'offset'))(
     'offset $committed.offset of $groupId',
     ({ groupId, committed, key, value }) => {

@@ -5,12 +5,12 @@ import { batchBytesAt } from '../engine/log/recovery.ts';
 import { testConfig } from '../engine/log/test-support.ts';
 
 const GOLDENS = new URL('./goldens/segments/', import.meta.url);
-/** The folder that recorded files are put into. */
+/** The directory that golden files are loaded into. */
 export const GOLDEN_DIR = 'orders-0';
 export const CODEC_FOLDERS = ['g-none-0', 'g-gzip-0', 'g-snappy-0', 'g-lz4-0', 'g-zstd-0'];
 export const GOLDEN_FOLDERS = [...CODEC_FOLDERS, 'g-txn-0', 'g-compact-0-before', 'g-compact-0-after'];
 
-/** How the topics were set up when they were recorded; g-txn rolled by the age of its records. */
+/** The topic configs used for the recording. g-txn rolled by record age. */
 const CONFIGS: Readonly<Record<string, ConfigTexts>> = {
   'g-compact-0-before': { 'segment.bytes': '2048', 'index.interval.bytes': '512' },
   'g-compact-0-after': { 'segment.bytes': '2048', 'index.interval.bytes': '512' },
@@ -36,7 +36,7 @@ export function goldenTree(folder: string, keep: (name: string) => boolean): Fil
   return files;
 }
 
-/** The batches that a broker was sent, one append each. */
+/** Returns the recorded batches, one per append. */
 export function goldenBatches(folder: string): Uint8Array[] {
   const batches: Uint8Array[] = [];
   for (const name of goldenNames(folder).filter((each) => each.endsWith('.log'))) {

@@ -4,7 +4,7 @@ import type { Command } from '../engine/world/command.ts';
 import { give, newPlayer, playUntil } from '../runtime/in-process/player.ts';
 import { idleScenario } from '../conformance/idle-scenario.ts';
 
-/** What Kafka's own tools printed, by command (`$ kafka-topics.sh ...`). */
+/** The output of Kafka's own tools, keyed by command line (`$ kafka-topics.sh ...`). */
 const RECORDED = new Map(
   readFileSync(new URL('./goldens/cli/topics.txt', import.meta.url), 'utf8')
     .split(/^\$ /m)
@@ -48,7 +48,7 @@ const STEPS: readonly (readonly [string, Command])[] = [
   ['kafka-topics.sh --describe --topic shop (after)', { type: 'describeTopics', topics: [shop] }],
 ];
 
-test('topics are created, grown, moved, described and refused in the words of the recorded tools', () => {
+test('matches the recorded tool output when topics are created, expanded, reassigned, described or rejected', () => {
   const said: string[] = [];
   const player = newPlayer(SCENARIO, {
     onTrace: ({ event }) => {

@@ -10,7 +10,10 @@ import { codecs } from '../runtime/compression/loaded-codecs.ts';
 import { idleScenario } from '../conformance/idle-scenario.ts';
 import { committedTree } from '../engine/world/cluster-image.ts';
 
-/** All znodes of a real cluster after each step, as `testing/kafka/ZnodeTrees.java` wrote them: path, data, version, cversion, kind. */
+/**
+ * The znodes of a real cluster after each step, recorded by `testing/kafka/ZnodeTrees.java`: path, data, version,
+ * cversion and kind.
+ */
 const RECORDED = new Map(
   readFileSync(new URL('goldens/znodes/trees.txt', import.meta.url), 'utf8')
     .split('== ')
@@ -74,7 +77,7 @@ function znodesOf(world: World): readonly string[] {
 
 const sorted = (lines: readonly string[] | undefined): readonly string[] => (lines ?? []).toSorted(compareTexts);
 
-test('every znode of a first start, and after each change, is that of a real cluster: path, data, versions and kind', () => {
+test("matches a real cluster's znode paths, data, versions and kinds at first start and after each change", () => {
   const world = newWorld(SCENARIO, 1, { codecs });
   for (const { step, commands } of STEPS) {
     for (const command of commands) {
@@ -86,7 +89,7 @@ test('every znode of a first start, and after each change, is that of a real clu
   }
 });
 
-test('the first broker of a fresh ZooKeeper has epoch 25, as everybody’s first broker has', () => {
+test('gives the first broker on a fresh ZooKeeper epoch 25, as a real cluster does', () => {
   const world = newWorld(SCENARIO, 1, { codecs });
   const epochs: number[] = [];
   runUntil(world, SETTLE_US, {

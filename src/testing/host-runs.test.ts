@@ -4,8 +4,8 @@ import { sampleOfTier } from './tiers.ts';
 
 const runs = HOST_SEEDS.map(hostRunOf);
 
-describe('one scenario, one trace hash', () => {
-  test('there are enough runs, with every kind of trouble', () => {
+describe('trace hashes are the same on every host', () => {
+  test('has enough runs and covers every kind of fault', () => {
     expect(runs.length).toBeGreaterThanOrEqual(20);
     const kinds = new Set(runs.flatMap((run) => run.commands.map(({ command }) => command.type)));
     for (const kind of [
@@ -28,7 +28,7 @@ describe('one scenario, one trace hash', () => {
   });
 
   for (const run of sampleOfTier(runs, 5)) {
-    test(`seed ${run.seed}: windows cut anywhere, gone on from a checkpoint, or one event at a time: equal hashes and equal states`, () => {
+    test(`seed ${run.seed}: gives equal hashes and states with random window boundaries, a checkpoint restore or single stepping`, () => {
       const reference = playHostRun(run, { digests: true });
       expect(reference.taken).toBe(run.commands.length);
       expect(
@@ -40,7 +40,7 @@ describe('one scenario, one trace hash', () => {
     });
   }
 
-  test('a difference is told with its seed, its machine and the first mark that shows it', () => {
+  test('reports a divergence with its seed, machine and first sync point', () => {
     const run = hostRunOf(1);
     const reference = playHostRun(run);
     const marks = reference.marks.map((mark, i) =>

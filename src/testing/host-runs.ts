@@ -19,37 +19,40 @@ import { diceOf, LASTING, nextOperation, type Dice } from '../simulation/operato
 import { worldDigest } from './world-digest.ts';
 
 /**
- * Runs that every host must play alike: a small cluster from virtual zero, and what happens to it, as timed commands. They are a
- * function of the seed and hold nothing of a host, so Node makes them and a browser plays them.
+ * A run that every host must reproduce exactly: a small cluster from virtual time zero, and timed commands. It depends
+ * only on the seed, so Node can generate it for a browser to play.
  */
 export interface HostRun {
   readonly seed: number;
   readonly scenario: Scenario;
   readonly commands: readonly { readonly atUs: InstantUs; readonly command: Command }[];
-  /** Where hashes are compared; the last one ends the run. */
+  /** The sync points at which hashes are compared. The last one ends the run. */
   readonly marksUs: readonly InstantUs[];
 }
 
-/** What a host came to at one mark. */
+/** A host's hashes at one sync point. */
 export interface MarkReport {
   readonly atUs: InstantUs;
   readonly hash: string;
-  /** By rank. */
+  /** Indexed by machine rank. */
   readonly lanes: readonly TraceLanes[];
-  /** A hash of the machines' whole states; null in a host that has them not in one place. */
+  /** A hash of all machines' full state. Null if the host does not hold them in one thread. */
   readonly digest: string | null;
 }
 
 export interface HostReport {
   readonly marks: readonly MarkReport[];
-  /** How many commands the world took. */
+  /** The number of commands that were accepted. */
   readonly taken: number;
 }
 
 export const HOST_SEEDS: readonly number[] = Array.from({ length: 24 }, (_, i) => i + 1);
 const MARK_EVERY_US = 4_000_000;
 
-/** With Kafka's own timing links take half a millisecond: a live run has hundreds of windows a virtual second, so it is kept short. */
+/**
+ * With Kafka's timing, link latency is 0.5 ms and a live run needs hundreds of windows per virtual second, so such runs
+ * are kept short.
+ */
 function lengthOf(scenario: Scenario): {
   readonly troubleFromUs: number;
   readonly untilUs: number;
@@ -60,7 +63,10 @@ function lengthOf(scenario: Scenario): {
     : { troubleFromUs: 11_000_000, untilUs: 44_000_000, pauseUs: 2_200_000 };
 }
 
-/** Plays the run once in this thread to find commands that make sense where they come; each run has a kill, a power cut and a start after it. */
+/**
+ * Generates a run by playing it once in this thread to pick valid commands. Every run has a kill, a power cut and a
+ * restart.
+ */
 export function hostRunOf(seed: number): HostRun {
   const scenario = troubledScenario(seed);
   const { troubleFromUs, untilUs, pauseUs } = lengthOf(scenario);
@@ -85,7 +91,10 @@ export function hostRunOf(seed: number): HostRun {
   return { seed, scenario, commands, marksUs: [...marksUs, untilUs] };
 }
 
-/** Twelve brokers, as many as the page is made for, one of which is killed and comes back, while another joins. */
+/**
+ * Returns a run with twelve brokers, the size that the page is designed for. One is killed and restarted while another
+ * joins.
+ */
 export function wideRun(): HostRun {
   const { cluster, ...scenario } = troubledScenario(1000);
   const brokers = Array.from({ length: 11 }, (_, i) => ({ brokerId: i + 1 }));
@@ -105,7 +114,7 @@ export function wideRun(): HostRun {
   };
 }
 
-/** Who has no power gets it; else somebody loses it, a broker more often than not. */
+/** Starts all powered-off machines, or else powers one off, usually a broker. */
 function certainTrouble(world: World, dice: Dice): Command[] {
   const dark = ['b1', 'b2', 'b3', 'zk1', 'zk2', 'zk3'].filter((host) => runnerOf(world, host)?.state.power === 'off');
   if (dark.length > 0) return dark.map((machine) => ({ type: 'start', machine }));
@@ -113,12 +122,12 @@ function certainTrouble(world: World, dice: Dice): Command[] {
 }
 
 export interface PlayHostRun {
-  /** Cuts each window anywhere, by chance of this number. */
+  /** Ends each window at a random time, using this number as the seed. */
   readonly cuts?: number;
   readonly eventByEvent?: boolean;
-  /** At the middle mark the run is taken apart into a checkpoint, cloned, and goes on from there. */
+  /** Takes a checkpoint at the middle sync point, clones it and continues from the clone. */
   readonly restored?: boolean;
-  /** Whole states are hashed too at each mark. */
+  /** Also hashes the full state at each sync point. */
   readonly digests?: boolean;
 }
 
@@ -151,7 +160,7 @@ export function playHostRun(run: HostRun, options: PlayHostRun = {}): HostReport
   return { marks, taken };
 }
 
-/** Ends of windows by chance: most anywhere, some after a microsecond. */
+/** Returns a function that picks random window ends. Some windows are only one microsecond long. */
 export function cutsOf(seed: number, which: number): (from: InstantUs, to: InstantUs) => InstantUs {
   const key = streamKey({ seed, owner: `cuts-${which}`, purpose: 'cuts' });
   let n = 0;
@@ -161,7 +170,7 @@ export function cutsOf(seed: number, which: number): (from: InstantUs, to: Insta
   };
 }
 
-/** Where a host first came to something else, in words; null when it never did. */
+/** Describes the first divergence between two hosts' reports, or returns null. */
 export function differenceOfHosts(run: HostRun, expected: HostReport, actual: HostReport): string | null {
   for (const [i, mark] of expected.marks.entries()) {
     const other = actual.marks[i];

@@ -7,7 +7,10 @@ import type { WhyAnswer } from '../projection/why/why-view.ts';
 import { askedRun, type AskedRun } from './asked-run.ts';
 import { servers } from './servers.ts';
 
-/** Broker 3 is the controller and broker 1 leads, unless `parts` say otherwise; commands by their second. */
+/**
+ * Plays a run with commands timed in seconds. Broker 3 is the controller and broker 1 the leader, unless `parts`
+ * overrides that.
+ */
 export function played(
   untilS: number,
   commands: readonly (readonly [number, Command])[],
@@ -36,7 +39,7 @@ export function played(
   return run;
 }
 
-/** A cluster of one broker, whose producer's records are so large that some of them are only in the page cache. */
+/** A single-broker cluster whose records are so large that some are only in the page cache. */
 export const ONLY_COPY: Partial<ClusterSpec> = {
   brokers: [{ brokerId: 1 }],
   topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 1 }],
@@ -45,7 +48,7 @@ export const ONLY_COPY: Partial<ClusterSpec> = {
   ],
 };
 
-/** That broker loses the end of its log with its power, and comes back to a producer that sends nothing again. */
+/** Plays a run in which that broker loses its unflushed records in a power cut, and no producer resends them. */
 export function playedPowerCut(untilS: number, parts: Partial<ClusterSpec> = {}): AskedRun {
   return played(
     untilS,
@@ -58,7 +61,7 @@ export function playedPowerCut(untilS: number, parts: Partial<ClusterSpec> = {})
   );
 }
 
-/** The producer `p`, with two records a second and these configs. */
+/** Returns the producer `p`, sending two records per second with these configs. */
 export function producerWith(configs: Readonly<Record<string, string>>): ClusterSpec['producers'] {
   return [{ name: 'p', config: { ...steadyProducer(2), configs } }];
 }
@@ -72,17 +75,19 @@ export const stop = (machine: string): Command => ({ type: 'stopProcess', machin
 export const start = (machine: string): Command => ({ type: 'start', machine });
 export const powerOff = (machine: string): Command => ({ type: 'powerOff', machine });
 
-/** What kind each sentence of an answer is: the type of its fact, or of its event. */
+/** Returns the fact or event type of each step of an answer. */
 export function types({ steps }: WhyAnswer): readonly string[] {
   return steps.map(({ fact }) => (fact.type === 'event' ? fact.event.type : fact.type));
 }
 
-/** The sentences of an answer. */
+/** Returns the sentences of an answer. */
 export function told({ steps }: WhyAnswer, language: Language = 'en'): readonly string[] {
   return steps.map(({ fact }) => plainText(tellFact(servers, language, fact)).replaceAll('\u00a0', ' '));
 }
 
-/** The APIs of the messages that an answer leads to. Throws unless each of its events happened, and each message was sent. */
+/**
+ * Returns the APIs of the messages that an answer links to. Throws if a linked event or message is not in the trace.
+ */
 export function linked(run: AskedRun, { steps }: WhyAnswer): readonly string[] {
   for (const { fact, event, message } of steps)
     if (event === null || !run.hasStep(event) || (message !== null && !run.hasMessage(message.id)))

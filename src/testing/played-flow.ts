@@ -11,7 +11,7 @@ import type { Scenario } from '../engine/world/scenario.ts';
 import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
 import type { RunAgain } from '../projection/flow/recording.ts';
 
-/** A scenario played to a moment, with the way to play it again from an earlier one. */
+/** Plays a scenario to `untilMs` and returns a way to replay it from an earlier checkpoint. */
 export function playedFlow(
   scenario: Scenario,
   { keptMs, untilMs }: { readonly keptMs: number; readonly untilMs: number },

@@ -1,6 +1,9 @@
 import type { ClusterSpec } from '../engine/world/scenario.ts';
 
-/** `orders-0` on brokers 1 and 2, one ZooKeeper server, and these clients. Broker 3 starts first, so it is the controller; it has no replica. */
+/**
+ * Returns a cluster with `orders-0` on brokers 1 and 2, one ZooKeeper server and the given clients. Broker 3 starts
+ * first, so it is the controller; it has no replica.
+ */
 export function smallCluster(clients: Pick<ClusterSpec, 'producers' | 'consumers'>): ClusterSpec {
   return {
     mode: 'zookeeper',

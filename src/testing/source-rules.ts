@@ -1,6 +1,6 @@
 import ts from 'typescript';
 
-/** A place where a source breaks a rule. */
+/** A rule violation in a source file. */
 export interface Finding {
   readonly line: number;
   readonly problem: string;
@@ -35,14 +35,17 @@ const IMPURE_GLOBALS = [
   'TextDecoder',
 ];
 
-/** What the engine may not contain: a clock, chance, asynchrony, an order that is not chosen, arithmetic that browsers may differ in. */
+/**
+ * Finds sources of nondeterminism in engine code: clocks, randomness, asynchrony, unspecified iteration order, and
+ * arithmetic that can differ between browsers.
+ */
 export function engineFindings(source: string): Finding[] {
   const file = parse(source);
   const declared = declaredNames(file);
   return walk(file, (node) => impurityOf(node, declared) ?? mutableModuleState(node));
 }
 
-/** Names that the source gives to something of its own: a parameter may well be called `fetch` or `process`. */
+/** Returns the names that the file declares, since a parameter may be called `fetch` or `process`. */
 function declaredNames(file: ts.SourceFile): ReadonlySet<string> {
   const names = new Set<string>();
   walk(file, (node) => {
@@ -118,7 +121,7 @@ function impureAccess(node: ts.PropertyAccessExpression): string | null {
   return text === 'localeCompare' || text.startsWith('toLocale') ? text : null;
 }
 
-/** True unless the identifier is a member name, a label of an object, or a type. */
+/** Returns true unless the identifier is a member name, a property key or a type. */
 function isValueReference(node: ts.Identifier): boolean {
   const { parent } = node;
   if (ts.isPropertyAccessExpression(parent)) return parent.expression === node;
@@ -131,7 +134,7 @@ function isValueReference(node: ts.Identifier): boolean {
   );
 }
 
-/** Module variables outlive a step, so a state would not be the whole truth. */
+/** Mutable module variables outlive a step, so they would be state that checkpoints miss. */
 function mutableModuleState(node: ts.Node): string | null {
   if (!ts.isVariableStatement(node) || !ts.isSourceFile(node.parent)) return null;
   return (node.declarationList.flags & ts.NodeFlags.Const) === 0 ? 'a variable of the module that can change' : null;

@@ -1,7 +1,7 @@
 import { build, type Plugin } from 'vite';
 import type { TestProjectConfiguration } from 'vitest/config';
 
-/** Those that put stand-ins in place of modules, of the DOM or of IndexedDB. */
+/** Tests that mock modules, the DOM or IndexedDB. */
 const ISOLATED = [
   'src/runtime/{compression,storage,workers}/**/*.test.ts',
   'src/runtime/{run-worker,history-worker}/*.test.ts',
@@ -47,7 +47,10 @@ export function testProjects(mode: string): TestProjectConfiguration[] {
   ];
 }
 
-/** Serves a module in one piece with all that it imports, as the page has it: the test runner makes a call of every use of an import. */
+/**
+ * Serves matching modules bundled with their imports, as in the page. The test runner otherwise turns every use of an
+ * import into a call.
+ */
 function bundled(entries: RegExp): Plugin {
   return {
     name: 'bundled',

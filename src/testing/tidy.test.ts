@@ -4,11 +4,11 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { engineFindings } from './source-rules.ts';
 
-/** What the linter cannot say. Each rule is first shown to be able to fail. */
+/** Repository rules that the linter cannot express. Each test first shows that its rule can fail. */
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const THIS = relative(ROOT, fileURLToPath(import.meta.url));
-/** Generated or recorded, not written. */
+/** Generated or recorded files. */
 const NOT_OURS = [
   'src/engine/protocol/generated',
   'src/engine/configs/generated',
@@ -36,9 +36,9 @@ const TEXTS = FILES.filter((path) =>
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const isTest = (path: string): boolean => /\.test\.tsx?$|test-support\.tsx?$|\/test-[a-z-]+\.ts$/.test(path);
 
-/** Words that say that something is not finished, or that a rule is switched off. */
+/** Markers of unfinished work or disabled checks. */
 const UNFINISHED = /\b(TODO|FIXME|XXX|HACK)\b|@ts-(ignore|expect-error|nocheck)|(eslint|oxlint)-disable/;
-/** Folders of somebody's machine. `/tmp/kafka-logs` and `/tmp/zookeeper` are Kafka's own defaults. */
+/** Machine-specific paths. `/tmp/kafka-logs` and `/tmp/zookeeper` are allowed because they are Kafka's defaults. */
 const MACHINE_PATH = /(?<![\w.*])\/(work|home|root|Users|mnt)\/[\w.-]|(?<![\w.])\/tmp\/(?!kafka-logs|zookeeper)/;
 
 function linesMatching(paths: readonly string[], pattern: RegExp): string[] {
@@ -55,13 +55,13 @@ describe('every file', () => {
     expect(SOURCES.filter((path) => path.startsWith('src/engine/')).length).toBeGreaterThan(50);
   });
 
-  test('is finished, and switches no rule off', () => {
+  test('has no marker of unfinished work and disables no check', () => {
     for (const bad of ['// TODO: later', '// @ts-ignore', '/* oxlint-disable */', 'FIXME'])
       expect(bad).toMatch(UNFINISHED);
     expect(linesMatching(TEXTS, UNFINISHED)).toEqual([]);
   });
 
-  test("names no folder of somebody's machine", () => {
+  test('contains no machine-specific path', () => {
     for (const bad of ['see /mnt/disk', "'/home/me/x'", '/tmp/out.json', '(/root/.npm)'])
       expect(bad).toMatch(MACHINE_PATH);
     for (const good of ['/tmp/kafka-logs', '/brokers/ids', 'src/runtime/workers/x.ts', '/usr/bin/chromium'])
@@ -71,7 +71,7 @@ describe('every file', () => {
 
   test('has a name in kebab case, or PascalCase for a component', () => {
     const odd = SOURCES.filter((path) => {
-      const name = basename(path).replace(/(\.(test|spec|test-support|config))?\.[a-z]+$/, '');
+      const name = basename(path).replace(/(\.(long\.test|test|spec|test-support|config|d))?\.[a-z]+$/, '');
       return !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name) && !(path.endsWith('.tsx') && /^[A-Z][A-Za-z0-9]*$/.test(name));
     });
     expect(odd).toEqual([]);
@@ -79,7 +79,7 @@ describe('every file', () => {
 });
 
 describe('the lock file', () => {
-  test('has every package that a system may need, so that a fresh clone installs anywhere', () => {
+  test('lists the optional packages of every platform, so that a fresh clone installs anywhere', () => {
     const { packages } = JSON.parse(read('package-lock.json')) as {
       packages: Record<string, { optionalDependencies?: Record<string, string> }>;
     };
@@ -114,22 +114,22 @@ describe('the engine', () => {
     ['export default 1;', 'a default export'],
     ["export * from './x.ts';", 'a barrel: export * from'],
     ['export const later = (f: () => void) => setTimeout(f, 1);', 'setTimeout'],
-  ])('a source with %j is found', (source, problem) => {
+  ])('flags a source that contains %j', (source, problem) => {
     expect(engineFindings(source).map((finding) => finding.problem)).toEqual([problem]);
   });
 
-  test('what only looks like it is not found', () => {
+  test('does not flag harmless look-alikes', () => {
     const source =
       'interface A { readonly process: ProcessState }\nexport function f(fetch: A): A { return fetch; }\nexport const x = (a: A) => [a.process, { process: 1 }, Math.floor(1), [2].sort((p, q) => p - q)];\nswitch (1) { default: break; }';
     expect(engineFindings(source)).toEqual([]);
   });
 
-  test('is pure, synchronous, and chooses every order', () => {
+  test('is pure and synchronous, with no unspecified iteration order', () => {
     expect(engine.length).toBeGreaterThan(50);
     expect(findingsIn(engine, engineFindings)).toEqual([]);
   });
 
-  test('lists every simplification in FIDELITY.md, those of READMEs too, and lists no file that has none', () => {
+  test('lists exactly the sources and READMEs with simplifications in FIDELITY.md', () => {
     const readmes = FILES.filter((path) => path.startsWith('src/engine/') && basename(path) === 'README.md');
     const simplified = [...engine, ...readmes].filter((path) => read(path).includes('`Simplified:`'));
     const listed = [...read('src/FIDELITY.md').matchAll(/`(src\/[^`]+(?:\.ts|\/README\.md))`/g)].map(

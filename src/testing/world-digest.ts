@@ -2,10 +2,13 @@ import { avalanche, hashString, mixA } from '../engine/kernel/hash.ts';
 import { before } from '../engine/machine/event-heap.ts';
 import type { World } from '../engine/world/world-state.ts';
 
-/** States are immutable and share most of themselves with the ones before: what was hashed once is looked up. */
+/** States are immutable and share most of their structure, so hashes are cached by object identity. */
 const known = new WeakMap<object, number>();
 
-/** A hash of each machine's whole state and future events, by rank. Where bytes lie in an arena does not count, what they are does. */
+/**
+ * Hashes each machine's state and pending events, in rank order. It covers byte contents, not their position in an
+ * arena.
+ */
 export function worldDigest(world: World): string {
   return world.runners
     .map(
@@ -19,7 +22,7 @@ function hex(word: number): string {
   return (word >>> 0).toString(16).padStart(8, '0');
 }
 
-/** Structure and content of plain data, with its keys in order of their names. */
+/** Hashes plain data by structure and content, with keys sorted. */
 export function digestOf(value: unknown): number {
   if (typeof value === 'string') return hashString(value);
   if (typeof value === 'number') return hashString(Object.is(value, -0) ? '-0' : String(value)) ^ 1;

@@ -6,14 +6,14 @@ const lines = Array.from(
   { length: 120 },
   (_, i) => `{"order":${i},"what":"order placed","city":"${i % 2 === 0 ? 'Seoul' : 'Busan'}"}`,
 ).join('\n');
-/** A clock that stands still between ticks of five milliseconds. */
+/** A fake clock that advances 5 ms on every call. */
 const clock = (): (() => number) => {
   let ms = 0;
   return () => (ms += 5);
 };
 
-describe('codecs on a text', () => {
-  test('every codec shrinks what repeats itself, and larger batches shrink more', () => {
+describe('comparing codecs on a text', () => {
+  test('compresses repetitive text with every codec, and better in larger batches', () => {
     const small = compareCodecs({ text: lines, recordsPerBatch: 10 }, codecs, clock());
     const large = compareCodecs({ text: lines, recordsPerBatch: 120 }, codecs, clock());
     expect([small.recordCount, small.results.map((one) => one.codec)]).toEqual([
@@ -26,13 +26,13 @@ describe('codecs on a text', () => {
     expect([small.results[0]?.batchCount, large.results[0]?.batchCount]).toEqual([12, 1]);
   });
 
-  test('a single short record does not shrink: the container costs more than it saves', () => {
+  test('grows a single short record because of container overhead', () => {
     const { results } = compareCodecs({ text: 'x', recordsPerBatch: 1 }, codecs, clock());
     for (const one of results.slice(1)) expect(one.bytes).toBeGreaterThan(results[0]?.bytes ?? 0);
   });
 
-  test('times are medians of the clock that was given; nothing takes none', () => {
-    // As long as what is measured at once, so that one run is one time.
+  test('reports median times from the given clock, and no time for `none`', () => {
+    // The text is long enough to be measured without repetition.
     const long = `${'words that repeat, '.repeat(20)}\n`.repeat(800);
     const { results } = compareCodecs({ text: long, recordsPerBatch: 120 }, codecs, clock());
     expect(results.map((one) => [one.compressMs, one.openMs])).toEqual([

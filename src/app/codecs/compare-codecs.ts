@@ -2,13 +2,13 @@ import { CODEC_NAMES, type CodecName, type Codecs } from '../../engine/kernel/co
 import { utf8Encode } from '../../engine/kernel/bytes.ts';
 import { buildBatch, compressBatch, readRecords } from '../../engine/protocol/record-batch.ts';
 
-/** What one codec makes of some records. */
+/** The result of one codec. */
 export interface CodecResult {
   readonly codec: CodecName;
-  /** Of all batches, headers included: what goes over the wire and onto the disk. */
+  /** The total size of all batches including headers, as sent and stored. */
   readonly bytes: number;
   readonly batchCount: number;
-  /** Milliseconds on this device, for all batches: median of several runs. Null for `none`, which does nothing. */
+  /** The median time for all batches on this device, or null for `none`. */
   readonly compressMs: number | null;
   readonly openMs: number | null;
 }
@@ -19,29 +19,29 @@ export interface Comparison {
 }
 
 export interface ComparisonInput {
-  /** One record a line; empty lines are left out. */
+  /** One record per line. Empty lines are skipped. */
   readonly text: string;
   readonly recordsPerBatch: number;
 }
 
 const TIMESTAMP_MS = 1_700_000_000_000;
-/** Runs go on until this much time has passed, so that a short text is measured as well as a long one. */
+/** Measurement runs repeat for this long, so that short and long texts are measured equally well. */
 const MEASURE_MS = 60;
-/** Code that has just been loaded is slow: this long every codec works before it is measured. */
+/** Each codec runs for this long before measurement, to warm up the JIT compiler. */
 const WARM_UP_MS = 60;
-/** A text that is shorter is measured as often as it takes to be as long as this, so that what a call costs does not hide what a byte costs. */
+/** Shorter texts are processed repeatedly up to this size, so that call overhead does not dominate. */
 const MEASURED_BYTES = 256 * 1024;
 const MOST_RUNS = 50;
 const LEAST_SAMPLE_MS = 4;
 const MOST_REPEATS = 4096;
-/** As much text as is compared; the rest is left out. */
+/** Text beyond this length is ignored. */
 export const MOST_COMPARED_CHARACTERS = 1_000_000;
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
 /**
- * The lines of a text as records, in batches as a producer would make them, by each of Kafka's codecs: how small, and how long it takes here.
- * What was compressed is opened again and compared; `now` gives milliseconds.
+ * Batches the lines of a text as a producer would, and measures the size and time for each Kafka codec. Each result is
+ * verified by decompressing it. `now` returns milliseconds.
  */
 export function compareCodecs(
   { text, recordsPerBatch }: ComparisonInput,
@@ -93,7 +93,7 @@ function tryCodec(
   };
 }
 
-/** Milliseconds for all batches, once the code is warm. */
+/** Returns the milliseconds needed for all batches after warm-up. */
 function measuredMs(
   batches: readonly Uint8Array[],
   work: (batch: Uint8Array) => void,
@@ -117,7 +117,7 @@ function medianMs(work: () => void, now: () => number): number {
     const beganMs = now();
     for (let i = 0; i < repeats; i++) work();
     const elapsedMs = now() - beganMs;
-    // A browser's clock is coarse: what is shorter than a few of its ticks is done several times.
+    // Browser clocks are coarse, so very short work is repeated.
     if (elapsedMs < LEAST_SAMPLE_MS && repeats < MOST_REPEATS) repeats *= 2;
     else times.push(elapsedMs / repeats);
   } while (times.length === 0 || (now() < endMs && times.length < MOST_RUNS));

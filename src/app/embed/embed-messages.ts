@@ -4,10 +4,10 @@ import { integer, object, oneOf, tagged, type ParsedBy } from '../../scenario/fo
 import type { Standing } from '../../runtime/api/time.ts';
 
 const highwater = oneOf(1);
-/** A day of virtual time. */
+/** One day of virtual time. */
 const MOST_US = 86_400_000_000;
 
-/** What the page around an embedded one may say to it. */
+/** Parses the messages that the host page can send to the embedded page. */
 export const embedCommandParser = tagged('a message', {
   play: object({ highwater, type: oneOf('play') }),
   pause: object({ highwater, type: oneOf('pause') }),
@@ -24,7 +24,7 @@ export type ToEmbedded =
   | ParsedBy<typeof embedCommandParser>
   | { readonly highwater: 1; readonly type: 'command'; readonly id: number; readonly command: Command };
 
-/** What it is told. */
+/** A message from the embedded page to its host. */
 export type FromEmbedded = { readonly highwater: 1 } & (
   | { readonly type: 'ready'; readonly scenario: string }
   | { readonly type: 'state'; readonly atUs: number; readonly playing: boolean; readonly standing: Standing }

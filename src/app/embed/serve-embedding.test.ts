@@ -37,7 +37,7 @@ function embedded(origin: string | null = null) {
   };
 }
 
-test('only the page that holds the frame is heard, and of that only the origin that was named', () => {
+test('accepts messages only from the parent window and the configured origin', () => {
   const open = embedded();
   open.say({ highwater: 1, type: 'play' }, { source: null });
   expect(open.done).toEqual([]);
@@ -53,7 +53,7 @@ test('only the page that holds the frame is heard, and of that only the origin t
   expect(closed.told).toEqual([[expect.objectContaining({ type: 'refused' }), 'https://lessons.example']]);
 });
 
-test('commands are answered; what is not understood is refused with its place, and messages of others are left alone', async () => {
+test('responds to commands, rejects invalid messages with a path, and ignores foreign ones', async () => {
   const { say, told, done } = embedded();
   say({ highwater: 1, type: 'command', id: 7, command: { type: 'killProcess', machine: 'b1' } });
   say({ highwater: 1, type: 'command', id: 8, command: { type: 'start', machine: 'b9' } });
@@ -76,7 +76,7 @@ test('commands are answered; what is not understood is refused with its place, a
   ]);
 });
 
-test('ready is told once, a state when it changes, and many changes at once make one message', () => {
+test('sends ready once and coalesces state changes', () => {
   const { store, tick, told } = embedded();
   store.setState({ phase: 'loading' });
   tick();

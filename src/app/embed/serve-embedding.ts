@@ -4,14 +4,17 @@ import { embedCommandParser, type FromEmbedded, type ToEmbedded } from './embed-
 
 const LEAST_MS_BETWEEN_STATES = 250;
 
-/** What it needs of the browser's window. */
+/** The parts of `window` that embedding uses. */
 export interface EmbeddedWindow {
   readonly parent: { postMessage(message: unknown, targetOrigin: string): void };
   addEventListener(type: 'message', listener: (event: MessageEvent) => void): void;
   setTimeout(work: () => void, ms: number): unknown;
 }
 
-/** Lets the page around an embedded one drive it and hear of it. `origin` null: whoever holds the frame; else only a page from there. */
+/**
+ * Lets the host page control and observe the embedded page. A null `origin` accepts any parent; otherwise only that
+ * origin is accepted.
+ */
 export function serveEmbedding(playground: Playground, window: EmbeddedWindow, origin: string | null): void {
   const { store, session } = playground;
   const tell = (message: FromEmbedded): void => window.parent.postMessage(message, origin ?? '*');
@@ -55,7 +58,7 @@ export function serveEmbedding(playground: Playground, window: EmbeddedWindow, o
   window.addEventListener('message', (event) => {
     if (event.source !== window.parent || (origin !== null && event.origin !== origin)) return;
     const data: unknown = event.data;
-    // Other programs speak by such messages, too.
+    // Other scripts also use postMessage.
     if (!isObject(data) || !('highwater' in data)) return;
     const parsed = parseWith(embedCommandParser, data);
     if (parsed.ok) obey(parsed.value);

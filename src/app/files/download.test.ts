@@ -13,7 +13,7 @@ const session = {
 } as unknown as Session;
 
 describe('downloads', () => {
-  test('a file as it is; null when it is gone', async () => {
+  test('returns a file unchanged, or null if it is missing', async () => {
     expect(await fileDownload(session, 'b1', 'orders-0/leader-epoch-checkpoint')).toEqual({
       name: 'leader-epoch-checkpoint',
       bytes: new Uint8Array([48, 10]),
@@ -21,7 +21,7 @@ describe('downloads', () => {
     expect(await fileDownload(session, 'b1', 'orders-0/leader')).toBeNull();
   });
 
-  test('a folder as a zip that opens to the same bytes', async () => {
+  test('zips a folder without changing its bytes', async () => {
     const { name, bytes } = await folderDownload(session, 'b1', 'orders-0');
     expect([name, unzipSync(bytes)]).toEqual([
       'b1-orders-0.zip',

@@ -9,10 +9,10 @@ function given(name: string, bytes: Uint8Array): GivenFile {
   return { name, size: bytes.length, arrayBuffer: () => Promise.resolve(Uint8Array.from(bytes).buffer) };
 }
 
-describe('a file that is dropped on the page', () => {
+describe('dropped files', () => {
   const log = golden('g-zstd-0/00000000000000000000.log');
 
-  test('is read by its name, or as a log when a sound batch begins it', async () => {
+  test('recognises a file by name, or as a log if it starts with a valid batch', async () => {
     expect(await readGivenFile(given('00000000000000000000.log', log))).toMatchObject({
       ok: true,
       file: { name: '00000000000000000000.log' },
@@ -24,7 +24,7 @@ describe('a file that is dropped on the page', () => {
     expect(await readGivenFile(given('00000000000000000000.log', new Uint8Array()))).toMatchObject({ ok: true });
   });
 
-  test('that is none of Kafka’s, or no log in spite of its name, is refused', async () => {
+  test('rejects a non-Kafka file, even with a .log name', async () => {
     const text = new TextEncoder().encode(
       '2023-11-14 22:13:20 INFO this is a log, but not of that kind, and long enough for a header',
     );
@@ -40,7 +40,7 @@ describe('a file that is dropped on the page', () => {
     ).toMatchObject({ ok: false, reason: 'notKafka' });
   });
 
-  test('over 100 MB is refused before it is read, a folder that cannot be read likewise', async () => {
+  test('rejects a file over 100 MB without reading it, and an unreadable folder', async () => {
     let wasRead = false;
     const arrayBuffer = (): Promise<ArrayBuffer> => {
       wasRead = true;

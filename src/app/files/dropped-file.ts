@@ -3,10 +3,10 @@ import { batchBytesAt } from '../../engine/log/recovery.ts';
 import { fileKindOf } from '../../projection/files/decode-file.ts';
 import type { DroppedFile } from '../store/playground-store.ts';
 
-/** Larger files are refused: the page would hold them whole. */
+/** Larger files are rejected, because the page holds the entire file in memory. */
 export const MOST_DROPPED_BYTES = 100 * 1024 * 1024;
 
-/** As much of the browser's `File` as is needed. */
+/** The parts of the browser's `File` that are used. */
 export interface GivenFile {
   readonly name: string;
   readonly size: number;
@@ -23,8 +23,8 @@ export type GivenFileRead =
     };
 
 /**
- * Reads a file that somebody dropped on the page; it never leaves the browser. One whose name says nothing is taken for a log if a sound batch
- * begins it, else it is none of Kafka's.
+ * Reads a dropped file locally. A file with an unrecognised name is treated as a log if it starts with a valid batch,
+ * and is rejected otherwise.
  */
 export async function readGivenFile(given: GivenFile): Promise<GivenFileRead> {
   const refused = (reason: 'tooLarge' | 'unreadable' | 'notKafka'): GivenFileRead => ({
@@ -38,7 +38,7 @@ export async function readGivenFile(given: GivenFile): Promise<GivenFileRead> {
   try {
     bytes = new Uint8Array(await given.arrayBuffer());
   } catch {
-    // A folder, or a file that went meanwhile.
+    // It is a folder, or the file has been removed.
     return refused('unreadable');
   }
   const kind = fileKindOf(given.name);

@@ -1,10 +1,10 @@
 import { loadCodecs } from '../../runtime/compression/load-codecs.ts';
 import type { Codecs } from '../../engine/protocol/compression.ts';
 
-/** For who reads files on the page: loaded when the first compressed batch may be shown. */
+/** Loads the codecs for the file viewer when a compressed batch may first be shown. */
 export function fileCodecs(): Promise<Codecs> {
   return loadCodecs();
 }
 
-/** Until they are there: a compressed batch stays closed. */
+/** Placeholder codecs used during loading, which leave compressed batches undecoded. */
 export const CODECS_ON_THE_WAY: Codecs = { compress: (_codec, records) => records, decompress: () => null };

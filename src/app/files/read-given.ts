@@ -7,7 +7,7 @@ import type { ImportNote } from '../../kafka-tools/import/import-notes.ts';
 import { importCluster } from '../../kafka-tools/import/imported-scenario.ts';
 import { readToolOutput } from '../../kafka-tools/import/read-tool-output.ts';
 
-/** What somebody gave the page to open: a file's text, or something pasted. */
+/** The result of parsing pasted text or a file that the user wants to open. */
 export type Given =
   | {
       readonly ok: true;
@@ -17,13 +17,13 @@ export type Given =
     }
   | { readonly ok: false; readonly place: GivenPlace | null; readonly reason: string };
 
-/** Where a text cannot be read: a line of it, a character of a link (both from 1), or a field of a scenario. */
+/** The location of a parse error: a line or a link character, both one-based, or a scenario field. */
 export type GivenPlace =
   | { readonly kind: 'line'; readonly line: number }
   | { readonly kind: 'character'; readonly character: number }
   | { readonly kind: 'field'; readonly path: string };
 
-/** Reads a link, a scenario, or what Kafka's tools printed; which of them it is, the text says itself. */
+/** Parses a link, a scenario or the output of Kafka's tools, detecting the format from the text. */
 export function readGiven(source: string, options: { readonly withProducers: boolean }): Given {
   const text = source.trim();
   const link = /^\S*(#\/\d+\/\S*)$/.exec(text)?.[1];
@@ -54,7 +54,7 @@ export function readGiven(source: string, options: { readonly withProducers: boo
     : { ok: false, place: null, reason: imported.reason };
 }
 
-/** A scenario from its beginning; at 0 it is opened where scenarios open. */
+/** Wraps a scenario as a run. A time of 0 selects the default opening time. */
 function runOf(scenario: Scenario, momentUs: number): SharedRun {
   return {
     scenario,
@@ -69,14 +69,14 @@ function runOf(scenario: Scenario, momentUs: number): SharedRun {
   };
 }
 
-/** The text of a file that is none of Kafka's own, if it is text and short enough to be a scenario; else null. */
+/** Returns a non-Kafka file's text, or null if it is binary or too long to be a scenario. */
 export async function readGivenText(given: GivenFile): Promise<string | null> {
   if (given.size > 4 * MOST_SCENARIO_CHARS) return null;
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(await given.arrayBuffer());
     return text.includes('\0') ? null : text;
   } catch {
-    // Bytes that are no text, a folder, or a file that went meanwhile.
+    // The bytes are not text, it is a folder, or the file has been removed.
     return null;
   }
 }

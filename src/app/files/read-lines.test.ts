@@ -7,13 +7,13 @@ function file(bytes: Uint8Array<ArrayBuffer>, size = bytes.length): GivenFile {
 }
 
 describe('lines to replay', () => {
-  test('end as they do on any system; an empty one counts, but for what follows the last end', () => {
+  test('splits on any line ending and keeps empty lines, except after the final ending', () => {
     expect(readLines('one\r\ntwo\n\nfour\rfive\r\n')).toEqual({ ok: true, lines: ['one', 'two', '', 'four', 'five'] });
     expect(readLines('no end')).toEqual({ ok: true, lines: ['no end'] });
     expect(readLines('')).toEqual({ ok: true, lines: [] });
   });
 
-  test('too many of them, or too much text in bytes, is refused', () => {
+  test('rejects too many lines or bytes', () => {
     expect(readLines('x\n'.repeat(LINE_LIMITS.count))).toMatchObject({ ok: true });
     expect(readLines('x\n'.repeat(LINE_LIMITS.count + 1))).toEqual({ ok: false, reason: 'tooMany' });
     expect(readLines('x'.repeat(LINE_LIMITS.bytes))).toMatchObject({ ok: true });
@@ -21,7 +21,7 @@ describe('lines to replay', () => {
     expect(readLines('물'.repeat(LINE_LIMITS.bytes / 2))).toEqual({ ok: false, reason: 'tooLarge' });
   });
 
-  test('a file is taken when it is text; one that is too large is not read', async () => {
+  test('accepts a text file and rejects an oversized one without reading it', async () => {
     expect(await readTextFile(file(new TextEncoder().encode('\uFEFF물\r\n')))).toEqual({ ok: true, text: '물\r\n' });
     expect(await readTextFile(file(new Uint8Array([0x89, 0x50, 0x4e, 0x47])))).toEqual({
       ok: false,

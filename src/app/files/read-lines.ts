@@ -1,6 +1,9 @@
 import type { GivenFile } from './dropped-file.ts';
 
-/** Of lines that a producer replays. They are part of a command, which the run keeps and its links carry: a link has room for so much even where it does not compress. */
+/**
+ * Limits on the lines that a producer replays. The lines are part of a command, so they must fit in a link even if they
+ * are incompressible.
+ */
 export const LINE_LIMITS = { bytes: 32 * 1024, count: 1000 } as const;
 
 export type LinesRefusal = 'tooLarge' | 'tooMany' | 'notText' | 'unreadable';
@@ -9,7 +12,10 @@ export type LinesRead =
 export type TextRead =
   { readonly ok: true; readonly text: string } | { readonly ok: false; readonly reason: LinesRefusal };
 
-/** Lines as kafka-console-producer reads them: ended by LF, CR or both; an empty one is a record with an empty value, but nothing follows the last end. */
+/**
+ * Splits lines as kafka-console-producer does, on LF, CR or CRLF. An empty line is a record with an empty value, but
+ * the final line ending adds none.
+ */
 export function readLines(text: string): LinesRead {
   if (text.length > LINE_LIMITS.bytes || new TextEncoder().encode(text).length > LINE_LIMITS.bytes)
     return { ok: false, reason: 'tooLarge' };
@@ -19,14 +25,14 @@ export function readLines(text: string): LinesRead {
   return lines.length > LINE_LIMITS.count ? { ok: false, reason: 'tooMany' } : { ok: true, lines };
 }
 
-/** The text of a file that was chosen or dropped, if its lines can be replayed. A file that is too large is not even read. */
+/** Returns a file's text if its lines can be replayed. An oversized file is not read. */
 export async function readTextFile(given: GivenFile): Promise<TextRead> {
   if (given.size > LINE_LIMITS.bytes) return { ok: false, reason: 'tooLarge' };
   let bytes: ArrayBuffer;
   try {
     bytes = await given.arrayBuffer();
   } catch {
-    // A folder, or a file that went meanwhile.
+    // It is a folder, or the file has been removed.
     return { ok: false, reason: 'unreadable' };
   }
   const text = textOf(bytes);

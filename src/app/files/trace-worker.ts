@@ -2,7 +2,7 @@ import { loadCodecs } from '../../runtime/compression/load-codecs.ts';
 import { traceRun } from '../../runtime/in-process/run-trace.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 
-/** Entry of the Worker that plays a run again and writes down its trace. It is told one run, and ends with its page's interest in it. */
+/** A message from the trace Worker, which replays one run and streams its trace until the page terminates it. */
 export type FromTraceWorker =
   | { readonly type: 'lines'; readonly text: string; readonly atUs: number }
   | { readonly type: 'done' }

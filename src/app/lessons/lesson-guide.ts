@@ -20,31 +20,34 @@ import { pointedAt, said, textsOf, type LessonText } from '../../lessons/texts.t
 
 export interface LessonsState {
   readonly open: OpenLesson | null;
-  /** Ids of the lessons that were finished. */
+  /** The ids of the finished lessons. */
   readonly finished: readonly string[];
 }
 
-/** Leads somebody through lessons on the cluster of the page. */
+/** Guides the user through lessons on the page's cluster. */
 export interface LessonGuide {
   readonly store: StoreApi<LessonsState>;
-  /** `hasRun`: the page already stands at its opening moment, as a link had it. */
+  /** Opens a lesson. `hasRun` means that a link has already opened the lesson's run. */
   open(lesson: Lesson, seed?: number, hasRun?: boolean): void;
-  /** Goes on with a lesson that was left as it is here; `run` is its run as the page found it again (R16). */
+  /** Resumes a saved lesson. `run` is the run that the page restored. */
   resume(left: OpenLesson, run: SharedRun): void;
   choose(answer: number): void;
-  /** One step on or back. Past the prediction the cluster begins to run; back from there it stands as the lesson opened. */
+  /**
+   * Moves one step forward or back. Passing the prediction starts the cluster, and going back resets it to the lesson's
+   * start.
+   */
   next(): void;
   previous(): void;
   hint(): void;
-  /** Gives the next move of the solution. */
+  /** Issues the next move of the solution. */
   showMove(): void;
-  /** The cluster as the lesson opened, at once. */
+  /** Resets the cluster to the lesson's start. */
   again(): void;
-  /** Closes the lesson; the cluster stays as it is. */
+  /** Closes the lesson and leaves the cluster unchanged. */
   leave(): void;
 }
 
-/** Where finished lessons are remembered between visits. */
+/** Persists the finished lessons between visits. */
 export interface KeptProgress {
   readonly read: () => readonly string[];
   readonly write: (finished: readonly string[]) => void;
@@ -116,7 +119,7 @@ interface Guiding extends Pick<LessonGuide, 'store' | 'next' | 'again'> {
   readonly change: (to: OpenLesson) => void;
 }
 
-/** Keeps the open lesson up with what its run does. */
+/** Updates the open lesson as its run progresses. */
 function followRun(playground: Playground, kept: KeptProgress, { store, change, next, again }: Guiding): void {
   const { session } = playground;
   const finish = ({ lesson }: OpenLesson): void => {
@@ -126,14 +129,14 @@ function followRun(playground: Playground, kept: KeptProgress, { store, change, 
     store.setState({ finished: [...finished, lesson.id] });
     kept.write(store.getState().finished);
   };
-  /** Play stands for "Run it" once there is an answer; until then it leads to the question (R15). */
+  /** Play acts as "Run it" once a prediction is chosen. Before that it jumps to the question. */
   const playedEarly = (open: OpenLesson): void => {
     change(atPrediction(open));
     if (open.chosen === null) session.pause();
     else next();
   };
   playground.store.subscribe(({ readings, view, look, phase }, before) => {
-    // Whoever opens another run leaves the lesson too: its goals mean nothing there.
+    // Opening another run closes the lesson, because its goals do not apply there.
     if (look.lesson === null && before.look.lesson !== null) {
       playground.watchReadings(null);
       store.setState({ open: null });
@@ -143,7 +146,7 @@ function followRun(playground: Playground, kept: KeptProgress, { store, change, 
     if (open !== null && partAt(open) === 'before' && phase === 'playing' && before.phase !== 'playing')
       return playedEarly(open);
     const hasNews = readings !== null && readings !== before.readings;
-    // Answers come when they change; a move may wait for nothing but time.
+    // Readings arrive only on change, but a move may depend on time alone.
     const isDue = open?.isShowing === true && view.nowUs !== before.view.nowUs;
     if (open === null || (!hasNews && !isDue)) return;
     const { open: now, command } = hasNews ? withReadings(open, readings) : withNextMove(open, view.nowUs);
@@ -157,14 +160,14 @@ function followRun(playground: Playground, kept: KeptProgress, { store, change, 
   });
 }
 
-/** A reload cuts the power of a run, and that is not the learner's deed: the run is played anew up to there, without it. */
+/** Returns the run without the power loss that a page reload causes, since the learner did not cause it. */
 function runToResume(left: OpenLesson, run: SharedRun): SharedRun {
   const part = partAt(left);
   if (part === 'before') return runOfLesson(left.lesson, left.seed);
   const scriptedUs = left.lesson.run.commands
     .filter(({ command }) => command.type === 'siteReload')
     .map(({ atMs }) => Math.round(atMs * 1000));
-  // A page may have been reloaded again before it got here.
+  // The page may have been reloaded more than once.
   const reloads = run.commands.filter(
     ({ atUs, command }) => command.type === 'siteReload' && !scriptedUs.includes(atUs),
   );
@@ -179,14 +182,14 @@ function runToResume(left: OpenLesson, run: SharedRun): SharedRun {
   };
 }
 
-/** An explanation that does not hold in this run is no step. */
+/** Moves one step, skipping explanations that do not apply to this run. */
 function stepped(open: OpenLesson, by: 1 | -1): OpenLesson {
   const moved = { ...open, at: open.at + by };
   const step = open.steps[moved.at];
   return step?.kind === 'explanation' && !isSaid(moved, step.text) ? stepped(moved, by) : moved;
 }
 
-/** Nobody gets past the prediction without one, nor to the end before the goals are reached. */
+/** Returns whether the user can advance. The prediction needs an answer and the task needs its goals reached. */
 export function canGoOn(open: OpenLesson): boolean {
   const step = open.steps[open.at];
   if (step?.kind === 'prediction') return open.chosen !== null;
@@ -194,7 +197,7 @@ export function canGoOn(open: OpenLesson): boolean {
   return open.at < open.steps.length - 1;
 }
 
-/** Texts that are to be read at this step: those of its part up to it that hold. */
+/** Returns the applicable texts of the current part, up to the current step. */
 export function textsAt(open: OpenLesson): readonly LessonText[] {
   const part = partAt(open);
   const first = firstStepOf(open, part);
@@ -210,7 +213,7 @@ function isSaid(open: OpenLesson, text: LessonText): boolean {
   return said(text, 'en', valuesAt(open)) !== null;
 }
 
-/** What a text speaks of is marked on the stage with the text's number, and its partition is the one in focus. */
+/** Marks the subject of each text on the stage with the text's number, and focuses its partition. */
 function mark(playground: Playground, open: OpenLesson): void {
   const { view, look } = playground.store.getState();
   const values = valuesAt(open);

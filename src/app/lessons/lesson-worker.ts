@@ -1,6 +1,6 @@
 import type { LessonProblem } from '../../lessons/check-lesson.ts';
 
-/** What a check of a lesson says while it goes on: each seed as it begins, then what came of it. */
+/** A progress message from a lesson check: the start of each seed, then its result. */
 export type FromLessonWorker =
   | { readonly type: 'playing'; readonly seed: number }
   | {
@@ -9,14 +9,14 @@ export type FromLessonWorker =
       readonly problems: readonly LessonProblem[];
       readonly solvedS: number | null;
     }
-  /** It could not be played to the end. */
+  /** The lesson could not be played to the end. */
   | { readonly type: 'failed'; readonly message: string }
   | { readonly type: 'over' };
 
 const SEED_COUNT = 5;
 const post = (message: FromLessonWorker): void => globalThis.postMessage(message);
 
-/** Plays a lesson, given as its JSON, on five seeds; the page ends this Worker when it wants no more of it. */
+/** Plays a lesson's JSON on five seeds. The page terminates the Worker to cancel. */
 globalThis.onmessage = ({ data }: MessageEvent<string>): void => {
   void check(data)
     .catch((error: unknown) =>
@@ -26,7 +26,8 @@ globalThis.onmessage = ({ data }: MessageEvent<string>): void => {
 };
 
 async function check(text: string): Promise<void> {
-  // What plays a lesson awaits its codecs as it loads. Were it imported above, this Worker would miss the lesson meanwhile.
+  // These modules await the codecs at load time. With a static import, the Worker would miss the message that arrives
+  // meanwhile.
   const [{ checkLesson, seedsOf }, { parseLessonText }] = await Promise.all([
     import('../../lessons/check-lesson.ts'),
     import('../../lessons/parse-lesson.ts'),

@@ -19,8 +19,8 @@ function started(): ReturnType<typeof createActor<typeof sessionLifecycle>> {
   return createActor(sessionLifecycle).start();
 }
 
-describe('the life of a session', () => {
-  test('it loads, then lives as the session says', () => {
+describe('session lifecycle', () => {
+  test("starts loading and then follows the session's status", () => {
     const actor = started();
     expect(actor.getSnapshot().matches('loading')).toBe(true);
     actor.send({ type: 'opened', status: { ...STATUS, playing: true } });
@@ -29,13 +29,13 @@ describe('the life of a session', () => {
     expect(actor.getSnapshot().matches({ open: { live: 'paused' } })).toBe(true);
   });
 
-  test('news of a session that has not opened changes nothing', () => {
+  test('ignores status updates before the session opens', () => {
     const actor = started();
     actor.send({ type: 'status', status: { ...STATUS, playing: true } });
     expect(actor.getSnapshot().matches('loading')).toBe(true);
   });
 
-  test('a failure ends it from anywhere and is kept; it may be opened again', () => {
+  test('records a failure and can be reopened', () => {
     const actor = started();
     actor.send({ type: 'opened', status: STATUS });
     actor.send({ type: 'failed', failure: FAILURE });
@@ -46,13 +46,13 @@ describe('the life of a session', () => {
     expect(actor.getSnapshot().context.failure).toBeNull();
   });
 
-  test('it fails while loading, too', () => {
+  test('can fail while loading', () => {
     const actor = started();
     actor.send({ type: 'failed', failure: FAILURE });
     expect(actor.getSnapshot().matches('failed')).toBe(true);
   });
 
-  test('from the past it comes back to what the session does then', () => {
+  test("returns from history to the session's current playback state", () => {
     const actor = started();
     actor.send({ type: 'time', standing: 'history' });
     expect(phaseOf(actor.getSnapshot())).toBe('loading');
@@ -65,7 +65,7 @@ describe('the life of a session', () => {
     expect(seen).toEqual(['history', 'replaying', 'history', 'branching', 'paused']);
   });
 
-  test('every path through it: each state can be reached, a failure ends it from there, and another run may be opened', () => {
+  test('reaches every state, and can fail and reopen from each', () => {
     const events = [
       { type: 'opened', status: STATUS },
       { type: 'status', status: { ...STATUS, playing: true } },
@@ -80,7 +80,7 @@ describe('the life of a session', () => {
     expect(reached).toEqual(new Set(['loading', 'playing', 'paused', 'history', 'replaying', 'branching', 'failed']));
     for (const { steps } of paths) {
       const actor = started();
-      // The first step is the beginning itself.
+      // The first step is the initial state.
       for (const { event } of steps.slice(1)) actor.send(event);
       actor.send({ type: 'failed', failure: FAILURE });
       expect(phaseOf(actor.getSnapshot())).toBe('failed');

@@ -3,8 +3,8 @@ import type { SessionFailure, SessionStatus } from '../../runtime/api/session.ts
 import type { Standing } from '../../runtime/api/time.ts';
 
 /**
- * The life of a session on the page: it loads, then is open until it fails. Open, it is live (playing or paused), shows its history, watches that
- * again, or begins a branch.
+ * The state machine of a session, which loads and then stays open until it fails. An open session is live (playing or
+ * paused), showing history, replaying or branching.
  */
 export const sessionLifecycle = setup({
   types: {
@@ -65,7 +65,7 @@ export const sessionLifecycle = setup({
   on: { failed: { target: '.failed', actions: 'keepFailure' } },
 });
 
-/** What the page goes by. */
+/** The flattened lifecycle state that the UI uses. */
 export type Phase = 'loading' | 'playing' | 'paused' | 'history' | 'replaying' | 'branching' | 'failed';
 
 interface Snapshot {

@@ -62,8 +62,8 @@ function openedAt(hash: string) {
   return { session, told, asked, workers, views, frames, say, open };
 }
 
-describe('a link in the address', () => {
-  test('is opened at its moment, and tells where to look and what came of it', () => {
+describe('a link in the URL', () => {
+  test("opens at the link's time and reports its UI state and verification result", () => {
     const page = openedAt('#/1/first-look?do=8s:killProcess(b9)&select=b1&lang=ko&t=9s&v=1&hash=00ff00ff12345678');
     expect(page.asked[0]).toMatchObject({
       type: 'open',
@@ -81,7 +81,7 @@ describe('a link in the address', () => {
     ]);
   });
 
-  test('made by another engine, which this one cannot play, says so; a later failure of the run is its own', () => {
+  test('blames another engine version for a failure while opening, but not for a later one', () => {
     const failure = {
       kind: 'assertion',
       where: 'history',
@@ -100,17 +100,17 @@ describe('a link in the address', () => {
     }
   });
 
-  test('that cannot be read is refused with its place, and the run behind it is opened', () => {
+  test('reports an invalid link with its position and opens the fallback run', () => {
     const page = openedAt('#/1/first-look?panel=tarot');
     expect(page.asked[0]).toMatchObject({ type: 'open', choice: { kind: 'resume' } });
     expect(page.told).toEqual([['linkRefused', { position: 21, reason: expect.stringMatching(/panel/) }]]);
   });
 });
 
-/** What was promised has been carried out. */
+/** Waits for pending promises. */
 const settled = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 0));
 
-test("a scenario of one's own is begun anew with another timing, though no list has it", async () => {
+test('restarts a custom scenario with different timing', async () => {
   const page = openedAt('#/1/first-look?t=9s');
   page.open();
   page.session.openScenario({ name: 'my-own', timing: 'kafka' });
@@ -136,7 +136,7 @@ test("a scenario of one's own is begun anew with another timing, though no list 
   });
 });
 
-test('a look at the past before there is a run is lost, and holds nothing', () => {
+test('ignores a seek before the run is open', () => {
   const page = openedAt('#/1/first-look?t=9s');
   page.session.seekTo(5);
   page.open();
@@ -145,7 +145,7 @@ test('a look at the past before there is a run is lost, and holds nothing', () =
   expect(page.asked.at(-1)).toEqual({ type: 'hold' });
 });
 
-test('a branch that is gone on with is compared with nothing any more', () => {
+test('ends the comparison when switching to the compared branch', () => {
   const page = openedAt('#/1/first-look?t=9s');
   page.open();
   const [first] = AT_THE_BEGINNING.branches;
@@ -160,14 +160,14 @@ test('a branch that is gone on with is compared with nothing any more', () => {
   ]);
 });
 
-describe('another run', () => {
-  /** Scenarios that were begun, in order. */
+describe('opening another run', () => {
+  /** Returns the names of the opened scenarios in order. */
   const begun = (asked: readonly ToRunWorker[]): readonly unknown[] =>
     asked.flatMap((message) =>
       message.type === 'open' && message.choice.kind === 'given' ? [message.choice.scenario.name] : [],
     );
 
-  test('is the one that was asked for last, also where an earlier one takes longer to fetch', async () => {
+  test('opens the latest request even if an earlier one loads more slowly', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     page.open();
     page.session.openScenario({ name: 'kill-the-leader' });
@@ -176,7 +176,7 @@ describe('another run', () => {
     expect(begun(page.asked)).toEqual(['first-look', 'first-look']);
   });
 
-  test('begins with an empty page: what the one before still says is not heard, nor that it died', async () => {
+  test('ignores messages and crashes from the previous run', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     page.open();
     const say = async (): Promise<void> => {
@@ -194,7 +194,7 @@ describe('another run', () => {
     expect(heard('failed')).toBe(0);
   });
 
-  test('leaves no command without an answer', async () => {
+  test('resolves all pending commands', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     page.open();
     const outcome = page.session.send({ type: 'killProcess', machine: 'b1' });
@@ -203,7 +203,7 @@ describe('another run', () => {
   });
 });
 
-test('a run that is to be shared while it starts is handed out once it stands', async () => {
+test('defers a share request until the run is open', async () => {
   const page = openedAt('#/1/first-look?t=9s');
   void page.session.requestRun();
   await settled();
@@ -213,8 +213,8 @@ test('a run that is to be shared while it starts is handed out once it stands', 
   expect(page.asked.at(-1)?.type).toBe('share');
 });
 
-describe('whoever waits for a run that cannot come is told why', () => {
-  test.each(['starts', 'stands'])('another one is opened while it %s', async (state) => {
+describe('requestRun rejects with a reason', () => {
+  test.each(['starts', 'stands'])('when another run is opened while it %s', async (state) => {
     const page = openedAt('#/1/first-look?t=9s');
     if (state === 'stands') page.open();
     const run = page.session.requestRun();
@@ -222,7 +222,7 @@ describe('whoever waits for a run that cannot come is told why', () => {
     await expect(run).rejects.toMatchObject({ reason: 'replaced' });
   });
 
-  test('it does not start', async () => {
+  test('when the run fails to start', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     const run = page.session.requestRun();
     page.say({
@@ -233,7 +233,7 @@ describe('whoever waits for a run that cannot come is told why', () => {
     await expect(page.session.requestRun()).rejects.toMatchObject({ reason: 'notStarted' });
   });
 
-  test('its Worker dies; another run can be begun all the same', async () => {
+  test('when the Worker crashes, after which another run can still be opened', async () => {
     const page = openedAt('#/1/first-look?t=9s');
     page.open();
     const run = page.session.requestRun();
@@ -245,7 +245,7 @@ describe('whoever waits for a run that cannot come is told why', () => {
   });
 });
 
-/** A page whose history answers a look at once, and what it asks for in so many frames of 20 ms. */
+/** Creates a page whose history responds to seeks immediately, and records its requests over 20 ms frames. */
 function pacedPage() {
   const page = openedAt('#/1/first-look?t=9s');
   const posted = vi.spyOn(MessagePort.prototype, 'postMessage').mockImplementation(function (
@@ -292,7 +292,7 @@ test('the run is moved on and shown as seldom as the page says while time moves,
   expect(pass(1200, 1).ofHistory).toEqual([{ type: 'want' }]);
 });
 
-test('so is the past that is watched again, and it loses no time by that', () => {
+test('throttles history replay without losing time', () => {
   const { session, pass } = pacedPage();
   session.seekTo(0);
   session.watchAgain();

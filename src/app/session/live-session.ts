@@ -23,25 +23,25 @@ import type {
   SessionStatus,
 } from '../../runtime/api/session.ts';
 
-/** What the session needs of the browser around it. */
+/** The browser facilities that the session depends on. */
 export interface LiveSurroundings {
-  /** False within another page: the run lives in memory, and what was left here before is not opened. */
+  /** False when embedded. The run then stays in memory and no persisted run is resumed. */
   readonly keepsRuns: boolean;
-  /** The link in the address, read; null when there is none. */
+  /** The decoded link from the URL, if any. */
   readonly link: DecodedLink | null;
-  /** All that come with the page. The first one is there at once, for the others there is time until the cluster runs. */
+  /** Loads all built-in scenarios. Only the default one is needed before the cluster runs. */
   readonly loadScenarios: () => Promise<readonly Scenario[]>;
-  /** Takes the link out of the address, so that a reload goes on with the run instead of opening the link again. */
+  /** Removes the link from the URL, so that a reload resumes the run instead of reopening the link. */
   forgetLink(): void;
   readonly takeWorkers: PageWorkers['take'];
   readonly frames: FrameSource;
 }
 
-/** The session that runs the engine: a Worker that drives the run, one for its history, one for each machine. */
+/** Creates the session that runs the engine, with a run Worker, a history Worker and one Worker per machine. */
 export function liveSession(surroundings: LiveSurroundings): Session {
   let listener: SessionListener | null = null;
   let choice: GivenRun | null = null;
-  /** What a link says of the moment it leads to; null when this run comes from none. */
+  /** The metadata of the link that opened this run, if any. */
   let linked: LinkSays | null = null;
   let isOpen = false;
   let lastStatus: RunStatus | null = null;
@@ -150,7 +150,7 @@ function tellOfLink(listener: SessionListener, refusal: LinkRefusal | null, says
   if (says !== null) listener.linkLooksAt(says.look);
 }
 
-/** A run that is not open yet has no other moment to look at. */
+/** Ignores seeks until the run is open. */
 function onceOpen(calls: LiveTime['calls'], isOpen: () => boolean): LiveTime['calls'] {
   return {
     ...calls,
@@ -164,13 +164,13 @@ function ownFailure(told: Pick<SessionFailure, 'where' | 'message' | 'atUs'>): S
   return withCause({ ...told, kind: 'assertion', replayLink: null }, null);
 }
 
-/** Not all that stops a run is a mistake of the engine. `opening`: the link that was being opened. */
+/** Reclassifies failures that are not engine bugs. `opening` is the link that was being opened. */
 function withCause(failure: SessionFailure, opening: LinkSays | null): SessionFailure {
   if (failure.message === NOT_STARTED) return { ...failure, kind: 'worker' };
   return opening !== null && isOtherEngine(opening) ? { ...failure, kind: 'otherEngine' } : failure;
 }
 
-/** Null where the browser refuses Workers. */
+/** Returns the Workers for a run, or null if the browser blocks Workers. */
 function workersFor({ takeWorkers }: LiveSurroundings, post: RunChannel['post']): RunWorkers | null {
   try {
     return takeWorkers((message) => post({ type: 'historyDied', message }));
@@ -180,7 +180,7 @@ function workersFor({ takeWorkers }: LiveSurroundings, post: RunChannel['post'])
   }
 }
 
-/** A scenario at its opening moment, with what the reader wants otherwise. */
+/** Returns a request for a scenario at its opening time, with the user's overrides. */
 function givenScenario(wanted: ScenarioChoice, own: Scenario): GivenRun {
   const scenario = scenarioAsChosen(own, wanted);
   return {
@@ -194,7 +194,7 @@ function givenScenario(wanted: ScenarioChoice, own: Scenario): GivenRun {
   };
 }
 
-/** What a link says of its moment. */
+/** The metadata of a link. */
 type LinkSays = Pick<SharedRun, 'engineVersion' | 'traceHash' | 'branch' | 'look'>;
 
 function linkedMoment(says: LinkSays | null, came: string, passedOver: readonly SharedCommand[]): LinkedMoment | null {
@@ -207,7 +207,7 @@ function isOtherEngine({ engineVersion }: LinkSays): boolean {
   return engineVersion !== null && engineVersion !== ENGINE_VERSION;
 }
 
-/** What the address of the page asks for: a link's run, or whatever was left here before, or the first scenario. */
+/** Chooses the run for the page's URL: the linked run, the persisted run or the default scenario. */
 function choiceOf(surroundings: LiveSurroundings): {
   readonly choice: RunChoice;
   readonly refusal: LinkRefusal | null;

@@ -7,9 +7,9 @@ import { TimeKeeper } from './time-keeper.ts';
 interface LiveTimeOptions {
   readonly post: (message: ToRunWorker) => void;
   readonly look: (at: LookAt) => void;
-  /** Time may move from now on. */
+  /** Restarts the frame loop, because time may advance. */
   readonly wake: () => void;
-  /** The moment that is shown. */
+  /** The displayed time. */
   readonly presentUs: () => InstantUs;
   readonly listener: () => SessionListener | null;
 }
@@ -18,17 +18,17 @@ export interface LiveTime {
   readonly keeper: TimeKeeper;
   /** In each frame, with the speed that the reader chose. */
   readonly frame: (wallMs: number, speed: Speed) => void;
-  /** Where a command is given that the reader gives now: null at the edge, else a branch begins there. */
+  /** Returns the time at which a new command forks a branch, or null at the head. */
   readonly leaveForCommand: () => InstantUs | null;
-  /** The run's Worker tells of its branches. */
+  /** Receives the branch status from the run Worker. */
   readonly branches: (status: BranchesStatus) => void;
   readonly calls: TimeTravel & Pick<Session, 'play' | 'pause'>;
 }
 
-/** A frame that took longer counts as this much. */
+/** The cap on a frame's duration. */
 const LONGEST_FRAME_MS = 200;
 
-/** Time as the page drives it: at the edge the run's Worker moves, in the past the history alone. */
+/** Creates the time controls. At the head they drive the run Worker, and in the past only the history Worker. */
 export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOptions): LiveTime {
   let lastFrameMs: number | null = null;
   const keeper = new TimeKeeper({
@@ -61,7 +61,7 @@ export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOpti
     branches: (status) => {
       const { comparedWith } = keeper.status;
       keeper.branches(status);
-      // Else the history would go on computing what nobody sees.
+      // Otherwise the history Worker would keep computing a branch that is not shown.
       if (comparedWith !== null && keeper.status.comparedWith === null) post({ type: 'compare', id: null });
     },
     calls: {
@@ -81,7 +81,7 @@ export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOpti
       compareWith: (id) => {
         keeper.compares(id);
         post({ type: 'compare', id });
-        // Computing the other branch may have brought the picture back to the edge.
+        // Computing the other branch may have moved the view back to the head.
         if (keeper.past !== null) keeper.seekTo(keeper.past.atUs);
       },
     },

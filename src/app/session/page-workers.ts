@@ -1,29 +1,29 @@
 import type { ToHistoryWorker } from '../../runtime/api/messages.ts';
 import { deathOf } from '../../runtime/workers/worker-port.ts';
 
-/** The Workers of one run, and the page's ends of the two channels to its history. */
+/** The run Worker and the page's ends of the two channels to the history Worker. */
 export interface RunWorkers {
   readonly run: Worker;
   readonly conductor: MessagePort;
   readonly view: MessagePort;
 }
 
-/** Where the page gets its Workers. */
+/** Provides the Workers for each run. */
 export interface PageWorkers {
   /** For the run that begins now; the history leaves the one before. Throws where the browser refuses Workers. */
   readonly take: (historyDied: (message: string) => void) => RunWorkers;
 }
 
-/** A history that does not answer within this time is busy with the run before, and is not waited for. */
+/** A history Worker that does not respond in this time is busy with the previous run and is replaced. */
 const PATIENCE_MS = 300;
 
-/** Each run has a Worker of its own to drive it. The history Worker stays from run to run: it has the engine compiled, and replays twice as fast. */
+/** Creates a new run Worker for each run but reuses the history Worker, whose compiled engine replays twice as fast. */
 export function pageWorkers(
   spawnRun: () => Worker = spawnRunWorker,
   spawnHistory: () => Worker = spawnHistoryWorker,
 ): PageWorkers {
   let history: Worker | null = null;
-  /** Tells the run that the history serves; null while it serves none. */
+  /** Reports a crash to the run that the history Worker serves, if any. */
   let died: ((message: string) => void) | null = null;
   let waiting: ReturnType<typeof setTimeout> | undefined;
   let questionCount = 0;
@@ -57,7 +57,7 @@ export function pageWorkers(
     if (known === null) serve(newHistory());
     else {
       const question = ++questionCount;
-      // Twice, so that an answer that came while the page was busy is heard first.
+      // Use two timers, so that a response that arrived while the page was busy is handled first.
       waiting = setTimeout(() => (waiting = setTimeout(() => serve(newHistory()), PATIENCE_MS / 2)), PATIENCE_MS / 2);
       known.onmessage = ({ data }) => (history === known && data === question ? serve(known) : undefined);
       known.postMessage({ isFree: question } satisfies ToHistoryWorker);

@@ -1,8 +1,8 @@
-/** Questions to a Worker that wait for the answer with their number. */
+/** Correlates requests to a Worker with their responses by id. */
 export interface Requests<Answer> {
   ask(send: (request: number) => void): Promise<Answer>;
   answer(request: number, answer: Answer): void;
-  /** Nobody will answer those that still wait: this is what they get. */
+  /** Resolves all pending requests with this value. */
   end(answer: Answer): void;
 }
 

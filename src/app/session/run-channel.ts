@@ -16,15 +16,18 @@ export interface RunChannelOptions {
   readonly died: (message: string) => void;
 }
 
-/** The page's end of the channel to the Worker that drives a run. */
+/** The page's end of the channel to the run Worker. */
 export interface RunChannel {
-  /** Ends the Worker of an earlier run, and begins with another one. */
+  /** Closes the previous run's Worker and opens a run in the new one. */
   readonly open: (worker: Worker, message: Extract<ToRunWorker, { type: 'open' }>) => void;
-  /** The next run gets no Worker: that is told, and nobody waits for it. */
+  /** Reports that the next run has no Worker, and fails pending requests. */
   readonly refuse: () => void;
   readonly post: (message: ToRunWorker) => void;
   readonly command: (command: Command, pastUs: InstantUs | null) => Promise<CommandOutcome>;
-  /** The run up to the moment that `past` tells; one that still starts is handed out once it stands. Rejects with `RunGone`. */
+  /**
+   * Returns the run up to the time from `past`, waiting for it to open if necessary. Rejects if the run becomes
+   * unavailable.
+   */
   readonly share: (past: () => PastMoment | null) => Promise<SharedRun>;
 }
 

@@ -1,7 +1,7 @@
-/** Why a run cannot be handed out: another one took its place, it never stood, or its Worker died. */
+/** Why a run is unavailable: it was replaced, it never started, or its Worker crashed. */
 export type GoneReason = 'replaced' | 'notStarted' | 'died';
 
-/** What `requestRun` rejects with; the page has the words for each reason. */
+/** The error with which `requestRun` rejects. The UI has a message for each reason. */
 export class RunGone extends Error {
   readonly reason: GoneReason;
 

@@ -2,17 +2,17 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { ScenarioTitle } from '../../runtime/api/session.ts';
 
-/** The scenarios that come with the page: the first is there at once, the others when they have been fetched. */
+/** The built-in scenarios. The default one is available immediately and the rest are loaded lazily. */
 export interface ScenarioShelf {
   readonly titles: () => readonly ScenarioTitle[];
-  /** Fetches those that are missing, and tells when there are more than before. Without a network it stays at those that are there. */
+  /** Loads the missing scenarios and notifies the caller. When offline, the list stays as it is. */
   readonly fill: () => void;
   /**
-   * Hands out a scenario by its name, at once when it is there. One that did not come with the page is known to its run alone: `own` answers with it. One that has to be
-   * waited for is not handed out any more when another was asked for meanwhile.
+   * Passes the named scenario to the callback, synchronously if it is loaded. `own` provides a scenario that is not
+   * built in. A newer request cancels a pending one.
    */
   readonly take: (name: string, own: () => Promise<Scenario>, taken: (scenario: Scenario) => void) => Promise<void>;
-  /** Nobody waits for a scenario any more. */
+  /** Cancels the pending request. */
   readonly forgetWish: () => void;
 }
 
@@ -52,7 +52,7 @@ function titleOf({ name, title, text }: Scenario): ScenarioTitle {
   return { name, title, opening: { en: openingOf(text?.en), ko: openingOf(text?.ko) } };
 }
 
-/** The first paragraph of a scenario's text. */
+/** Returns the first paragraph of a scenario's text. */
 function openingOf(text: string | undefined): string {
   return text?.split('\n\n')[0] ?? '';
 }

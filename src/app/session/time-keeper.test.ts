@@ -34,8 +34,8 @@ function scene(): Scene {
   };
 }
 
-describe('where the reader stands in time', () => {
-  test('of moments wished for while one is computed, only the newest is shown', () => {
+describe('time travel controller', () => {
+  test('keeps only the latest seek while one is in flight', () => {
     const { time, looks, answer } = scene();
     for (const atUs of [5, 4, 3, 2]) time.seekTo(atUs);
     answer();
@@ -46,14 +46,14 @@ describe('where the reader stands in time', () => {
     ]);
   });
 
-  test('steps count each, also when they come faster than they are shown', () => {
+  test('queues every step, even if they arrive faster than they are shown', () => {
     const { time, looks, answer } = scene();
     for (let i = 0; i < 3; i++) time.step('previousEvent', ANY_EVENT);
     for (let i = 0; i < 3; i++) answer();
     expect(looks.map((look) => look.kind)).toEqual(['previousEvent', 'previousEvent', 'previousEvent']);
   });
 
-  test('the machines wait while one looks at the past, and go on as before', () => {
+  test('holds the machines while history is shown and then resumes them', () => {
     const { time, machines, told, answer } = scene();
     time.seekTo(5);
     time.seekTo(7);
@@ -67,7 +67,7 @@ describe('where the reader stands in time', () => {
     expect(time.status.standing).toBe('live');
   });
 
-  test('a moment that is reached for is looked at when it is past, and run to when it is not; a later wish takes its place', () => {
+  test('seeks to a past target, fast-forwards to a future one, and lets a later seek cancel it', () => {
     const { time, looks, machines, answer } = scene();
     time.reach(EDGE_US + 9);
     answer(true);
@@ -81,7 +81,7 @@ describe('where the reader stands in time', () => {
     expect(machines).toEqual(['hold', 'play on']);
   });
 
-  test('a step beyond the last event comes to the edge and stands there', () => {
+  test('pauses at the head when stepping beyond the last event', () => {
     const { time, machines, answer } = scene();
     time.seekTo(5);
     answer();
@@ -90,7 +90,7 @@ describe('where the reader stands in time', () => {
     expect(machines).toEqual(['hold', 'stand']);
   });
 
-  test('the past is watched again at the pace of frames, until the edge', () => {
+  test('replays history frame by frame up to the head', () => {
     const { time, looks, machines, answer } = scene();
     time.seekTo(EDGE_US - 30_000);
     answer();
@@ -109,7 +109,7 @@ describe('where the reader stands in time', () => {
     expect(looks).toHaveLength(3);
   });
 
-  test('one press leads to the present also while the past is watched again', () => {
+  test('returns to live with one request during a replay', () => {
     const { time, looks, machines, answer } = scene();
     time.seekTo(5);
     answer();
@@ -124,7 +124,7 @@ describe('where the reader stands in time', () => {
     expect(machines).toEqual(['hold', 'play on']);
   });
 
-  test('the past that is watched again ends at the present also where a look takes longer than a frame', () => {
+  test('ends a replay at the head even if a seek takes longer than a frame', () => {
     const { time, machines, answer } = scene();
     time.seekTo(EDGE_US - 10_000);
     answer();

@@ -4,36 +4,39 @@ import type { BranchesStatus, FromViewPort, LookAt } from '../../runtime/api/mes
 import { AT_THE_BEGINNING, type BranchId, type TimeStatus } from '../../runtime/api/time.ts';
 
 export interface TimeKeeperOptions {
-  /** Asks whoever keeps the past to show a moment; `looked` is the answer. */
+  /** Requests a time from the history Worker, which responds with `looked`. */
   readonly look: (at: LookAt) => void;
-  /** Lets the machines wait at the edge. */
+  /** Suspends the machines at the head. */
   readonly hold: () => void;
-  /** Lets them go on; with `playOn` as they were doing when they were held. */
+  /** Releases the machines, optionally restoring the previous playback state. */
   readonly release: (playOn: boolean) => void;
-  /** Lets them hurry on to a moment and stand there; `ranPast` is the answer when they are beyond it already. */
+  /** Fast-forwards the machines to a time and pauses. The response is `ranPast` if they are already beyond it. */
   readonly runTo: (atUs: InstantUs) => void;
   readonly tell: (status: TimeStatus) => void;
 }
 
 type Looked = Extract<FromViewPort, { type: 'looked' }>;
 
-/** A moment of the past, with the run's trace hash there. */
+/** A past time and the run's trace hash at that time. */
 export interface PastMoment {
   readonly atUs: InstantUs;
   readonly hash: string;
 }
 
-/** Where the reader stands in time. One wish is under way at a time: of moments wished for meanwhile the newest counts, of steps each. */
+/**
+ * Tracks the displayed time, with one seek in flight at a time. A newer seek replaces a queued one, while steps
+ * accumulate.
+ */
 export class TimeKeeper {
   status: TimeStatus = AT_THE_BEGINNING;
-  /** What is shown; null at the edge. */
+  /** The displayed past time, or null at the head. */
   past: PastMoment | null = null;
   private readonly options: TimeKeeperOptions;
   private wishes: LookAt[] = [];
   private asked = false;
   private playOn = true;
   private watchedUs = 0;
-  /** The moment of the latest `reach`, until something else is wished for. */
+  /** The target of the latest `reach`, until another request replaces it. */
   private reachedForUs: InstantUs | null = null;
   private leftFrom: 'live' | 'history' = 'live';
 
@@ -52,7 +55,7 @@ export class TimeKeeper {
     this.lookNextAt(atUs);
   }
 
-  /** The machines were further than the history knew. */
+  /** Handles the case where the machines were ahead of the history Worker. */
   ranPast(atUs: InstantUs): void {
     if (atUs === this.reachedForUs && this.status.standing === 'live') this.reach(atUs);
   }
@@ -66,7 +69,7 @@ export class TimeKeeper {
 
   returnToLive(playOn: boolean): void {
     if (!this.isInPast()) return;
-    // Else the next frame of what is watched again would take the place of this wish.
+    // Otherwise the next replay frame would replace this request.
     this.stay();
     this.playOn = playOn;
     this.reachedForUs = null;
@@ -74,7 +77,7 @@ export class TimeKeeper {
     this.lookNext();
   }
 
-  /** `fromUs` is the moment that is shown. */
+  /** Starts replaying from `fromUs`, the displayed time. */
   watchAgain(fromUs: InstantUs): void {
     if (this.status.standing !== 'history') return;
     this.watchedUs = fromUs;
@@ -82,12 +85,12 @@ export class TimeKeeper {
     this.tell({ standing: 'replaying' });
   }
 
-  /** Stops watching again, where it is. */
+  /** Pauses the replay. */
   stay(): void {
     if (this.status.standing === 'replaying') this.tell({ standing: 'history' });
   }
 
-  /** Once a frame: so much virtual time passes at the reader's speed. */
+  /** Advances the replay by one frame's virtual time. */
   passed(virtualUs: number): void {
     if (this.status.standing !== 'replaying') return;
     this.watchedUs += virtualUs;
@@ -98,7 +101,7 @@ export class TimeKeeper {
     this.asked = false;
     this.past = atEdge ? null : { atUs, hash };
     if (!this.isInPast()) return;
-    // What is watched again asks for more in every frame.
+    // A replay queues a new seek on every frame.
     if (atEdge && this.status.standing === 'replaying') this.wishes = [];
     if (atEdge && this.wishes.length === 0) {
       this.options.release(this.playOn);
@@ -109,7 +112,7 @@ export class TimeKeeper {
     this.lookNext();
   }
 
-  /** The run leaves for another line of commands; `travelled` says that it is there, or has stayed. */
+  /** Starts a branch switch, which `travelled` completes. */
   travel(): void {
     if (this.status.standing !== 'branching') this.leftFrom = this.status.standing === 'live' ? 'live' : 'history';
     this.wishes = [];
@@ -131,7 +134,7 @@ export class TimeKeeper {
     this.tell({ comparedWith });
   }
 
-  /** Another run. */
+  /** Resets the state for another run. */
   forget(): void {
     this.past = null;
     this.wishes = [];
@@ -150,7 +153,7 @@ export class TimeKeeper {
     return this.status.standing === 'history' || this.status.standing === 'replaying';
   }
 
-  /** False while the run is on its way to another line. */
+  /** Leaves live mode. Returns false during a branch switch. */
   private leavePresent(): boolean {
     const { standing } = this.status;
     if (standing === 'branching') return false;

@@ -11,19 +11,19 @@ import type { FromViewPort, LookAt, ToViewPort } from '../../runtime/api/message
 import type { SessionListener } from '../../runtime/api/session.ts';
 import { newRequests } from './requests.ts';
 
-/** The page's end of the channel to whoever shows the run: asks for views, and for what is on open panels while somebody looks. */
+/** The page's end of the channel to the history Worker, which provides views and panel data. */
 export interface ViewChannel {
-  /** Goes on with the channel of a new run; what was watched goes on being watched. */
+  /** Switches to a new run's channel and renews the subscriptions. */
   readonly open: (end: MessagePort) => void;
-  /** Another run is on its way: what the one before still says is of no interest. */
+  /** Ignores further messages from the current run, because another is being opened. */
   readonly leave: () => void;
-  /** Asks for a view, which comes when there is news. */
+  /** Polls for a view, which arrives once something has changed. */
   readonly want: () => void;
   readonly look: (at: LookAt) => void;
   readonly asking: Asking;
 }
 
-/** What the page asks for itself. */
+/** The session methods that this channel implements. */
 interface Asking {
   readonly presentUs: () => InstantUs;
   readonly watchMessages: (which: MessagesWatch) => void;
@@ -41,9 +41,9 @@ interface Asking {
 
 interface ViewChannelOptions {
   readonly listener: () => SessionListener | null;
-  /** Anything was said: it is worth asking again. */
+  /** Called on every message, so that the page polls again. */
   readonly heard: () => void;
-  /** The answer to `look`. */
+  /** Called with the response to a seek. */
   readonly looked: (answer: Extract<FromViewPort, { type: 'looked' }>) => void;
 }
 
@@ -52,7 +52,7 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
   const whys = newRequests<WhyAnswer | null>();
   const messages = newRequests<OpenedMessage | null>();
   let port: MessagePort | null = null;
-  /** The last of each kind. */
+  /** The latest subscription of each type. */
   const watches = new Map<ToViewPort['type'], ToViewPort>();
   let nowUs = 0;
   const ask = (message: ToViewPort): void => port?.postMessage(message);

@@ -9,23 +9,23 @@ import {
 import type { TimeStatus } from '../../runtime/api/time.ts';
 import { LINK_LIMITS, type SharedBranch, type SharedLook } from '../../scenario/links/shared-run.ts';
 
-/** Where the reader looks now, as a link carries it. A file from outside stays at home. */
+/** Returns the UI state that a link carries. Dropped files are excluded. */
 export function lookOf(state: PlaygroundState): SharedLook {
   const { look, preferences, why } = state;
   const { chosenPartition, selected, view, files, znodes, clients } = look;
-  // One panel fits into a link: what was opened below the stage was opened beside what always stands there.
+  // A link holds one panel. The lower one is preferred, because the side panel is always open.
   const panel = look.lower ?? look.tab;
   return {
     language: preferences.language,
     ...(chosenPartition === null ? {} : { partition: chosenPartition }),
     ...(selected === null ? {} : { selected }),
-    // Every page opens with the lens.
+    // The Partition panel is the default.
     ...(panel === 'lens' ? {} : { panel }),
-    // A phone shows one part: the panel, unless a view is named.
+    // A phone shows the panel unless the link names a view.
     ...(view === 'stage' && (panel === 'lens' || look.phonePart !== 'stage') ? {} : { view }),
     ...(panel === 'clients' && clients.shown !== null ? { client: clients.shown } : {}),
     ...(panel === 'znodes' && (znodes.host !== null || znodes.path !== null) ? { znode: znodes } : {}),
-    // Files may take the place of the panel with its answer.
+    // The Files panel may be covering the explanation.
     ...(why === null || openPanels(look).beside === 'files' ? {} : { why: why.question }),
     ...(files === null || files.dropped !== null
       ? {}
@@ -33,7 +33,7 @@ export function lookOf(state: PlaygroundState): SharedLook {
   };
 }
 
-/** Looks where a link says. What it does not say stays as it is. A question is answered when the run stands: see `askWhatIsOpen`. */
+/** Applies a link's UI state and leaves other settings unchanged. A question is sent later, once the run is open. */
 export function takeLook(store: PlaygroundStore, shared: SharedLook): void {
   const { language, partition, selected, panel, view, client, znode, why, file } = shared;
   if (language !== undefined) changePreferences(store, { language });
@@ -51,7 +51,7 @@ export function takeLook(store: PlaygroundStore, shared: SharedLook): void {
   changeLook(store, change);
 }
 
-/** The branch that is open, for a link; null for the run as it was opened. One that nobody has named goes by its number. */
+/** Returns the open branch for a link, or null for the root. An unnamed branch uses its number. */
 export function branchOf({ branches, openBranch }: TimeStatus): SharedBranch | null {
   const open = branches.find((branch) => branch.id === openBranch);
   return open === undefined || open.parent === null

@@ -4,7 +4,7 @@ import type { PlaygroundStore } from '../store/playground-store.ts';
 import { branchOf, lookOf } from './page-look.ts';
 import { forkProblem, type SharedRun } from '../../scenario/links/shared-run.ts';
 
-/** The run up to the moment that is shown, with its branch and where the reader looks: what a link carries. */
+/** Returns the run up to the displayed time, with its branch and UI state, for a link. */
 export async function runNow({
   session,
   store,
@@ -17,11 +17,11 @@ export async function runNow({
   const ownBranch = branchOf(state.time);
   const run = await session.requestRun();
   const branch = ownBranch ?? run.branch;
-  // Before the fork there is no branch yet.
+  // The branch does not exist before its fork.
   return { ...inShort(run), look, branch: forkProblem(branch, run.momentUs) === null ? branch : null };
 }
 
-/** Where nothing was done but what the scenario does by itself, the link need not say it. */
+/** Omits the commands if they are exactly the scenario's own. */
 export function inShort(run: SharedRun): SharedRun {
   const own = commandsOfRun({ ...run, script: 'played', commands: [] });
   return run.script === 'replaced' && JSON.stringify(run.commands) === JSON.stringify(own)

@@ -1,18 +1,20 @@
 import type { BrokerView } from '../../projection/view.ts';
 
-/** What is wrong with a broker's disk, the worst first, and what that does to its replicas. */
+/** The most severe fault of a broker's disk, and its effect on the replicas. */
 export interface DiskTrouble {
-  /** `broken`: EIO. `full`: ENOSPC. `offline`: the disk is sound again, the broker does not use it before its next start. */
+  /**
+   * `broken`: EIO. `full`: ENOSPC. `offline`: the disk is repaired, but the broker will not use it until it restarts.
+   */
   readonly kind: 'broken' | 'full' | 'offline' | 'slow';
-  /** Log dirs that it is about, on a broker with several and another one left; else it is the whole disk. */
+  /** The affected log dirs, if the broker still has a healthy one. Empty if the whole disk is affected. */
   readonly dirs: readonly string[];
   readonly slowFactor: number;
-  /** Room that is left on a disk that is as good as full. */
+  /** The space left on a nearly full disk. */
   readonly freeBytes: number;
   readonly replicaCount: number;
-  /** Replicas that nobody can read or write, as the broker is down or their log dir offline. */
+  /** The number of replicas that are unavailable because the broker is down or their log dir is offline. */
   readonly downCount: number;
-  /** Its next access to the bad disk ends a broker that has no other log dir. */
+  /** The broker has no other log dir, so its next access to the disk will stop it. */
   readonly isOnlyDir: boolean;
 }
 

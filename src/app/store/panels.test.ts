@@ -5,7 +5,7 @@ import { changeLook, createPlaygroundStore, type PlaygroundStore } from './playg
 const open = (store: PlaygroundStore): ReturnType<typeof openPanels> => openPanels(store.getState().look);
 
 describe('panels', () => {
-  test('in a low window the flow is the view in the middle and Files stand beside the stage, unless the reader put them below it', () => {
+  test('in a short viewport, shows the flow in the centre and Files at the side unless docked elsewhere', () => {
     const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
     showPanel(store, 'flow');
     changeLook(store, { isLow: true });
@@ -18,7 +18,7 @@ describe('panels', () => {
     expect(open(store)).toMatchObject({ lower: 'files', isFull: false });
   });
 
-  test('open Files stay in sight when the window becomes low, also where the side panel was hidden', () => {
+  test('keeps Files visible when the viewport becomes short, even if the side panel was hidden', () => {
     for (const hasFiles of [false, true]) {
       const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
       changeLook(store, { panelOpen: false });
@@ -30,7 +30,7 @@ describe('panels', () => {
     }
   });
 
-  test('Files and the flow open below the stage, all others beside it; neither closes the other, nor covers the stage', () => {
+  test('opens Files and the flow below the stage and other panels beside it, independently', () => {
     const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
     showPanel(store, 'znodes');
     showPanel(store, 'flow');
@@ -44,7 +44,7 @@ describe('panels', () => {
     expect(open(store).lower).toBeNull();
   });
 
-  test('a panel that was put elsewhere opens there from then on, and leaves its old place', () => {
+  test('remembers where a panel was docked and clears its old position', () => {
     const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
     showPanel(store, 'metrics');
     dockPanel(store, 'metrics', 'full');
@@ -57,7 +57,7 @@ describe('panels', () => {
     expect(open(store)).toEqual({ beside: 'metrics', lower: null, isFull: false });
   });
 
-  test('the flow in place of the stage is the view that links name', () => {
+  test('sets the main view to the flow when it replaces the stage', () => {
     const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
     showPanel(store, 'flow');
     dockPanel(store, 'flow', 'full');

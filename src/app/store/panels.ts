@@ -8,7 +8,7 @@ import {
   type PlaygroundStore,
 } from './playground-store.ts';
 
-/** Panels that need the width of the stage, and where they stand when there is no room below it. The flow leaves the side to the message that is opened in it. */
+/** The wide panels and their positions in a short viewport. The flow leaves the side free for message details. */
 const WHEN_LOW: Readonly<Partial<Record<PanelName, Dock>>> = { flow: 'full', files: 'right' };
 
 export function dockOf({ docking, isLow }: Pick<Look, 'docking' | 'isLow'>, panel: PanelName): Dock {
@@ -16,11 +16,11 @@ export function dockOf({ docking, isLow }: Pick<Look, 'docking' | 'isLow'>, pane
   return docking.places[panel] ?? (whenLow === undefined ? 'right' : isLow ? whenLow : 'below');
 }
 
-/** What stands beside the stage, and what stands below it or in its place. */
+/** The panel beside the stage, and the one below it or replacing it. */
 export interface OpenPanels {
   readonly beside: PanelName;
   readonly lower: PanelName | null;
-  /** The stage has given its place to the lower one. */
+  /** True if the lower panel replaces the stage. */
   readonly isFull: boolean;
 }
 
@@ -38,12 +38,12 @@ export function openPanels(look: Look): OpenPanels {
   };
 }
 
-/** Opens a panel where it stands. What else is open stays, but for the one in the same place. */
+/** Opens a panel in its dock, replacing only the panel in that dock. */
 export function showPanel(store: PlaygroundStore, panel: PanelTab): void {
   changeLook(store, { menu: null, phonePart: panel, ...withPanel(store.getState().look, panel) });
 }
 
-/** The look with a panel open where it stands. */
+/** Returns the UI state change that opens a panel in its dock. */
 export function withPanel(look: Look, panel: PanelTab): Partial<Look> {
   const dock = dockOf(look, panel);
   const files = (dockOf(look, 'files') === 'right') === (dock === 'right') ? null : look.files;
@@ -52,7 +52,7 @@ export function withPanel(look: Look, panel: PanelTab): Partial<Look> {
   return { view: 'stage', lower: panel, files };
 }
 
-/** Opens the Files panel at the top of a machine's disk, or at a file from outside. */
+/** Opens the Files panel at the root of a machine's disk, or at a dropped file. */
 export function showFiles(store: PlaygroundStore, host: string, dropped: FilesLook['dropped'] = null): void {
   const { look } = store.getState();
   const isBeside = dockOf(look, 'files') === 'right';
@@ -64,21 +64,21 @@ export function showFiles(store: PlaygroundStore, host: string, dropped: FilesLo
   });
 }
 
-/** The window has no room below the stage any more. Files that stood there stay in sight, beside it. */
+/** Switches to the short viewport layout. An open Files panel moves beside the stage and stays visible. */
 export function becomeLow(store: PlaygroundStore): void {
   const { look } = store.getState();
   const isMoved = openPanels(look).beside !== openPanels({ ...look, isLow: true }).beside;
   changeLook(store, { isLow: true, panelOpen: isMoved ? true : look.panelOpen });
 }
 
-/** Gives the stage its room back from what stands below it or in its place. */
+/** Closes the panel below the stage or replacing it. */
 export function closeLower(store: PlaygroundStore): void {
   const { look } = store.getState();
   const { lower } = openPanels(look);
   changeLook(store, lower === 'files' ? { files: null } : { lower: null, view: 'stage' });
 }
 
-/** Puts a panel elsewhere, where it opens from now on too. */
+/** Moves a panel to another dock and remembers the choice. */
 export function dockPanel(store: PlaygroundStore, panel: PanelName, dock: Dock): void {
   const { look } = store.getState();
   const docking = { ...look.docking, places: { ...look.docking.places, [panel]: dock } };
@@ -97,7 +97,7 @@ export function dockPanel(store: PlaygroundStore, panel: PanelName, dock: Dock):
   changeLook(store, { ...left, tab, ...opened });
 }
 
-/** Puts the cluster or the message flow into the middle of the page. */
+/** Shows the cluster or the message flow as the main view. */
 export function showView(store: PlaygroundStore, view: MainView): void {
   const { look } = store.getState();
   const { lower, isFull } = openPanels(look);
@@ -116,7 +116,7 @@ export function showZnode(store: PlaygroundStore, path: string): void {
   changeLook(store, { znodes: { host, path } });
 }
 
-/** Opens the Clients panel at a producer, at the group of a consumer, or at one without a group. */
+/** Opens the Clients panel at a producer, a consumer's group or a standalone consumer. */
 export function showClient(store: PlaygroundStore, host: string): void {
   const { view, look } = store.getState();
   const group = view.consumers.find((row) => row.host === host)?.group ?? null;

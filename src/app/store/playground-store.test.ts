@@ -24,8 +24,8 @@ function storeWith(...rows: readonly PartitionView[]): ReturnType<typeof createP
   return store;
 }
 
-describe('the store', () => {
-  test('a frame without news leaves every selected thing as it was', () => {
+describe('playground store', () => {
+  test('keeps selected objects identical when a delta changes nothing', () => {
     const store = storeWith(partition('orders', 0));
     const before = focusPartition(store.getState());
     applyView(store, { nowUs: 2, partitions: { patches: [], whole: [partition('orders', 0)] } });
@@ -33,7 +33,7 @@ describe('the store', () => {
     expect(store.getState().view.nowUs).toBe(2);
   });
 
-  test('the focus is the chosen partition, or the first that is not internal', () => {
+  test('focuses the chosen partition, or else the first non-internal one', () => {
     const store = storeWith(partition('__consumer_offsets', 0), partition('orders', 0), partition('orders', 1));
     expect(focusKey(store.getState())).toBe('orders-0');
     changeLook(store, { chosenPartition: 'orders-1' });
@@ -42,7 +42,7 @@ describe('the store', () => {
     expect(focusKey(store.getState())).toBe('orders-0');
   });
 
-  test('another run begins with an empty view and keeps the open tab', () => {
+  test('clears the view but keeps the open tab for a new run', () => {
     const store = storeWith(partition('orders', 0));
     changeLook(store, { tab: 'events', chosenPartition: 'orders-0' });
     forgetView(store);

@@ -16,40 +16,45 @@ import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
 import { AT_THE_BEGINNING, type TimeStatus } from '../../runtime/api/time.ts';
 
-/** What the page shows of a run, and what the reader chose to look at. */
+/** The displayed run and the user's UI state. */
 export interface PlaygroundState {
   readonly view: View;
-  /** Where the reader stands in time; `view` is of that moment. */
+  /** The time travel status for `view`. */
   readonly time: TimeStatus;
-  /** Every event of the open branch, also of what comes after the moment that is shown; null while the reader is live: `view` has them all. */
+  /**
+   * All events of the open branch, including those after the displayed time. Null in live mode, where `view` has them
+   * all.
+   */
   readonly course: readonly EventView[] | null;
-  /** The branch that is compared with, at the same moment. */
+  /** The compared branch at the same time. */
   readonly compared: Compared | null;
-  /** The disk that an open Files panel looks at; null before the first answer. */
+  /** The Files panel's data, or null before the first update. */
   readonly files: FilesView | null;
-  /** The tree that an open Znodes panel shows; null before the first answer. */
+  /** The Znodes panel's data, or null before the first update. */
   readonly znodes: ZnodesView | null;
-  /** What an open Controller panel shows; null before the first answer. */
+  /** The Controller panel's data, or null before the first update. */
   readonly controllers: ControllersView | null;
-  /** What an open Clients panel shows, and the series that open charts show; null before the first answer. */
+  /** The Clients panel's data and the charts' series, each null before its first update. */
   readonly clients: ClientsView | null;
   readonly metrics: MetricsView | null;
-  /** What an open message flow shows; null before the first answer. */
+  /** The message flow's data, or null before the first update. */
   readonly flow: FlowView | null;
-  /** What the run answers to the open lesson; null: there is none, or it has not answered yet. */
+  /** The values of the open lesson's expressions, or null if there is no lesson or no update yet. */
   readonly readings: Readings | null;
-  /** What the reader asked Why? about last, until he closes the answer. */
+  /** The latest "Why?" question, until the user closes it. */
   readonly why: AskedWhy | null;
-  /** The id of the last event that was known when the reader last gave a command (-1: none); null: he gave none. */
+  /**
+   * The id of the last event before the user's latest command: -1 if there was no event, null if there was no command.
+   */
   readonly lastBeforeDeed: number | null;
   readonly phase: Phase;
   readonly status: SessionStatus | null;
   readonly failure: SessionFailure | null;
-  /** Whether the moment of the link that was opened came out equal; null when no link said. */
+  /** The result of verifying the opened link, if any. */
   readonly linkedMoment: LinkedMoment | null;
-  /** From when the link in the address is read until its run is open. */
+  /** True from parsing the URL's link until its run is open. */
   readonly isOpeningLink: boolean;
-  /** Why the link in the address could not be read, until the reader has seen it. */
+  /** The link's parse error, until the user dismisses it. */
   readonly linkRefusal: LinkRefusal | null;
   readonly preferences: Preferences;
   readonly look: Look;
@@ -58,62 +63,64 @@ export interface PlaygroundState {
 export interface AskedWhy {
   readonly question: WhyQuestion;
   readonly isAnswered: boolean;
-  /** Null while it is looked for, and where the thing is gone. */
+  /** Null while it is pending, or if the subject no longer exists. */
   readonly answer: WhyAnswer | null;
 }
 
-/** Two futures at one virtual time: `view` is the other one; the open one is that of the page. */
+/** The compared branch's view and its differences from the open branch at the same virtual time. */
 export interface Compared {
   readonly view: View;
   readonly differences: readonly Difference[];
-  /** Machines to be marked. */
+  /** The machines to highlight. */
   readonly hosts: ReadonlySet<string>;
 }
 
 export interface Preferences {
   readonly language: 'en' | 'ko';
   readonly theme: 'dark' | 'light';
-  /** Larger and with more contrast, for the back row. */
+  /** Uses larger text and higher contrast. */
   readonly projector?: boolean;
 }
 
-/** Where the reader looks. */
+/** The user's selections and the panel layout. */
 export interface Look {
-  /** The partition in focus, when somebody chose one; else the first there is. */
+  /** The partition that the user chose to focus, or null for the default. */
   readonly chosenPartition: string | null;
   readonly selected: Selected | null;
   readonly tab: PanelTab;
-  /** What stands in the middle of the page: the cluster as it is, or who told whom what. */
+  /** The main view: the cluster or the message flow. */
   readonly view: MainView;
   readonly flow: FlowLook;
-  /** The menu that is open, with the element it belongs to. */
+  /** The open menu and its target. */
   readonly menu: OpenMenu | null;
   readonly dialog: DialogName | null;
-  /** What the dialog `open` begins with: the text of a file that was dropped; empty when nothing was. */
+  /** The initial text of the `open` dialog, taken from a dropped file. */
   readonly given: string;
-  /** On a phone one part is shown at a time. */
+  /** The single view or panel that a phone shows. */
   readonly phonePart: MainView | PanelName;
   readonly timelineZoom: number;
-  /** Whether a panel stands beside the stage; null: where there is room for it. */
+  /** Whether the side panel is open. Null opens it if there is enough space. */
   readonly panelOpen: boolean | null;
-  /** Whether something accompanies the stage at its left. */
+  /** Whether a panel is shown to the left of the stage. */
   readonly hasLeft: boolean;
-  /** Whether the window is too low for the stage and a panel below it. */
+  /** Whether the viewport is too short for a panel below the stage. */
   readonly isLow: boolean;
-  /** Whether the stage has bars in place of tanks and a table in place of packets: then nothing on the page glides. */
+  /**
+   * Whether the stage uses the dense layout, with bars for replicas and a table for packets. It disables animations.
+   */
   readonly isCrowd: boolean;
-  /** The panel that stands below the stage, or in its place. Files stand there too, and first. */
+  /** The panel below the stage or replacing it. The Files panel takes precedence there. */
   readonly lower: PanelTab | null;
   readonly docking: Docking;
-  /** The Files panel, when it is open: a machine's disk, and the file and place in it that is read. */
+  /** The Files panel's machine, file and offset, or null if it is closed. */
   readonly files: FilesLook | null;
   readonly znodes: ZnodesLook;
   readonly clients: ClientsLook;
-  /** Whose configs the Configs panel lists: `cluster`, `broker 1`, `topic orders`, `client producer-1`. */
+  /** The subject of the Configs panel: `cluster`, `broker 1`, `topic orders` or `client producer-1`. */
   readonly configsOf: string;
-  /** The id of the lesson that is played beside the stage. */
+  /** The id of the open lesson. */
   readonly lesson: string | null;
-  /** Numbers on the stage, of the sentences that speak of a thing. */
+  /** The numbered markers on the stage that lesson texts refer to. */
   readonly marks: readonly StageMark[];
 }
 
@@ -122,36 +129,36 @@ export interface StageMark {
   readonly target: PointedAt;
 }
 
-/** What of the message flow is shown. */
+/** The display options of the message flow. */
 export interface FlowLook {
-  /** Columns that are left out, by host. */
+  /** The hosts whose columns are hidden. */
   readonly hidden: readonly string[];
-  /** Kinds of messages that are left out. */
+  /** The hidden message groups. */
   readonly without: readonly FlowGroup[];
   readonly serversApart: boolean;
-  /** Also messages that are about other partitions than the one in focus. */
+  /** Includes messages about partitions other than the focused one. */
   readonly allPartitions: boolean;
-  /** How many times as large as usual time is drawn. */
+  /** The zoom factor of the time axis. */
   readonly zoom: number;
-  /** Moments in folded stretches that the reader opened. */
+  /** Times within the collapsed intervals that the user expanded. */
   readonly unfolded: readonly number[];
 }
 
-/** Where the Clients panel looks, when it is open. */
+/** The selection in the Clients panel. */
 export interface ClientsLook {
-  /** Null: the machine that was selected, or else the first producer. */
+  /** Null means the selected machine, or else the first producer. */
   readonly shown: ShownClient | null;
   readonly record: RecordWatch | null;
 }
 
-/** Where the Znodes panel looks, when it is open. */
+/** The selection in the Znodes panel. */
 export interface ZnodesLook {
-  /** Null: the first server there is. */
+  /** Null means the first server. */
   readonly host: string | null;
   readonly path: string | null;
 }
 
-/** Where the Files panel looks; `dropped` is a file from outside instead of a machine's. */
+/** The selection in the Files panel. `dropped` is a user's file shown instead of a machine's. */
 export interface FilesLook {
   readonly host: string;
   readonly path: string | null;
@@ -164,18 +171,18 @@ export interface DroppedFile {
   readonly bytes: Uint8Array;
 }
 
-/** Files are open because a disk is looked at, whatever the tab. */
+/** The Files panel is not a tab. It is open whenever a disk is selected. */
 export type PanelName = PanelTab | 'files';
 
-/** Where a panel stands: beside the stage, below it, or in its place. */
+/** The panel positions: beside the stage, below it or replacing it. */
 export const DOCKS = ['right', 'below', 'full'] as const;
 export type Dock = (typeof DOCKS)[number];
 
-/** How the reader arranged the panels of a wide page. */
+/** The user's panel arrangement in a wide viewport. */
 export interface Docking {
-  /** Panels that stand elsewhere than usual. */
+  /** The panels that were moved from their default dock. */
   readonly places: Readonly<Partial<Record<PanelName, Dock>>>;
-  /** Of what stands beside the stage, and of what stands below it, in pixels; null: as suits the window. */
+  /** The side panel's width and the lower panel's height in pixels, or null for automatic sizing. */
   readonly width: number | null;
   readonly height: number | null;
 }
@@ -206,7 +213,7 @@ export type DialogName =
   | 'save'
   | 'open';
 
-/** That of a partition is of the one in focus. */
+/** A partition menu always refers to the focused partition. */
 export type OpenMenu =
   | MachineMenuPlace
   | { readonly kind: 'partition'; readonly at: WindowPlace }
@@ -220,7 +227,7 @@ export interface MachineMenuPlace {
   readonly at: WindowPlace;
 }
 
-/** Where a menu was opened, in pixels of the window. */
+/** The position of a menu in viewport pixels. */
 export interface WindowPlace {
   readonly x: number;
   readonly y: number;
@@ -279,12 +286,12 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
   }));
 }
 
-/** The only writer of the view. */
+/** Applies a delta. No other function updates the view. */
 export function applyView(store: PlaygroundStore, delta: ViewDelta): void {
   store.setState((state) => ({ view: applyDelta(state.view, delta) }));
 }
 
-/** Begins anew: another run. */
+/** Resets the store for another run. */
 export function forgetView(store: PlaygroundStore): void {
   store.setState((state) => ({
     view: EMPTY_VIEW,
@@ -307,7 +314,7 @@ export function forgetView(store: PlaygroundStore): void {
   }));
 }
 
-/** What is of the reader, not of the run. */
+/** Returns the UI state that carries over to another run. */
 function staying({ tab, lower, view, timelineZoom, panelOpen, hasLeft, isLow, isCrowd, docking }: Look): Partial<Look> {
   return { tab, lower, view, timelineZoom, panelOpen, hasLeft, isLow, isCrowd, docking };
 }

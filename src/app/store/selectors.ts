@@ -10,7 +10,10 @@ import {
 } from '../../projection/view.ts';
 import type { PlaygroundState } from './playground-store.ts';
 
-/** Selectors build nothing: each gives something that already is in the state, so equal news causes no work. */
+/**
+ * Returns the focused partition's key. Selectors return values that already exist in the state, so unchanged data
+ * causes no render.
+ */
 
 export function focusKey(state: PlaygroundState): string | null {
   const { partitions } = state.view;
@@ -24,22 +27,25 @@ export function focusPartition(state: PlaygroundState): PartitionView | null {
   return (key === null ? undefined : partitionsByKey(state.view.partitions).get(key)) ?? null;
 }
 
-/** No picture has come of the run that is being opened. */
+/** Returns whether the run is still waiting for its first view. */
 export function hasNoPicture({ phase, view }: Pick<PlaygroundState, 'phase' | 'view'>): boolean {
   return phase === 'loading' && view === EMPTY_VIEW;
 }
 
-/** False in the first picture after a long replay: whether invariants hold and records were lost is said a moment later. */
+/** Returns whether the view has invariant results. They arrive after the first view of a long replay. */
 export function isChecked({ view }: Pick<PlaygroundState, 'view'>): boolean {
   return view.invariants.length > 0;
 }
 
-/** Time goes on by itself: in the present, or while the past is watched again. */
+/** Returns whether time is advancing, either live or in a replay. */
 export function playsOn({ phase }: Pick<PlaygroundState, 'phase'>): boolean {
   return phase === 'playing' || phase === 'replaying';
 }
 
-/** Beside a crowd that plays at 1× or faster, the clock shows whole seconds and the lens what is so at each. */
+/**
+ * Returns whether the clock and the Partition panel update only once per second, as they do in the dense layout at 1×
+ * or faster.
+ */
 export function goesBySeconds(state: Pick<PlaygroundState, 'phase' | 'look' | 'status'>): boolean {
   return state.look.isCrowd && playsOn(state) && (state.status?.speed ?? 1) >= 1;
 }
@@ -52,12 +58,12 @@ const outlinesOf = remember((_run: View['run'], brokers: readonly BrokerView[]):
   brokers.map(({ host, brokerId, rack, process }) => ({ host, brokerId, rack, process })),
 );
 
-/** The same list for as long as no broker comes, goes, starts or ends. */
+/** Returns a memoised list that changes only when a broker is added, removed, started or stopped. */
 export function brokerOutlines({ view }: Pick<PlaygroundState, 'view'>): readonly BrokerOutline[] {
   return outlinesOf(view.run, view.brokers);
 }
 
-/** True when at least one direction of the cable between two machines is cut. */
+/** Returns whether at least one direction of the network link between two machines is cut. */
 export function isCut(links: View['links'], a: string, b: string): boolean {
   return links.some((link) => link.cut !== 'no' && ((link.a === a && link.b === b) || (link.a === b && link.b === a)));
 }
@@ -66,7 +72,7 @@ export function linkBetween(view: View, a: string, b: string): View['links'][num
   return view.links.find((link) => (link.a === a && link.b === b) || (link.a === b && link.b === a)) ?? null;
 }
 
-/** What Kafka said to a command; null before it did. */
+/** Returns the event with Kafka's response to a command, or null if there is none yet. */
 export function answerTo(events: readonly EventView[], commandId: number): EventView | null {
   for (let i = events.length - 1; i >= 0; i--) {
     const told = events[i];

@@ -1,9 +1,12 @@
 import type { Grown } from '../../projection/view.ts';
 
-/** How many messages the open branch sent in each stretch of `SENT_STRETCH_US`. It grows with every view, and so is not part of any state. */
+/** The open branch's message counts per time bucket. They grow with every view, so they are kept outside the store. */
 export interface Traffic {
   take(sent: Grown<number>): void;
-  /** The same list while it grows; another one when all is told anew, as of another branch. */
+  /**
+   * Returns the counts. The array is mutated as it grows, and replaced when the data is resent, for example for another
+   * branch.
+   */
   counts(): readonly number[];
   forget(): void;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { watchTogether } from './watch-together.ts';
 
-test('two panels look at series: each has its own, and the one that stays keeps them when the other closes', async () => {
+test('merges two subscriptions and keeps one when the other ends', async () => {
   const asked: (readonly string[] | null)[] = [];
   const look = watchTogether<readonly string[]>(
     (series) => asked.push(series),

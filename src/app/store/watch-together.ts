@@ -1,6 +1,6 @@
 /**
- * Several panels may look at the same part of a run at a time. It is asked for once for all of them, and given up when the last has closed. Answers with what a panel
- * calls to look; that answers with what it calls to end.
+ * Returns `subscribe(watch)`, which returns an unsubscribe function. All subscribers share one upstream subscription,
+ * which ends with the last of them.
  */
 export function watchTogether<Watch>(
   ask: (watch: Watch | null) => void,
@@ -9,7 +9,7 @@ export function watchTogether<Watch>(
   const lookers = new Set<{ readonly watch: Watch }>();
   let asked = JSON.stringify(null);
   let isDue = false;
-  // A panel that looks elsewhere ends and begins in one go: nothing is asked in between.
+  // Batch in a microtask, so that unsubscribing and resubscribing sends only one request.
   const askSoon = (): void => {
     if (isDue) return;
     isDue = true;

@@ -11,15 +11,15 @@ import { zookeeperShell } from '../../kafka-tools/commands/zookeeper-shell.ts';
 
 type Terminal = Pick<Playground, 'store' | 'session' | 'watchZnodes'>;
 
-/** Whether the tool reads a line before it does anything; `runLine` takes it as `typed`. */
+/** Returns whether the tool first reads a line of input, which `runLine` takes as `typed`. */
 export function readsALine(line: string): boolean {
   const { tool, words, input } = readCommandLine(line);
   return tool === 'kafka-console-producer' && input === null && words.some((word) => word.startsWith('--topic'));
 }
 
 /**
- * Runs a command line on the cluster of the page and answers with what the tool prints. Its commands are those that the menus give, so they are part of the run and can be undone.
- * It waits for as long as the cluster does; a run that ends ends it, too.
+ * Runs a command line against the page's cluster and returns the tool's output. It issues the same commands as the
+ * menus, so they are recorded and can be undone. It waits for the cluster and is interrupted if the run ends.
  */
 export async function runLine(
   terminal: Terminal,
@@ -44,7 +44,7 @@ class Interrupted extends Error {}
 
 const PORT = 9092;
 
-/** Its view is the present one: an answer may have taken a minute. */
+/** Returns the tool's context. Its view is a getter, because a response may take a minute. */
 function siteOf(store: PlaygroundStore): ToolSite {
   const { view } = store.getState();
   const brokerIds = view.metadata.liveBrokers;
@@ -63,7 +63,9 @@ function siteOf(store: PlaygroundStore): ToolSite {
   };
 }
 
-/** A record is on its way once the producer has it; everything else is done when Kafka says so. */
+/**
+ * Issues a command and waits for Kafka's response. A produce command completes as soon as the producer has the record.
+ */
 async function give({ session, store }: Terminal, command: Command): Promise<ToolAnswer> {
   const outcome = await session.send(command);
   if (!outcome.ok) return { ok: false, error: 'IllegalArgumentException', message: outcome.reason };
@@ -75,7 +77,7 @@ async function give({ session, store }: Terminal, command: Command): Promise<Too
   });
 }
 
-/** What is found in the state as soon as it is there. */
+/** Resolves with the first non-null result of `find` on the store's state. */
 function when<Found>(store: PlaygroundStore, find: (state: PlaygroundState) => Found | null): Promise<Found> {
   return new Promise((resolve, reject) => {
     const look = (state: PlaygroundState): boolean => {
@@ -90,7 +92,9 @@ function when<Found>(store: PlaygroundStore, find: (state: PlaygroundState) => F
   });
 }
 
-/** Looks at the server's tree for as long as that takes, and then at the one that the Znodes panel shows. */
+/**
+ * Runs zookeeper-shell. It temporarily subscribes to the server's tree, then restores the Znodes panel's subscription.
+ */
 async function runZookeeperShell(terminal: Terminal, words: readonly string[]): Promise<readonly string[]> {
   const { store } = terminal;
   const { servers } = store.getState().view.quorum;

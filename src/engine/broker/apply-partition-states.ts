@@ -59,20 +59,23 @@ interface Work {
   readonly followers: { readonly key: string; readonly told: PartitionStateChange }[];
 }
 
-/** What speaks against one partition's state; null if it is news for a replica of this broker. */
+/** Returns the error for one partition's state, or null if it is a valid update for a replica on this broker. */
 function judge(state: BrokerState, told: PartitionStateChange): ErrorName | null {
   const { topic, topicId } = told;
   const key = partitionKey(topic, told.partition);
   if (isOffline(state, key)) return 'KAFKA_STORAGE_ERROR';
   const partition = getPartition(state, key);
-  // A log that lies there since before the topic was deleted and made anew is none of this topic's (Partition.topicId asks LogManager too).
+  // A log left over from a deleted topic does not belong to the recreated one (Partition.topicId also checks
+  // LogManager).
   const knownId = (partition?.log ?? mapGet(state.idleLogs, key))?.topicId ?? null;
   if (knownId !== null && topicId !== ZERO_UUID && knownId !== topicId) return 'INCONSISTENT_TOPIC_ID';
   if (partition !== null && told.leaderEpoch <= partition.leaderEpoch) return 'STALE_CONTROLLER_EPOCH';
   return told.replicas.includes(state.identity.brokerId) ? null : 'UNKNOWN_TOPIC_OR_PARTITION';
 }
 
-/** Opens the log if the replica is new here, and gives it its topic id. A log that may lie in a log dir that failed cannot be opened. */
+/**
+ * Opens the log of a newly hosted replica and assigns its topic id. This fails if the log may be in a failed log dir.
+ */
 function host(
   state: BrokerState,
   told: PartitionStateChange,
@@ -112,7 +115,10 @@ function changeRoles(state: BrokerState, work: Work, scope: BrokerScope): Broker
   return next;
 }
 
-/** RequestHandlerHelper.onLeadershipChange: whoever leads a partition of a coordinator's topic is the coordinator of what is kept there. */
+/**
+ * Notifies the coordinators when this broker gains or loses leadership of a coordinator partition
+ * (RequestHandlerHelper.onLeadershipChange).
+ */
 function noteRole(state: BrokerState, { key, topic, partition, role: before }: Partition): BrokerState {
   if (!isCoordinatorTopic(topic)) return state;
   const { role, leaderEpoch } = requirePartition(state, key);

@@ -64,7 +64,7 @@ import { onMarkerInput } from './transaction-coordinator/markers.ts';
 import { onTransactionalProduce, onVerificationInput } from './transaction-coordinator/verification.ts';
 import { onWriteTxnMarkers } from './transaction-coordinator/write-markers.ts';
 
-/** What the process found and made before the broker part may begin. */
+/** The inputs that the process prepares before it starts the broker component. */
 export interface BrokerStart {
   readonly identity: BrokerIdentity;
   readonly config: BrokerConfig;
@@ -73,7 +73,7 @@ export interface BrokerStart {
   readonly topicConfigs: TopicConfigs;
 }
 
-/** The broker part after its logs are loaded; its tasks start running. */
+/** Creates the broker state from the loaded logs and schedules its periodic tasks. */
 export function startBroker(start: BrokerStart, scope: BrokerScope): BrokerState {
   const { identity, config, features, loaded, topicConfigs } = start;
   const state: BrokerState = {

@@ -32,7 +32,10 @@ function find(broker: TestBroker, key: string, keyType = 0): FindCoordinatorResp
   return responseTo(broker.effects, id, 'FindCoordinator')?.coordinators[0];
 }
 
-/** What the inbox says of appends; the tests call the log without a step around it. */
+/**
+ * Returns the append results in the coordinator inbox. They stay there because these tests append outside a broker
+ * step.
+ */
 function outcomes(broker: TestBroker): readonly string[] {
   return broker.state.coordinatorInbox.flatMap((news: CoordinatorNews) =>
     news.type === 'appended' ? news.results.map((result) => result.error) : [],
@@ -45,14 +48,14 @@ function append(broker: TestBroker): void {
   runInStep(broker, (state, scope) => appendAsCoordinator(state, { entries, timeoutMs: 5000, write }, scope));
 }
 
-describe('topics of coordinators', () => {
-  it('a group or a transactional id lies where Java’s hash of it says', () => {
+describe('coordinator topics', () => {
+  it('maps a group id or transactional id to a partition by its Java hash code', () => {
     const { state } = newTestBroker(1);
     const ids = ['my-group', 'console-consumer-1', 'payments', 'lesson-1', 'polygenelubricants'];
     expect(ids.map((id) => partitionFor(id, GROUPS, state))).toEqual([12, 24, 13, 6, 0]);
   });
 
-  it('they are made with what Kafka gives them', () => {
+  it('creates them with the same settings as Kafka', () => {
     const configs = (topic: ReturnType<typeof internalTopic>): string =>
       topic.configs.map(({ name, value }) => `${name}=${value}`).join(' ');
     const groups = internalTopic('__consumer_offsets', {});
@@ -67,7 +70,7 @@ describe('topics of coordinators', () => {
 });
 
 describe('FindCoordinator', () => {
-  it('has a topic created that is not there, once, and says COORDINATOR_NOT_AVAILABLE until it has a leader', () => {
+  it('creates a missing topic once and returns COORDINATOR_NOT_AVAILABLE until it has a leader', () => {
     const broker = newTestBroker(2, ONE_PARTITION);
     tellMetadata(broker, [1, 2, 3]);
     expect(find(broker, 'payments')).toBeUndefined();
@@ -80,7 +83,7 @@ describe('FindCoordinator', () => {
     expect(find(broker, 'payments')).toMatchObject({ key: 'payments', errorCode: 0, nodeId: 3 });
   });
 
-  it('knows groups and transactional ids, and no share groups', () => {
+  it('supports groups and transactional ids but not share groups', () => {
     const broker = newTestBroker(1, ONE_PARTITION);
     tellCoordinatorPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 0, replicas: [1, 2] });
     expect(find(broker, 'billing')).toMatchObject({ nodeId: 2, host: 'b2', port: 9092, errorCode: 0 });
@@ -95,8 +98,8 @@ describe('FindCoordinator', () => {
   });
 });
 
-describe('partitions that a broker coordinates', () => {
-  it('are read first, and given up with the lead', () => {
+describe('coordinator partitions', () => {
+  it('loads a partition on election and resigns when leadership is lost', () => {
     const broker = newTestBroker(1);
     const error = (): string | null => coordinatorError(broker.state, GROUPS, 0);
     expect(error()).toBe('NOT_COORDINATOR');
@@ -112,7 +115,7 @@ describe('partitions that a broker coordinates', () => {
     ]);
   });
 
-  it('a broker that loses the lead while it reads never speaks for it', () => {
+  it('never becomes the coordinator if leadership is lost during loading', () => {
     const broker = newTestBroker(1);
     tellOfPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1, 2] });
     tellOfPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
@@ -121,8 +124,8 @@ describe('partitions that a broker coordinates', () => {
   });
 });
 
-describe('what a coordinator writes', () => {
-  it('is told of when it is committed, at once without followers', () => {
+describe('coordinator appends', () => {
+  it('completes an append immediately when there are no followers', () => {
     const broker = newTestBroker(1);
     tellCoordinatorPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1] });
     append(broker);
@@ -161,7 +164,7 @@ describe('what a coordinator writes', () => {
     expect(broker.state.coordinatorInbox).toEqual([]);
   });
 
-  it('is told of when it took too long, or the lead is gone', () => {
+  it('reports an error when the append times out or the broker is not the leader', () => {
     const broker = newTestBroker(1);
     append(broker);
     expect(outcomes(broker)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION']);

@@ -14,7 +14,7 @@ import { beginLoading, finishLoading, resign } from './coordinators/partition-lo
 
 const NO_NEWS: readonly CoordinatorNews[] = [];
 
-/** Hands out what the coordinators have yet to hear, in order, and what follows from it. */
+/** Delivers the queued coordinator events in order, including any that are queued during delivery. */
 export function tellCoordinators(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
   while (next.coordinatorInbox.length > 0) {
@@ -46,13 +46,13 @@ function onNews(state: BrokerState, news: CoordinatorNews, scope: BrokerScope): 
   }
 }
 
-/** The log of a partition that this broker coordinates has been read: what it says is known from now on. */
+/** Finishes loading a coordinator partition and passes its records to the coordinator. */
 export function onLoadingTimer(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   const finished = finishLoading(state, key);
   return finished === null ? state : load(finished.state, finished.loaded, scope);
 }
 
-/** The coordinator of that topic takes in what `storedBatches` has. */
+/** Loads the partition's stored batches into the coordinator for its topic. */
 function load(state: BrokerState, loaded: CoordinatorPartition, scope: BrokerScope): BrokerState {
   const { topic, partition, coordinatorEpoch } = loaded;
   scope.effects.push({
@@ -62,7 +62,7 @@ function load(state: BrokerState, loaded: CoordinatorPartition, scope: BrokerSco
   return topic === GROUP_METADATA_TOPIC ? loadGroups(state, loaded, scope) : loadTransactions(state, loaded, scope);
 }
 
-/** The coordinator of that topic forgets what it kept in the partition. */
+/** Removes the partition's state from the coordinator for its topic. */
 function unload(
   state: BrokerState,
   { topic, partition }: { readonly topic: CoordinatorTopic; readonly partition: number },

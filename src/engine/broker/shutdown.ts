@@ -18,8 +18,9 @@ import { LOG_MANAGER } from './contract/owners.ts';
 const SHUTDOWN_FLUSH = 1;
 
 /**
- * ReplicaManager.shutdown, then LogManager.shutdown: copying ends, high watermarks are written, every log is flushed and closed, then
- * recovery points, log starts and last `.kafka_cleanshutdown`; the locks go. When that file is on the device, `shutdownComplete` tells.
+ * Shuts the broker down (ReplicaManager.shutdown, then LogManager.shutdown). It stops the fetchers, checkpoints high
+ * watermarks, flushes and closes the logs, writes the recovery points, log start offsets and `.kafka_cleanshutdown`,
+ * and releases the locks. `shutdownComplete` follows once the marker is durable.
  */
 export function shutDown(state: BrokerState, scope: BrokerScope): BrokerState {
   let next: BrokerState = changed(copyBroker(state), { shuttingDown: true, stopped: true });
@@ -33,7 +34,7 @@ export function shutDown(state: BrokerState, scope: BrokerScope): BrokerState {
     writeCleanShutdownFile(prefix, scope);
     scope.effects.push({ type: 'delete', path: prefix + LOCK_FILE });
   }
-  // The device takes flushes in order: the last one is done when all are.
+  // The disk completes flushes in order, so waiting for the last one is enough.
   const last = next.logDirs.online[next.logDirs.online.length - 1]?.prefix ?? '';
   scope.effects.push({
     type: 'flush',
@@ -53,7 +54,7 @@ function closeLogs(state: BrokerState, scope: BrokerScope): BrokerState {
   return next;
 }
 
-/** Whether everything that a clean stop writes is on the device. */
+/** Returns whether this is the final flush of a clean shutdown. */
 export function isShutdownFlush(done: Extract<SystemInput<WireMessage, never>, { type: 'diskDone' }>): boolean {
   return done.owner === LOG_MANAGER && done.operation === SHUTDOWN_FLUSH;
 }

@@ -15,7 +15,7 @@ import { retainLog } from './logs/retain-log.ts';
 import { LOG_MANAGER, REPLICA_MANAGER } from './contract/owners.ts';
 import { shrinkIsrs } from './replication/isr.ts';
 
-/** KafkaScheduler's tasks, by Kafka's names. */
+/** The names of the KafkaScheduler tasks. */
 const ISR_EXPIRATION = 'isr-expiration';
 const ISR_CHANGE_PROPAGATION = 'isr-change-propagation';
 const ISR_PROPAGATION_CHECK_MS = 2500;
@@ -24,7 +24,7 @@ const RECOVERY_POINT_CHECKPOINT = 'kafka-recovery-point-checkpoint';
 const LOG_START_OFFSET_CHECKPOINT = 'kafka-log-start-offset-checkpoint';
 const LOG_RETENTION = 'kafka-log-retention';
 const LOG_FLUSHER = 'kafka-log-flusher';
-/** One for all logs, where each of Kafka's has its own. */
+/** This task covers all logs, whereas Kafka has one per log. */
 const PRODUCER_EXPIRATION = 'PeriodicProducerExpirationCheck';
 
 function schedule(
@@ -40,7 +40,10 @@ function schedule(
   });
 }
 
-/** LogManager.startup and ReplicaManager.startup. The high watermark's checkpoint waits for the first LeaderAndIsr. */
+/**
+ * Schedules the periodic tasks (LogManager.startup, ReplicaManager.startup). High watermark checkpointing starts after
+ * the first LeaderAndIsr.
+ */
 export function startTasks(state: BrokerState, scope: BrokerScope): void {
   const { config } = state;
   const first = (name: string): void =>
@@ -63,7 +66,10 @@ function isrExpirationMs(state: BrokerState): number {
   return Math.floor(state.config.replicaLagTimeMaxMs / 2);
 }
 
-/** Runs at once after the first LeaderAndIsr, when all replicas are there, and then every interval. */
+/**
+ * Starts high watermark checkpointing after the first LeaderAndIsr, when all replicas exist. It runs immediately and
+ * then at every interval.
+ */
 export function startHighWatermarkCheckpoint(state: BrokerState, scope: BrokerScope): BrokerState {
   if (state.highWatermarkCheckpointStarted) return state;
   return runHighWatermarkCheckpoint(changed(copyBroker(state), { highWatermarkCheckpointStarted: true }), scope);
@@ -81,7 +87,7 @@ function runHighWatermarkCheckpoint(state: BrokerState, scope: BrokerScope): Bro
   return checkpointHighWatermarks(state, scope);
 }
 
-/** The next run of a task that repeats. KafkaScheduler runs a task once whose period is not positive. */
+/** Schedules a task's next run. As in KafkaScheduler, a task without a positive period runs only once. */
 function repeat(
   task: { readonly owner: string; readonly name: string; readonly waitMs: number },
   scope: BrokerScope,
@@ -119,7 +125,7 @@ export function onLogManagerTimer(state: BrokerState, name: string, scope: Broke
       return state;
     case LOG_RETENTION:
       again(config.logRetentionCheckIntervalMs);
-      // LogManager.cleanupLogs: compacted logs are the cleaner's.
+      // LogManager.cleanupLogs leaves compacted logs to the cleaner.
       return updateHostedLogs(state, (partition) =>
         partition.log.config.compact ? partition.log : retainLog(partition, state.identity.brokerId, scope),
       );

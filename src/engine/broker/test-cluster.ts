@@ -27,8 +27,8 @@ import {
 import type { AdapterEffect } from '../control-plane/zookeeper/broker-adapter/contract.ts';
 
 /**
- * A few brokers with instant links, and a controller that is the test itself: it elects by `elect` and grants every ISR change.
- * A broker that is down loses its connections and hears nothing.
+ * A test cluster of brokers with zero-latency links. The test acts as the controller through `elect`, and every ISR
+ * change is granted. A broker that is down loses its connections and receives nothing.
  */
 export interface TestCluster {
   readonly brokers: TestBroker[];
@@ -36,7 +36,7 @@ export interface TestCluster {
   readonly queue: (() => void)[];
   readonly links: Map<string, Link>;
   readonly asked: Map<number, Asked>;
-  /** Connections that a broker lost while it was down; it learns of them when it is back. */
+  /** The connections that a broker lost while it was down. It is notified when it comes back. */
   readonly lost: Link[];
   nextRequestId: number;
   readonly topicConfigs: Readonly<Record<string, string>>;
@@ -84,7 +84,7 @@ export function brokerOf(cluster: TestCluster, id: number): TestBroker {
   return broker;
 }
 
-/** The controller makes `leader` leader of partition 0 with this ISR, in the next epoch, and tells these brokers. */
+/** Elects a leader of partition 0 with this ISR in the next epoch, and notifies the given brokers. */
 export function elect(
   cluster: TestCluster,
   leader: number,
@@ -96,7 +96,7 @@ export function elect(
   tellState(cluster, tell);
 }
 
-/** The controller sends its present state to these brokers. */
+/** Sends the controller's current state to the given brokers. */
 export function tellState(cluster: TestCluster, tell: readonly number[]): void {
   const { leader, leaderEpoch, isr, version, replicas } = cluster.znode;
   const told: ToldState = { leader, leaderEpoch, isr, replicas, partitionEpoch: version };
@@ -112,7 +112,7 @@ export function tellState(cluster: TestCluster, tell: readonly number[]): void {
   pump(cluster);
 }
 
-/** Gives a broker a step and lets everything that follows at once happen. */
+/** Runs an action on a broker and delivers all resulting messages. */
 export function act(cluster: TestCluster, id: number, action: (broker: TestBroker) => void): void {
   const broker = brokerOf(cluster, id);
   action(broker);
@@ -120,7 +120,7 @@ export function act(cluster: TestCluster, id: number, action: (broker: TestBroke
   pump(cluster);
 }
 
-/** Moves time on by small steps, all brokers together. */
+/** Advances all brokers together in small time steps. */
 export function run(cluster: TestCluster, ms: number, stepMs = 10): void {
   for (let at = 0; at < ms; at += stepMs) {
     for (const broker of cluster.brokers) {
@@ -131,7 +131,7 @@ export function run(cluster: TestCluster, ms: number, stepMs = 10): void {
   }
 }
 
-/** Cuts a broker off: its connections are reset, in both directions. */
+/** Isolates a broker and resets its connections in both directions. */
 export function takeDown(cluster: TestCluster, id: number): void {
   cluster.down.add(id);
   for (const [key, link] of Array.from(cluster.links)) {
@@ -262,7 +262,7 @@ function reply(cluster: TestCluster, { link, frame }: Asked, body: ResponseBodie
   );
 }
 
-/** The values in a replica's log, with the epoch of each: `a/0`. */
+/** Returns the values in a replica's log with their epochs, such as `a/0`. */
 export function values(broker: TestBroker): readonly string[] {
   return valuesOf(thePartition(broker).log);
 }

@@ -43,7 +43,7 @@ import {
 } from '../control-plane/zookeeper/broker-adapter/contract.ts';
 import { stepZkBroker } from '../control-plane/zookeeper/broker-adapter/adapter.ts';
 
-/** One broker driven by hand: inputs in, effects collected, time moved by the test. */
+/** A broker whose inputs and clock are driven by the test. */
 export interface TestBroker {
   state: BrokerState;
   adapter: AdapterState;
@@ -54,7 +54,7 @@ export interface TestBroker {
   readonly traces: BrokerTrace[];
   nextRequestId: number;
   nextConnection: number;
-  /** Ids of members are drawn from it, one after the other; all other chance is 0. */
+  /** A counter that supplies the random values for member ids. All other random draws return 0. */
   nextMember: number;
   readonly timers: Map<string, number>;
 }
@@ -64,7 +64,7 @@ export const TOPIC_ID = '0123456789abcdef0123456789abcdef';
 export const EPOCH_MS = 1_700_000_000_000;
 export const CONTROLLER_EPOCH = 5;
 
-/** `files`: what it finds on its disk, after a clean stop. */
+/** Creates a test broker. `files` is the disk contents left by a clean shutdown. */
 export function newTestBroker(
   brokerId: number,
   configs: Readonly<Record<string, string>> = {},
@@ -127,7 +127,7 @@ export function step(broker: TestBroker, input: AdapterInput): readonly AdapterE
   return collect(broker, scope);
 }
 
-/** Runs one function of the broker part, as if it were called within a step; notes for the coordinators stay where they are. */
+/** Runs a broker function with a step scope, but does not deliver the queued coordinator events. */
 export function runInStep(
   broker: TestBroker,
   change: (state: BrokerState, scope: BrokerScope) => BrokerState,
@@ -147,7 +147,7 @@ function collect(broker: TestBroker, scope: AdapterScope): readonly AdapterEffec
   return broker.effects;
 }
 
-/** The files after these effects. */
+/** Returns the file tree after applying the disk effects. */
 export function writtenFiles(files: FileTree, effects: readonly AdapterEffect[]): FileTree {
   return effects.reduce((tree, effect) => (isDiskEffect(effect) ? performEffect(tree, effect) : tree), files);
 }
@@ -156,7 +156,7 @@ function isDiskEffect(effect: AdapterEffect): effect is Extract<AdapterEffect, D
   return ['append', 'write', 'replace', 'resize', 'rename', 'delete'].includes(effect.type);
 }
 
-/** Moves time on, firing every timer on the way in order. Returns the effects of all these steps. */
+/** Advances time, firing the due timers in order, and returns all effects. */
 export function advance(broker: TestBroker, ms: number): readonly AdapterEffect[] {
   const untilUs = broker.nowUs + ms * 1000;
   const effects: AdapterEffect[] = [];
@@ -175,7 +175,7 @@ export function advance(broker: TestBroker, ms: number): readonly AdapterEffect[
   return effects;
 }
 
-/** Hands over a request and returns its id; the answer, if it came at once, is among the effects. */
+/** Sends a request and returns its id. An immediate response is in `broker.effects`. */
 export function request<Api extends ApiName>(
   broker: TestBroker,
   api: Api,
@@ -189,7 +189,7 @@ export function request<Api extends ApiName>(
   return requestId;
 }
 
-/** The answer to a request among these effects, or null while it is parked. */
+/** Returns a request's response from the effects, or null if it is still delayed. */
 export function responseTo<Api extends ApiName>(
   effects: readonly AdapterEffect[],
   requestId: number,
@@ -206,7 +206,7 @@ export interface ToldState extends Partial<LeaderAndIsrRequestLeaderAndIsrPartit
   readonly replicas: readonly number[];
 }
 
-/** UpdateMetadata with these brokers alive and the state of partition 0 of `orders`. */
+/** Sends UpdateMetadata with the given live brokers and state of `orders-0`. */
 export function tellMetadata(
   broker: TestBroker,
   brokers: readonly number[],
@@ -234,7 +234,10 @@ export function tellMetadata(
   );
 }
 
-/** LeaderAndIsr about partition 0 of `orders`; a configuration that is asked for is answered with `topicConfigs`. Returns the partition's error code. */
+/**
+ * Sends LeaderAndIsr for `orders-0`, responds to any config read with `topicConfigs` and returns the partition's error
+ * code.
+ */
 export function tellLeader(
   broker: TestBroker,
   told: ToldState,
@@ -277,7 +280,7 @@ export function tellLeader(
   return body?.topics[0]?.partitionErrors[0]?.errorCode ?? body?.errorCode ?? -99;
 }
 
-/** Metadata and LeaderAndIsr for a leader of partition 0 with these replicas, all in the ISR unless told otherwise. */
+/** Makes the broker the leader of partition 0. All replicas are in the ISR by default. */
 export function makeLeader(
   broker: TestBroker,
   replicas: readonly number[],
@@ -294,7 +297,7 @@ export function makeLeader(
   tellLeader(broker, { leader: brokerId, replicas, leaderEpoch: 0, ...told }, topicConfigs);
 }
 
-/** The same for a follower of `leader`. */
+/** Makes the broker a follower of `leader` for partition 0. */
 export function makeFollower(
   broker: TestBroker,
   leader: number,
@@ -348,18 +351,18 @@ export function produce(
   );
 }
 
-/** The error code of partition 0 in an answer to a produce request, or null while it is parked. */
+/** Returns partition 0's error code from a produce response, or null if the request is still delayed. */
 export function produceError(effects: readonly AdapterEffect[], requestId: number): number | null {
   return responseTo(effects, requestId, 'Produce')?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
 }
 
-/** Produces and gives the error code of an answer that comes at once, null if the request is parked. */
+/** Produces a batch and returns the immediate error code, or null if the request is delayed. */
 export function produceNow(broker: TestBroker, acks: number): number | null {
   const requestId = produce(broker, acks);
   return produceError(broker.effects, requestId);
 }
 
-/** A follower's fetch of partition 0; without a wait it is answered at once. */
+/** Sends a follower fetch for partition 0 and returns the request id. */
 export function followerFetch(
   broker: TestBroker,
   replicaId: number,
@@ -408,7 +411,7 @@ export function consumerFetch(
   );
 }
 
-/** The one partition of an answer to a fetch, or null while it is parked. */
+/** Summarizes the first partition of a fetch response, or returns null if the fetch is still delayed. */
 export function fetched(
   effects: readonly AdapterEffect[],
   requestId: number,
@@ -423,7 +426,7 @@ export function fetched(
   };
 }
 
-/** What the broker sent to others in these effects. */
+/** Returns the requests that the broker sent in these effects. */
 export function sentRequests(
   effects: readonly AdapterEffect[],
 ): readonly { connection: number; frame: RequestFrame }[] {
@@ -447,12 +450,12 @@ export function connects(effects: readonly AdapterEffect[]): readonly (OpenConne
   return opened;
 }
 
-/** Accepts a connection that the broker opens to another, so that its requests go out. */
+/** Completes an outgoing connection, so that the broker sends its queued requests. */
 export function acceptConnection(broker: TestBroker, { owner, connection }: OpenConnection): readonly AdapterEffect[] {
   return step(broker, { type: 'connected', owner, connection });
 }
 
-/** Answers a request that the broker sent. */
+/** Responds to a request that the broker sent. */
 export function answer<Api extends ApiName>(
   broker: TestBroker,
   to: OpenConnection,

@@ -6,9 +6,8 @@ import { lostToOlderRule } from './older-rules.ts';
 import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 /**
- * P6, P9: a record acknowledged with acks=all is in every later leader's log, unless faults voided the promise. The checker
- * establishes that from the run: an unclean election, or a power cut or a corrupt page that took the record from the new leader's log. Then it is a
- * loss of that kind, and the partition's promise starts anew without the record.
+ * Checks that every later leader has each record acknowledged with acks=all. If an unclean election, a power cut or
+ * disk corruption explains a missing record, it is recorded as a loss instead and no longer expected.
  */
 export function acknowledgedRecords(): Invariant {
   return {
@@ -24,7 +23,7 @@ export function acknowledgedRecords(): Invariant {
           ghosts.unclean.add(partitionKey(event));
           return dropMissing(ghosts, { ...event, brokerId: event.leader }, { record, kind: () => 'unclean election' });
         case 'BecameLeader':
-          // A stale LeaderAndIsr may still make somebody lead an old epoch; it promises nothing.
+          // A stale LeaderAndIsr can still make a broker the leader of an old epoch, which is not checked.
           if (event.leaderEpoch < (ghosts.isr.get(partitionKey(event))?.leaderEpoch ?? 0)) return;
           return dropMissing(ghosts, event, { record, kind: (batch) => explain(ghosts, event, batch) });
         default:
@@ -64,7 +63,10 @@ function remember(
   }
 }
 
-/** What this leader lacks of the promised records is lost, and a breach where nothing explains it; from here on its log is the truth. */
+/**
+ * Records the acknowledged batches that a leader lacks as a loss, or as a violation if no fault explains it. Its log is
+ * the reference from then on.
+ */
 function dropMissing(
   ghosts: Ghosts,
   leader: Replica,
@@ -110,7 +112,7 @@ function dropMissing(
     );
 }
 
-/** Why a leader out of the ISR may lack a record that was acknowledged with acks=all; null when nothing in the run explains it. */
+/** Returns the fault that explains why a leader elected from the ISR lacks an acknowledged batch, or null. */
 function explain(ghosts: Ghosts, leader: Replica, batch: ShadowBatch): Loss['kind'] | null {
   const key = partitionKey(leader);
   if (lostToOlderRule(ghosts, key, leader.brokerId, batch)) return 'truncation by an older rule';

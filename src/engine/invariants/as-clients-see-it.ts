@@ -1,11 +1,11 @@
 import type { Ghosts } from './invariant.ts';
 
-/** A topic that was made anew is told apart elsewhere; clients name it as it is called. */
+/** Returns the partition name that clients use, without the suffix that distinguishes a recreated topic. */
 export function nameOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
   return `${topic.replace(/#\d+$/, '')}-${partition}`;
 }
 
-/** Other records may stand at offsets that were read before: after a loss, or in a topic that was made anew. */
+/** Returns whether offsets that were already read may now hold other records, after data loss or topic recreation. */
 export function isWrittenAnew(
   ghosts: Ghosts,
   { topic, partition }: { readonly topic: string; readonly partition: number },

@@ -23,13 +23,13 @@ import { sequencesWithoutGaps } from './sequences-without-gaps.ts';
 import { znodesKeepTheirRules } from './znodes-keep-their-rules.ts';
 import { zooKeeperAgreement } from './zookeeper-agreement.ts';
 
-/** All claims over one run, fed with its trace in order. Mutable: it is an observer, not part of the engine's state. */
+/** Checks all invariants against a run's trace. It is a mutable observer and not part of the engine state. */
 export interface Checker {
   readonly ghosts: Ghosts;
   readonly invariants: readonly Invariant[];
 }
 
-/** `features` are those of the run's cluster. */
+/** Creates a checker for a cluster with the given feature switches. */
 export function newChecker(features: FeatureSwitches = {}): Checker {
   const ghosts: Ghosts = {
     features: resolveFeatures(features),
@@ -73,7 +73,7 @@ export function newChecker(features: FeatureSwitches = {}): Checker {
   };
 }
 
-/** Reads one trace record. Ghost state first, so that every claim sees the world after the event. */
+/** Processes one trace record. The checker state is updated first, so that invariants see the state after the event. */
 export function observe(checker: Checker, told: TraceRecord): void {
   const record = withOwnTopic(checker.ghosts, told);
   const { event } = record;

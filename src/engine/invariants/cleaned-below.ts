@@ -2,8 +2,8 @@ import type { TraceRecord } from '../machine/contract.ts';
 import { partitionKey, type Ghosts } from './invariant.ts';
 
 /**
- * Below here logs may lawfully differ: a cleaned replica serves other batches than it was sent, and what retention or a client let go
- * is in no log that is made anew (P1, K2 of the behaviour notes: only offsets that both still have count).
+ * Tracks the offset below which logs may legitimately differ, because compaction rewrites batches and deleted records
+ * are not replicated. Only offsets that both replicas still have are compared.
  */
 export function noteCleaning(ghosts: Ghosts, { event }: TraceRecord): void {
   switch (event.type) {
@@ -21,7 +21,7 @@ function raise(ghosts: Ghosts, key: string, offset: number): void {
   if (offset > cleanedBelow(ghosts, key)) ghosts.cleanedBelow.set(key, offset);
 }
 
-/** 0 for a partition where nothing was cleaned or deleted. */
+/** Returns the offset below which the partition was compacted or deleted, or 0. */
 export function cleanedBelow(ghosts: Pick<Ghosts, 'cleanedBelow'>, key: string): number {
   return ghosts.cleanedBelow.get(key) ?? 0;
 }

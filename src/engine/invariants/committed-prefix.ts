@@ -4,8 +4,8 @@ import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 import { partitionKey, type Ghosts, type Invariant } from './invariant.ts';
 
 /**
- * P2, P4 to P7: what a leader that is not stale once held below its high watermark is what every later such leader and
- * every follower holds below its own, but for what a leader wrote twice in one epoch because a power cut took it in between.
+ * Checks that later leaders and all followers agree below their high watermarks with what a current leader committed.
+ * Offsets that a leader wrote twice in one epoch after a power cut are exempt.
  */
 export function committedPrefix(): Invariant {
   return {
@@ -35,7 +35,7 @@ export function committedPrefix(): Invariant {
   };
 }
 
-/** True for a broker that leads in an epoch older than the controller's newest. */
+/** Returns whether a leader epoch is older than the controller's latest. */
 export function isStale(ghosts: Ghosts, key: string, leaderEpoch: number): boolean {
   return leaderEpoch < (ghosts.isr.get(key)?.leaderEpoch ?? 0);
 }
@@ -58,7 +58,7 @@ function firstDifference(
   return null;
 }
 
-/** Remembers the batches now below the high watermark. */
+/** Records the batches that are now below the high watermark. */
 function extend(ghosts: Ghosts, key: string, log: readonly ShadowBatch[], highWatermark: number): void {
   const committed = ghosts.committed.get(key) ?? [];
   let end = committed[committed.length - 1]?.endOffset ?? 0;

@@ -70,13 +70,13 @@ function isBreach(...events: readonly Event[]): boolean {
   return breachesOf(checker).some((breach) => breach.invariant === 'consumed-in-order');
 }
 
-test('auto.offset.reset may not move a consumer whose position the log has', () => {
+test('reports auto.offset.reset moving a consumer with a valid position', () => {
   expect(isBreach(READ_TWO, BY_POLICY)).toBe(true);
   expect(isBreach(put(2, 'committed offset'), BY_POLICY)).toBe(true);
   expect(isBreach(READ_TWO, put(4, 'seek to the latest offset'))).toBe(false);
 });
 
-test('it is for one that has no position, or one beyond the end, lost or deleted', () => {
+test('allows auto.offset.reset for a position that is missing, out of range, lost or deleted', () => {
   const member = { client: 'c', group: 'g', memberId: 'm', generation: 2 };
   const assigned: Event = {
     type: 'PartitionsAssigned',

@@ -3,30 +3,30 @@ import { isWrittenAnew, nameOf } from './as-clients-see-it.ts';
 import { cleanedBelow } from './cleaned-below.ts';
 import { partitionKey, type Ghosts, type Invariant } from './invariant.ts';
 
-/** How far one consumer has come in one partition. */
+/** One consumer's progress in one partition. */
 interface Reading {
-  /** Behind all that it was given. */
+  /** The offset after the last record returned. */
   readonly position: number;
-  /** Behind all that it has processed. */
+  /** The offset after the last record processed. */
   readonly doneBelow: number;
-  /** Values of its last poll(), of which `doneCount` are processed. */
+  /** The values from the last poll(), of which `doneCount` are processed. */
   readonly values: readonly string[];
   readonly doneCount: number;
 }
 
 interface Consumer {
-  /** Its application tells of each record; another one is done with all that it is given at once. */
+  /** Whether the application traces each processed record. Otherwise records are consumed instantly. */
   works: boolean;
-  /** By `topic-partition`; null where it may stand in more than one place until its next poll(). */
+  /** The progress by `topic-partition`. It is null while the position is ambiguous until the next poll(). */
   readonly readings: Map<string, Reading | null>;
-  /** By `topic-partition`, the lowest offset that it may stand at; only of a position that the log has had. */
+  /** The lowest possible position by `topic-partition`, tracked only for offsets that existed in the log. */
   readonly places: Map<string, number>;
 }
 
 /**
- * At least once, and in order: from where it was put (a committed offset, `auto.offset.reset`, seek(), a truncation) a consumer leaves no offset out, goes back
- * only for what it has not processed, and processes records in the order in which it was given them. `auto.offset.reset` is for one that has no position, or
- * one that the log does not have.
+ * Checks at-least-once, in-order consumption. After a reset (a committed offset, `auto.offset.reset`, seek() or
+ * truncation) a consumer skips no offset, rewinds only to unprocessed records and processes in order.
+ * `auto.offset.reset` may apply only to a missing or out-of-range position.
  */
 export function consumedInOrder(): Invariant {
   const consumers = new Map<string, Consumer>();
@@ -67,10 +67,10 @@ function onReset(
   const { client, offset, reason } = event;
   const key = nameOf(event);
   const before = consumer.readings.get(key);
-  // An application that is still at work may yet seek back to a record that it fails at.
+  // An application that is still processing may seek back to a failed record.
   consumer.readings.set(key, before === null || isUnfinished(consumer, before) ? null : standingAt(offset));
   const place = consumer.places.get(key);
-  // Whoever seeks has no leader epoch to go with the offset: a deposed leader that lacks it can only say that it is out of range.
+  // A seek has no leader epoch, so a stale leader that lacks the offset can only report it as out of range.
   if (reason === 'seek' || offset > (ghosts.highWatermarks.get(partitionKey(event)) ?? 0)) consumer.places.delete(key);
   else consumer.places.set(key, offset);
   if (!reason.startsWith('auto.offset.reset') || place === undefined) return null;
@@ -78,13 +78,16 @@ function onReset(
   return `${client} was put to offset ${offset} of ${key} by ${reason}, though the log has all from ${place} on`;
 }
 
-/** The application seeks back to the record that it failed at, and to what waited behind it in other partitions. */
+/** Handles a failed record. The application seeks back to it and to the unprocessed records of other partitions. */
 function onFailed(consumer: Consumer, event: OneRecord): void {
   noteWork(consumer);
   consumer.readings.set(nameOf(event), standingAt(event.offset));
 }
 
-/** Without a group that is known only from its first record on: it may have been at work when it was put somewhere else. */
+/**
+ * Marks a consumer as processing records. Without a group, that is known only from its first record, so earlier resets
+ * become ambiguous.
+ */
 function noteWork(consumer: Consumer): void {
   if (consumer.works) return;
   consumer.works = true;
@@ -106,7 +109,7 @@ function onGiven(consumer: Consumer, event: Extract<ClientTrace, { type: 'Record
     return baseOffset === before.position
       ? null
       : `${client} read ${key} on from ${baseOffset}, and stood at ${before.position}`;
-  // Markers and cleaned offsets may lie in between, so the first record that waits is only known to be in this range.
+  // Markers and compacted offsets leave gaps, so only a range is known for the first unprocessed record.
   const latest = before.position - (before.values.length - before.doneCount);
   return before.doneBelow <= baseOffset && baseOffset <= latest
     ? null
@@ -118,7 +121,7 @@ function onProcessed(consumer: Consumer, event: OneRecord): string | null {
   const key = nameOf(event);
   noteWork(consumer);
   const reading = consumer.readings.get(key) ?? null;
-  // Of a poll() before it was put somewhere else.
+  // The record comes from a poll() before the last reset.
   if (reading === null || reading.values.length === 0) return null;
   consumer.readings.set(key, { ...reading, doneBelow: offset + 1, doneCount: reading.doneCount + 1 });
   const isNext =

@@ -1,6 +1,9 @@
 import { partitionKey, type Invariant } from './invariant.ts';
 
-/** K1: a consumer is never given a record at or above the high watermark that its answer carried, nor above any a leader reached. */
+/**
+ * Checks that a consumer never receives a record at or above the response's high watermark, or above the highest that
+ * any leader reached.
+ */
 export function consumersBelowHighWatermark(): Invariant {
   return {
     id: 'consumers-below-high-watermark',

@@ -4,30 +4,30 @@ import type { Ghosts, Invariant } from './invariant.ts';
 import { isWrittenAnew, nameOf } from './as-clients-see-it.ts';
 import { forgetsGroups } from './one-owner-a-generation.ts';
 
-/** What a member has of a partition. */
+/** A member's progress in one partition. */
 interface Given {
-  /** Where it reads next. */
+  /** The next offset to read. */
   position: number;
-  /** Where the last poll began, and how many records of it are not processed yet. */
+  /** The first offset of the last poll, and the number of its records that are unprocessed. */
   from: number;
   waiting: number;
 }
 
 interface Member {
   readonly group: string;
-  /** It processes records one by one, and says so. */
+  /** Whether the application processes and traces records one by one. */
   works: boolean;
-  /** By `topic-partition`. */
+  /** The entries are keyed by `topic-partition`. */
   readonly given: Map<string, Given>;
 }
 
 /**
- * K3, K10: no member commits beyond what it was given. One that commits after processing, or by itself in poll(), commits nothing that still waits: records may
- * be read twice, none is left out. In a group that commits before processing none is processed twice.
+ * Checks delivery guarantees. No member commits beyond what it received. Committing after processing or by auto-commit
+ * never skips an unprocessed record, and committing before processing never processes one twice.
  */
 export function deliveryAsConfigured(): Invariant {
   const members = new Map<string, Member>();
-  /** By group and partition, where processing has come to, for groups that commit beforehand. */
+  /** The processed offset by group and partition, for groups that commit before processing. */
   const processed = new Map<string, number>();
   const breach = (ghosts: Ghosts, at: EventId, detail: string): void =>
     void ghosts.breaches.push({ invariant: 'delivery-as-configured', at, detail });
@@ -84,7 +84,7 @@ export function deliveryAsConfigured(): Invariant {
         case 'ProcessStarting':
           members.delete(host);
           return;
-        // What it has not processed it gives back, and commits where that begins.
+        // The member rewinds to its first unprocessed record and commits that offset.
         case 'ProcessStopping':
         case 'ProcessingFailed':
           for (const given of members.get(host)?.given.values() ?? []) given.waiting = 0;

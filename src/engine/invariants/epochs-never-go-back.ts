@@ -1,6 +1,8 @@
 import { partitionKey, type Invariant } from './invariant.ts';
 
-/** M9, M10, R7, Z2: controller epochs, leader epochs, zxids of one server and high watermarks of one leader only rise. */
+/**
+ * Checks that controller epochs, leader epochs, each server's zxids and each leader's high watermark never decrease.
+ */
 export function epochsNeverGoBack(): Invariant {
   const highest = new Map<string, number>();
   const controllers = new Set<number>();
@@ -21,12 +23,12 @@ export function epochsNeverGoBack(): Invariant {
       };
       switch (event.type) {
         case 'ControllerElected':
-          // One that was frozen as it was elected may hear of it when others have been elected since; but no epoch has two.
+          // A paused controller may learn of its election after later ones, but an epoch never has two controllers.
           if (controllers.has(event.controllerEpoch)) breach(`controller epoch ${event.controllerEpoch} began twice`);
           controllers.add(event.controllerEpoch);
           return;
         case 'LeaderElected': {
-          // A controller may learn of its own write when it is long deposed: then it must be older than all of its successor's.
+          // A deposed controller may learn of its own write late. That write must be older than all of its successor's.
           const newest = elections.get(partitionKey(event));
           if (newest !== undefined && event.controllerEpoch < newest.controllerEpoch) {
             if (event.leaderEpoch > newest.leaderEpoch)
@@ -47,13 +49,13 @@ export function epochsNeverGoBack(): Invariant {
             );
           return;
         case 'BecameLeader':
-          // A restarted broker may lead the same epoch again from an older checkpoint of its high watermark.
+          // A restarted broker may lead the same epoch again from an older high watermark checkpoint.
           highest.delete(
             `high watermark of ${partitionKey(event)} led by ${event.brokerId} in epoch ${event.leaderEpoch} since ${record.host}`,
           );
           return;
         case 'ProcessStarted':
-          // A server that lost its page cache applies its log again from the start.
+          // A server that lost its page cache replays its log from the start.
           highest.delete(`zxid applied by ${record.host}`);
           return;
         case 'ZooKeeperTransactionApplied':

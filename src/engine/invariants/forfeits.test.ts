@@ -60,14 +60,14 @@ function forfeitsOf(events: readonly Event[]): number {
   return checker.ghosts.forfeits.reduce((sum, { recordCount }) => sum + recordCount, 0);
 }
 
-test('a broker that has written anew at an offset answers twice for it, and one of the two is lost', () => {
+test('counts one of two acknowledgements for the same offset as lost', () => {
   const again = [leads(1, 0), appends(1, 0), leads(2, 1), cuts(1), leads(1, 2), appends(1, 2)];
   const answered = (...epochs: readonly number[]): number =>
     forfeitsOf([...again, ...epochs.map((epoch) => acknowledges(1, epoch))]);
   expect([answered(2), answered(0), answered(2, 0), answered(0, 2)]).toEqual([0, 1, 1, 1]);
 });
 
-test('what a deposed leader acknowledges with acks=1 is forfeited, and no loss; what its successor does is kept', () => {
+test("counts a deposed leader's acks=1 record as a permitted loss, but not its successor's", () => {
   const checker = newChecker();
   const events = [leads(1, 0), leads(2, 1), appends(1, 0), acknowledges(1, 0), appends(2, 1), acknowledges(2, 1)];
   events.forEach((event, i) => observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }));
@@ -113,7 +113,10 @@ const SUCCESSOR_WRITES: Timed = [
   [50, send('careful', 'new 2')],
 ];
 
-/** Broker 1 is cut off from all but one producer, and meanwhile broker 2 writes offsets 1 and 2 for the other; then come these commands, by their second. */
+/**
+ * Isolates broker 1 with one producer while broker 2 writes offsets 1 and 2 for the other, then runs the commands at
+ * their times in seconds.
+ */
 function afterZombie(
   commands: Timed,
   meanwhile = SUCCESSOR_WRITES,
@@ -139,7 +142,7 @@ function afterZombie(
   return { acknowledged, forfeited: checker.ghosts.forfeits.reduce((sum, { recordCount }) => sum + recordCount, 0) };
 }
 
-test('a zombie acknowledges offsets at which its successor has other records', () => {
+test('counts records that a zombie acknowledges at offsets that its successor has used', () => {
   expect(
     afterZombie([
       [60, send('stale', 'lost 1')],
@@ -155,12 +158,12 @@ const heldBack: Timed = [
 ];
 const arrives = [80, { type: 'healLink', from: 'b1', to: 'stale', oneWay: true }] as const;
 
-test('the word of a zombie arrives when it has cut the record off and copied the other one', () => {
+test("counts a zombie's acknowledgement that arrives after it truncated the record", () => {
   const { acknowledged, forfeited } = afterZombie([...heldBack, ...healed(57), arrives]);
   expect([acknowledged.at(-1), forfeited]).toEqual(['1 lost', 1]);
 });
 
-test('the word of a zombie arrives when its successor has deleted past the record', () => {
+test("counts a zombie's acknowledgement that arrives after its successor deleted that offset", () => {
   const { acknowledged, forfeited } = afterZombie([
     ...heldBack,
     ...healed(57),
@@ -170,7 +173,7 @@ test('the word of a zombie arrives when its successor has deleted past the recor
   expect([acknowledged.at(-1), forfeited]).toEqual(['1 lost', 1]);
 });
 
-test('the word of a zombie arrives when it leads again', () => {
+test("counts a zombie's acknowledgement that arrives after it is re-elected", () => {
   const { acknowledged, forfeited } = afterZombie([
     ...heldBack,
     ...healed(57),
@@ -181,7 +184,7 @@ test('the word of a zombie arrives when it leads again', () => {
 });
 
 test.each([{}, { 'message.timestamp.type': 'LogAppendTime' }])(
-  'the word of a zombie arrives when it leads again and has written another record at that offset: %o',
+  "counts a zombie's acknowledgement that arrives after it rewrote the offset as leader: %o",
   (set) => {
     const configured: Timed =
       Object.keys(set).length === 0 ? [] : [[21, { type: 'alterConfig', topic: 'orders', set }]];
@@ -196,7 +199,7 @@ test.each([{}, { 'message.timestamp.type': 'LogAppendTime' }])(
   },
 );
 
-test('nothing is lost where a topic is made anew, and another broker acknowledges the offsets that the old one had', () => {
+test('counts no loss when a recreated topic reuses offsets', () => {
   const { acknowledged, forfeited } = afterZombie([
     ...healed(51),
     [62, { type: 'deleteTopic', topic: 'orders' }],
@@ -206,7 +209,7 @@ test('nothing is lost where a topic is made anew, and another broker acknowledge
   expect([acknowledged.at(-1), forfeited]).toEqual(['0 anew', 0]);
 });
 
-test('what is lost of a topic that was made anew counts, at an offset that the old one had too', () => {
+test('counts a loss in a recreated topic at an offset that the old topic also had', () => {
   const { acknowledged, forfeited } = afterZombie([
     ...healed(51),
     [56, { type: 'deleteTopic', topic: 'orders' }],

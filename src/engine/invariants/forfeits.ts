@@ -8,8 +8,9 @@ type Part = { readonly topic: string; readonly partition: number };
 type EventOf<Type> = Extract<TraceRecord['event'], { readonly type: Type }>;
 
 /**
- * Counts records that were acknowledged with acks=1 and that a later leader lacks. No promise is broken by that and no claim is relaxed, so they are
- * kept apart from the losses; the reader is told of both. It has to see an event before the shadow logs do: it keeps what they are about to drop.
+ * Counts acks=1 records that a later leader lacks. This breaks no guarantee and relaxes no invariant, so they are
+ * tracked separately from losses, and both are shown to the user. It must run before the shadow logs are updated,
+ * because it saves the batches that they drop.
  */
 export function noteForfeits(ghosts: Ghosts, record: TraceRecord): void {
   const { event } = record;
@@ -57,7 +58,8 @@ function onLeader(ghosts: Ghosts, event: EventOf<'BecameLeader'>, record: TraceR
 }
 
 function onAcknowledged(ghosts: Ghosts, told: EventOf<'RecordsAcknowledged'>, record: TraceRecord): void {
-  // An answer that comes before its records are committed is easily taken for one of an earlier topic of that name, of which nothing counts any more.
+  // An acknowledgement that precedes the commit can be misattributed to an earlier topic with the same name, so use the
+  // current one.
   const topic = presentTopic(ghosts, told.topic);
   const event = topic === told.topic ? told : { ...told, topic };
   const known = ghosts.leaderOnly.get(partitionKey(event));
@@ -73,7 +75,10 @@ function onAcknowledged(ghosts: Ghosts, told: EventOf<'RecordsAcknowledged'>, re
   else known.kept.add(batch);
 }
 
-/** The batch that an answer is for: one that its broker wrote as the leader, and that no other answer was for. It may have written another at that offset since. */
+/**
+ * Finds the not yet acknowledged batch that the responding broker wrote as leader. The broker may since have written
+ * another at that offset.
+ */
 function takeAcknowledged(
   ghosts: Ghosts,
   known: LeaderOnly,
@@ -92,7 +97,10 @@ function cutName(brokerId: number, { baseOffset, sentCrc }: Pick<ShadowBatch, 'b
   return `${brokerId} ${baseOffset} ${sentCrc}`;
 }
 
-/** Where logs are cleaned or deleted, batches cannot be compared; but one is missing all the same if a later leader began before it. */
+/**
+ * Returns whether the leader lacks a batch. In a compacted or deleted range, the batch counts as missing if a later
+ * leader's epoch began before it.
+ */
 function isMissing(
   ghosts: Ghosts,
   { part, known }: { readonly part: Part; readonly known: LeaderOnly },
@@ -116,12 +124,12 @@ function keepCutOff(ghosts: Ghosts, replica: Part & { readonly brokerId: number 
     if (isOpen(known, batch, brokerId)) known.cutOff.set(cutName(brokerId, batch), batch);
 }
 
-/** Records that go with their topic are not lost. */
+/** Stops tracking a deleted topic, whose records do not count as lost. */
 function forgetTopic({ leaderOnly }: Ghosts, topic: string): void {
   for (const key of leaderOnly.keys()) if (key.slice(0, key.lastIndexOf('-')) === topic) leaderOnly.delete(key);
 }
 
-/** Whether an answer of this broker may still come for a batch. */
+/** Returns whether this broker may still acknowledge a batch. */
 function isOpen({ reigns, kept }: LeaderOnly, batch: ShadowBatch, brokerId: number): boolean {
   return reigns.get(batch.leaderEpoch)?.leader === brokerId && !kept.has(batch);
 }

@@ -8,8 +8,8 @@ interface KnownGroup {
 }
 
 /**
- * K8: whoever takes over a group has every offset that was committed, and no older generation than members were told of: both stood in the log before anybody
- * heard of them.
+ * Checks that a new coordinator has every committed offset and at least the generation sent to members, because both
+ * were in the log before any client saw them.
  */
 export function groupsOutliveCoordinators(): Invariant {
   const groups = new Map<string, KnownGroup>();
@@ -59,7 +59,10 @@ export function groupsOutliveCoordinators(): Invariant {
   };
 }
 
-/** A leader of `__consumer_offsets` without all that was committed there, after power cuts or an unclean election: groups are gone with it, as any records are. */
+/**
+ * Returns whether a new `__consumer_offsets` leader lacks committed records after a power cut or unclean election,
+ * which loses group state too.
+ */
 export function losesGroups(ghosts: Ghosts, event: TraceRecord['event']): boolean {
   if (event.type !== 'BecameLeader' || !event.topic.startsWith('__consumer_offsets')) return false;
   return event.logEndOffset < (ghosts.highWatermarks.get(`${event.topic}-${event.partition}`) ?? 0);

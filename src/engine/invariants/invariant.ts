@@ -5,12 +5,12 @@ import type { OwnTopics } from './own-topics.ts';
 import type { ShadowBatch, ShadowLogs } from './shadow-logs.ts';
 
 /**
- * One claim about every run. A checker reads the trace in the one order of events and keeps what the brokers cannot know.
- * A breach is reported once, with the event that showed it.
+ * A property that must hold in every run. It is checked against the totally ordered trace with global state that
+ * brokers lack. A violation is reported once, with the event that revealed it.
  */
 export interface Invariant {
   readonly id: InvariantId;
-  /** After each trace event, with the ghost state already brought up to date. */
+  /** Called after each trace event, once the checker state has been updated. */
   onTrace(record: TraceRecord, ghosts: Ghosts): void;
 }
 
@@ -51,29 +51,29 @@ export const INVARIANT_IDS: readonly InvariantId[] = [
   'read-committed',
 ];
 
-/** What an observer of the whole cluster knows. */
+/** The global state that the checker derives from the trace. */
 export interface Ghosts {
-  /** Which rules of Kafka this run goes by. */
+  /** The Kafka feature switches of this run. */
   readonly features: Features;
   readonly logs: ShadowLogs;
   readonly topics: OwnTopics;
-  /** Per partition, the greatest high watermark that a leader reached. */
+  /** The highest high watermark that a leader reached, per partition. */
   readonly highWatermarks: Map<string, number>;
-  /** Per partition, what a leader that was not stale held below its high watermark: batches by offset. */
+  /** The batches that a current leader committed, in offset order, per partition. */
   readonly committed: Map<string, ShadowBatch[]>;
-  /** Per partition, what a leader of an older epoch still committed with its ISR before it heard of its successor. */
+  /** The batches that a stale leader committed with its ISR before it learned of its successor, per partition. */
   readonly committedLate: Map<string, ShadowBatch[]>;
-  /** Partitions that had an unclean election: what a leader of an older epoch acknowledges there is promised by nobody. */
+  /** The partitions that had an unclean election, where acknowledgements from older epochs guarantee nothing. */
   readonly unclean: Set<string>;
-  /** Per partition, the batches acknowledged with acks=all and promised since. */
+  /** The batches acknowledged with acks=all that must still exist, per partition. */
   readonly acknowledged: Map<string, ShadowBatch[]>;
-  /** Per partition, below what offset some replica's cleaner may have written batches anew, or retention and clients let records go. */
+  /** The offset below which some replica may have compacted or deleted records, per partition. */
   readonly cleanedBelow: Map<string, number>;
   readonly lostTails: LostTails;
-  /** Partitions whose logs differ for good, as an older rule let them. */
+  /** The partitions whose logs diverged permanently under a legacy truncation rule. */
   readonly diverged: Set<string>;
   readonly losses: Loss[];
-  /** Per partition, what was acknowledged with acks=1. */
+  /** The acks=1 acknowledgements, per partition. */
   readonly leaderOnly: Map<string, LeaderOnly>;
   readonly forfeits: Forfeit[];
   readonly breaches: Breach[];
@@ -83,17 +83,20 @@ export interface Ghosts {
 }
 
 export interface LeaderOnly {
-  /** Who has begun to lead in the highest epoch. */
+  /** The leader of the highest epoch. */
   readonly leader: number;
   readonly leaderEpoch: number;
-  /** By epoch: who led, and where its log ended when it began. */
+  /** The leader and start offset of each epoch. */
   readonly reigns: Map<number, { readonly leader: number; readonly startOffset: number }>;
   readonly kept: Set<ShadowBatch>;
-  /** What a broker wrote as the leader and has no more, while its answer may be on the way; by broker, base offset and CRC. */
+  /**
+   * The batches that a leader wrote and lost while their acknowledgement may be in flight, keyed by broker, base offset
+   * and CRC.
+   */
   readonly cutOff: Map<string, ShadowBatch>;
 }
 
-/** Records that were acknowledged with acks=1, and that the leader lacks. */
+/** Records acknowledged with acks=1 that the current leader lacks. */
 export interface Forfeit {
   readonly at: EventId;
   readonly partition: string;
@@ -114,20 +117,23 @@ export type LossKind =
   | 'corruption on disk'
   | 'truncation by an older rule';
 
-/** A loss that faults explain: told to the reader as such, and no breach. */
+/** Data loss that injected faults explain. It is shown to the user and is not a violation. */
 export interface Loss {
   readonly at: EventId;
   /**
-   * `unclean election`: a replica outside the ISR was made leader. `power cut of every in-sync copy`: no member of the ISR held the
-   * record any more. `power cut of a replica counted in sync`: others of the ISR still held it, but a member that had lost its tail
-   * and was back before anybody missed it leads (known of Kafka before KIP-966). `truncation by an older rule`: the run goes by rules
-   * under which Kafka itself cut committed records or let logs differ. `corruption on disk`: recovery cut the log of the one that
-   * leads at a corrupt page.
+   * The cause of the loss:
+   * - `unclean election`: a replica outside the ISR became leader.
+   * - `power cut of every in-sync copy`: no ISR member had the record any more.
+   * - `power cut of a replica counted in sync`: other ISR members had it, but the new leader lost its log tail and
+   * returned before it left the ISR (a known issue before KIP-966).
+   * - `truncation by an older rule`: the run uses legacy behaviour under which Kafka truncated committed records or let
+   * logs diverge.
+   * - `corruption on disk`: recovery truncated the leader's log at a corrupt page.
    */
   readonly kind: LossKind;
   readonly partition: string;
   readonly fromOffset: number;
-  /** Acknowledged records that are gone; 0 where logs only differ. */
+  /** The number of acknowledged records lost, which is 0 if the logs only diverged. */
   readonly recordCount: number;
 }
 

@@ -6,7 +6,7 @@ import { breachesOf, lossesOf, newChecker, observe } from './checker.ts';
 type Event = TraceRecord['event'];
 type Told = readonly [host: string, event: Event];
 
-/** Reads a made-up trace; each line one microsecond after the one before. */
+/** Checks a synthetic trace whose events are one microsecond apart. */
 function watch(
   lines: readonly Told[],
   features: FeatureSwitches = {},
@@ -128,7 +128,7 @@ const consumed = (nextOffset: number, upTo: number): Told => [
   },
 ];
 
-/** Broker 1 leads epoch 0; the record at 0 is in all three logs, committed and acknowledged. */
+/** Broker 1 leads epoch 0, and the record at offset 0 is committed, acknowledged and in all three logs. */
 const ONE_RECORD: readonly Told[] = [
   ...[1, 2, 3].flatMap((id) => [starting(id), registered(id)]),
   elected(1, 0, [1, 2, 3], 'newPartition'),
@@ -141,11 +141,11 @@ const ONE_RECORD: readonly Told[] = [
 ];
 
 describe('acknowledged records', () => {
-  test('a clean failover keeps the record: nothing to say', () => {
+  test('reports nothing after a clean failover', () => {
     expect(watch([...ONE_RECORD, elected(2, 1, [2, 3]), leads(2, 1, 1)])).toEqual({ breaches: [], losses: [] });
   });
 
-  test('a later leader without the record is a breach when no fault explains it', () => {
+  test('reports a violation when a later leader lacks the record without a fault', () => {
     const lines = [
       ...ONE_RECORD,
       ['b2', { type: 'LogTruncated', ...on(2), from: 1, to: 0, leaderEpoch: 0, reason: 'divergingEpoch' }] as const,
@@ -155,13 +155,13 @@ describe('acknowledged records', () => {
     expect(watch(lines)).toEqual({ breaches: ['acknowledged-records'], losses: [] });
   });
 
-  test('recovery after a kill may lose nothing: a record gone then is a breach', () => {
+  test('reports a violation when recovery after a kill loses the record', () => {
     expect(watch([...ONE_RECORD, recovered(2, 0), elected(2, 1, [2, 3]), leads(2, 1, 0)]).breaches).toEqual([
       'acknowledged-records',
     ]);
   });
 
-  test('an unclean election is a loss of that kind', () => {
+  test('reports an unclean election as a loss', () => {
     const behind = ONE_RECORD.filter(([host, event]) => !(host === 'b3' && event.type === 'RecordsAppended'));
     expect(watch([...behind, elected(3, 1, [3], 'unclean'), leads(3, 1, 0)])).toEqual({
       breaches: [],
@@ -169,7 +169,7 @@ describe('acknowledged records', () => {
     });
   });
 
-  test('a loss says how many acknowledged records are gone', () => {
+  test('counts the acknowledged records in a loss', () => {
     const checker = newChecker();
     const second = [appends(1, 0, 1), appends(2, 0, 1, 101, 'follower'), highWatermark(1, 0, 2), acknowledged(1)];
     const lines = [
@@ -184,7 +184,7 @@ describe('acknowledged records', () => {
     expect(lossesOf(checker)).toMatchObject([{ fromOffset: 0, recordCount: 2 }]);
   });
 
-  test('power cuts that took every copy in sync are a loss of that kind', () => {
+  test('reports power cuts on all in-sync replicas as a loss', () => {
     const lines = [
       ...ONE_RECORD,
       elected(-1, 1, [1]),
@@ -197,18 +197,18 @@ describe('acknowledged records', () => {
     expect(watch(lines)).toEqual({ breaches: [], losses: ['power cut of every in-sync copy from 0'] });
   });
 
-  test('one that lost its tail, is still counted in sync and leads, is a loss of that kind: the others held the record', () => {
+  test('reports a loss when an ISR member that lost its tail becomes leader', () => {
     const lines = [...ONE_RECORD, poweredOff(2), recovered(2, 0), registered(2), elected(2, 1, [2, 3]), leads(2, 1, 0)];
     expect(watch(lines)).toEqual({ breaches: [], losses: ['power cut of a replica counted in sync from 0'] });
   });
 
-  test('an acknowledgement of what no leader committed is a breach; acks=1 promises nothing', () => {
+  test('reports acknowledging an uncommitted record as a violation except with acks=1', () => {
     const start = ONE_RECORD.slice(0, -2);
     expect(watch([...start, acknowledged(0)]).breaches).toEqual(['acknowledged-records']);
     expect(watch([...start, acknowledged(0, 1)]).breaches).toEqual([]);
   });
 
-  test('what a leader commits with its ISR before it hears of its successor is promised too', () => {
+  test('also protects records that a stale leader commits with its ISR', () => {
     const late = [
       ...ONE_RECORD,
       elected(2, 1, [1, 2, 3]),
@@ -222,7 +222,7 @@ describe('acknowledged records', () => {
   });
 });
 
-describe('logs that match', () => {
+describe('log matching', () => {
   const parted = [
     ...ONE_RECORD.map((line): Told =>
       line[0] === 'b3' && line[1].type === 'RecordsAppended' ? appends(3, 0, 0, 999, 'follower') : line,
@@ -230,12 +230,12 @@ describe('logs that match', () => {
     appends(1, 0, 1),
   ];
 
-  test('a follower that appends behind another batch than its leader did has another log', () => {
+  test('reports a follower that appends after a different batch than its leader', () => {
     expect(watch([...parted, appends(2, 0, 1, 101, 'follower')]).breaches).toEqual([]);
     expect(watch([...parted, appends(3, 0, 1, 101, 'follower')])).toEqual({ breaches: ['log-matching'], losses: [] });
   });
 
-  test('under the rules of an older Kafka that is a loss, told once', () => {
+  test('reports divergence once as a loss under legacy truncation', () => {
     const lines = [...parted, appends(3, 0, 1, 101, 'follower'), appends(1, 0, 2), appends(3, 0, 2, 102, 'follower')];
     expect(watch(lines, { truncation: 'highWatermark' })).toEqual({
       breaches: [],
@@ -244,7 +244,7 @@ describe('logs that match', () => {
     expect(watch(lines, { truncation: 'commonEpoch' }).breaches).toEqual(['log-matching']);
   });
 
-  test('what a replica cut by such a rule explains what it lacks as a leader', () => {
+  test("attributes a leader's missing records to earlier legacy truncation", () => {
     const cut: Told = [
       'b2',
       { type: 'LogTruncated', ...on(2), from: 1, to: 0, leaderEpoch: 1, reason: 'highWatermark' },
@@ -259,7 +259,7 @@ describe('logs that match', () => {
 });
 
 describe('logs below the high watermark', () => {
-  test('a follower with another record below its high watermark is a breach', () => {
+  test('reports a follower with a different record below its high watermark', () => {
     const other = ONE_RECORD.map((line): Told =>
       line[0] === 'b3' && line[1].type === 'RecordsAppended' ? appends(3, 0, 0, 999, 'follower') : line,
     );
@@ -267,7 +267,7 @@ describe('logs below the high watermark', () => {
     expect(watch([...ONE_RECORD, highWatermark(3, 0, 1, 'follower')]).breaches).toEqual([]);
   });
 
-  test('an epoch written twice around a power cut explains a difference there, and nowhere else', () => {
+  test('allows a difference only in an epoch that was rewritten after a power cut', () => {
     const again = [
       ...ONE_RECORD,
       poweredOff(1),
@@ -294,7 +294,7 @@ describe('logs below the high watermark', () => {
   });
 });
 
-describe('logs that were cleaned', () => {
+describe('compacted logs', () => {
   const cleaned = (endOffset: number): Told => [
     'b1',
     {
@@ -311,14 +311,14 @@ describe('logs that were cleaned', () => {
     },
   ];
 
-  test('what the cleaner has been through may come to a replica in other batches; what it has not may not', () => {
+  test('allows different batches only in the compacted range', () => {
     const again = [appends(3, 0, 0, 999, 'follower'), highWatermark(3, 0, 1, 'follower')];
     const others = ONE_RECORD.filter(([host, event]) => host !== 'b3' || event.type !== 'RecordsAppended');
     expect(watch([...others, cleaned(1), ...again]).breaches).toEqual([]);
     expect(watch([...others, cleaned(0), ...again]).breaches).toEqual(['committed-prefix']);
   });
 
-  test('an acknowledged record that was compacted or deleted away is no loss of a later leader', () => {
+  test('does not count compacted or deleted records as lost', () => {
     const without = [
       ...ONE_RECORD.filter(([host, event]) => host !== 'b3' || event.type !== 'RecordsAppended'),
       cleaned(1),
@@ -329,13 +329,13 @@ describe('logs that were cleaned', () => {
 });
 
 describe('leaders and epochs', () => {
-  test('two leaders in one epoch are a breach, as named and as played', () => {
+  test('reports two elected or acting leaders in one epoch', () => {
     expect(watch([...ONE_RECORD, elected(2, 0, [1, 2, 3])]).breaches).toEqual(['one-leader-an-epoch']);
     expect(watch([...ONE_RECORD, leads(2, 0, 1)]).breaches).toEqual(['one-leader-an-epoch']);
     expect(watch([...ONE_RECORD, elected(-1, 1, [1]), elected(1, 2, [1])]).breaches).toEqual([]);
   });
 
-  test('a controller epoch that begins twice, a leader epoch or a high watermark that falls are breaches', () => {
+  test('reports a repeated controller epoch and a decreasing leader epoch or high watermark', () => {
     const controller: Told = ['b1', { type: 'ControllerElected', brokerId: 1, controllerEpoch: 4 }];
     const next: Told = ['b2', { type: 'ControllerElected', brokerId: 2, controllerEpoch: 5 }];
     expect(watch([controller, controller]).breaches).toEqual(['epochs-never-go-back']);
@@ -345,7 +345,7 @@ describe('leaders and epochs', () => {
     expect(watch([...ONE_RECORD, highWatermark(1, 0, 0, 'leader', 0)]).breaches).toEqual(['epochs-never-go-back']);
   });
 
-  test('a deposed controller that hears late of its own election is no breach, unless its epoch is above the one of its successor', () => {
+  test("allows a deposed controller's late election unless its leader epoch exceeds its successor's", () => {
     const by = (controllerEpoch: number, leader: number, leaderEpoch: number): Told => {
       const [host, event] = elected(leader, leaderEpoch, [leader]);
       return [host, { ...event, controllerEpoch } as Told[1]];
@@ -355,7 +355,7 @@ describe('leaders and epochs', () => {
     expect(watch([by(2, 1, 3), by(2, 2, 2)]).breaches).toEqual(['epochs-never-go-back']);
   });
 
-  test('an ISR that is empty, doubled, without its leader or beyond the replicas is a breach', () => {
+  test('reports an ISR that is empty, has duplicates, lacks its leader or includes a non-replica', () => {
     for (const isr of [[], [1, 1], [2, 3]])
       expect(watch([elected(1, 0, isr)]).breaches).toContain('isr-within-replicas');
     expect(watch([elected(1, 0, [1, 4])]).breaches).toEqual(['isr-within-replicas']);
@@ -363,7 +363,7 @@ describe('leaders and epochs', () => {
   });
 });
 
-describe('a topic made anew under its old name', () => {
+describe('a recreated topic', () => {
   const anew = ([host, event]: Told): Told => [host, 'topicId' in event ? { ...event, topicId: 'second' } : event];
   const deleted = (brokerId: number): Told => [
     `b${brokerId}`,
@@ -403,7 +403,7 @@ describe('a topic made anew under its old name', () => {
     ]);
   });
 
-  test('and the old one keeps its promises where its log still is', () => {
+  test('does not affect the checks on remaining replicas of the old topic', () => {
     expect(watch([...ONE_RECORD, ...second, elected(3, 1, [3]), leads(3, 1)]).breaches).toEqual([]);
     const cut: Told = [
       'b3',
@@ -413,7 +413,7 @@ describe('a topic made anew under its old name', () => {
     expect(watch([...before, cut, elected(3, 1, [3]), leads(3, 1)]).breaches).toEqual(['acknowledged-records']);
   });
 
-  test('a client may hear late of the old one', () => {
+  test('allows late client events for the old topic', () => {
     const remade = [...ONE_RECORD, ...second];
     expect(watch([...remade, consumed(1, 1), acknowledged(0)]).breaches).toEqual([]);
     expect(watch([...remade, consumed(2, 2)]).breaches).toEqual(['consumers-below-high-watermark']);
@@ -422,13 +422,13 @@ describe('a topic made anew under its old name', () => {
 });
 
 describe('consumers and ZooKeeper', () => {
-  test('a consumer at or above the high watermark is a breach', () => {
+  test('reports a consumer that reads at or above the high watermark', () => {
     expect(watch([...ONE_RECORD, consumed(1, 1)]).breaches).toEqual([]);
     expect(watch([...ONE_RECORD, consumed(2, 1)]).breaches).toEqual(['consumers-below-high-watermark']);
     expect(watch([...ONE_RECORD, consumed(2, 2)]).breaches).toEqual(['consumers-below-high-watermark']);
   });
 
-  test('different trees at one zxid, two leaders of an epoch, and a zxid that falls are breaches', () => {
+  test('reports different trees at one zxid, two leaders in one epoch and a decreasing zxid', () => {
     expect(watch([applied(1, 5, { digest: 7 }), applied(2, 5, { digest: 7 })]).breaches).toEqual([]);
     expect(watch([applied(1, 5, { digest: 7 }), applied(2, 5, { digest: 8 })]).breaches).toEqual([
       'zookeeper-agreement',
@@ -437,7 +437,7 @@ describe('consumers and ZooKeeper', () => {
     expect(watch([applied(1, 5), applied(1, 4)]).breaches).toEqual(['epochs-never-go-back']);
   });
 
-  test('a leader without a quorum, or without what was committed before it, is a breach', () => {
+  test('reports a leader without a quorum or without earlier committed transactions', () => {
     const looking = [1, 2, 3].map((server): Told => [`zk${server}`, { type: 'ZooKeeperLooking', server, round: 1 }]);
     expect(watch([...looking, established(3, { followers: [2] })]).breaches).toEqual([]);
     expect(watch([...looking, established(3)]).breaches).toEqual(['zookeeper-agreement']);
@@ -446,7 +446,7 @@ describe('consumers and ZooKeeper', () => {
     expect(watch([applied(1, 5, { digest: 7 }), following]).breaches).toEqual(['zookeeper-agreement']);
   });
 
-  test('an ephemeral that outlives its session or comes after it is a breach', () => {
+  test('reports an ephemeral znode that exists after its session has closed', () => {
     const e = { path: '/e', version: 0, owner: 's' } as const;
     const closed: Told = [
       'zk1',
@@ -458,7 +458,7 @@ describe('consumers and ZooKeeper', () => {
     expect(watch([closed, made]).breaches).toEqual(['znodes-keep-their-rules']);
   });
 
-  test('a session that expires in an epoch without a leader is a breach', () => {
+  test('reports a session that expires in an epoch without a leader', () => {
     const expired: Told = [
       'zk1',
       { type: 'ZooKeeperSessionClosed', server: 1, sessionId: 's', expired: true, ephemerals: [] },
@@ -469,7 +469,7 @@ describe('consumers and ZooKeeper', () => {
     ]);
   });
 
-  test('a version that leaps and a controller epoch that rises by itself are breaches', () => {
+  test('reports a skipped znode version and a controller epoch bump without an election', () => {
     const set = (path: string, version: number) => ({ event: 'dataChanged', path, version, owner: null }) as const;
     const create = (path: string) => ({ event: 'created', path, version: 0, owner: null }) as const;
     expect(
@@ -522,7 +522,7 @@ describe('groups outlive their coordinators', () => {
     { type: 'GroupLoaded', brokerId: 2, groupId: 'billing', generationId, memberCount: 0, offsets },
   ];
 
-  test('a new coordinator has all that was committed', () => {
+  test('requires a new coordinator to have all committed offsets and generations', () => {
     expect(watch([assigned, committed, loaded(2, { 'orders-0': 7 })]).breaches).toEqual([]);
     expect(watch([assigned, committed, loaded(2, {})]).breaches).toEqual(['groups-outlive-coordinators']);
     expect(watch([assigned, committed, loaded(1, { 'orders-0': 7 })]).breaches).toEqual([
@@ -530,7 +530,7 @@ describe('groups outlive their coordinators', () => {
     ]);
   });
 
-  test('but for what was removed, or lost with the log', () => {
+  test('allows offsets that were removed or lost with the log', () => {
     const removed: Told = ['b1', { type: 'OffsetsRemoved', ...billing, reason: 'expired', partitions: ['orders-0'] }];
     expect(watch([committed, removed, loaded(0, {})]).breaches).toEqual([]);
     const consumerOffsets = { topic: '__consumer_offsets', partition: 0, leaderEpoch: 1 } as const;
@@ -600,13 +600,13 @@ describe('groups', () => {
   const groupBreaches = (lines: readonly Told[]): string[] =>
     watch([...committed, ...lines]).breaches.filter((id) => id === 'delivery-as-configured');
 
-  test('two owners of a partition in one generation are a breach; in the next one, or with a member that came back, they are not', () => {
+  test('reports two owners of a partition only within the same generation', () => {
     const first = assigned('c1', 1, ['orders-0']);
     expect(watch([first, assigned('c2', 1, ['orders-0'])]).breaches).toEqual(['one-owner-a-generation']);
     expect(watch([first, assigned('c2', 2, ['orders-0']), assigned('c2', 2, ['orders-0'])]).breaches).toEqual([]);
   });
 
-  test('nothing is committed that was not given out, nor what is still to be processed', () => {
+  test('reports commits beyond the received or processed records', () => {
     const start = [assigned('c', 1, ['orders-0']), given('c', 0, 2)];
     expect(groupBreaches([...start, commits('c', 2)])).toEqual([]);
     expect(groupBreaches([...start, commits('c', 3)])).toHaveLength(1);
@@ -615,7 +615,7 @@ describe('groups', () => {
     expect(groupBreaches([...start, processes('c', 0), processes('c', 1), commits('c', 2)])).toEqual([]);
   });
 
-  test('a group that commits beforehand processes nothing twice; another one may', () => {
+  test('reports duplicate processing only for a group that commits before processing', () => {
     const again = (when: 'beforeProcessing' | 'afterProcessing'): readonly Told[] => [
       assigned('c', 1, ['orders-0']),
       given('c', 0, 1),
@@ -630,7 +630,7 @@ describe('groups', () => {
 
   const isOutOfOrder = (...lines: readonly Told[]): boolean => watch(lines).breaches.includes('consumed-in-order');
 
-  test('a consumer reads on where it stands, unless it was put somewhere else', () => {
+  test('requires a consumer to continue from its position unless it was reset', () => {
     const seek: Told = [
       'c',
       { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' },
@@ -642,14 +642,14 @@ describe('groups', () => {
     expect(isOutOfOrder(given('c', 0, 2), seek, given('c', 51, 52))).toBe(true);
   });
 
-  test('records are processed in turn, and what was not processed comes again', () => {
+  test('requires in-order processing and redelivery of unprocessed records', () => {
     const start = [assigned('c', 1, ['orders-0']), given('c', 0, 3), processes('c', 0)];
     expect(isOutOfOrder(...start, processes('c', 1))).toBe(false);
     expect(isOutOfOrder(...start, processes('c', 2))).toBe(true);
     expect([0, 1, 2, 3].map((from) => isOutOfOrder(...start, given('c', from, 4)))).toEqual([true, false, true, true]);
   });
 
-  test('an application that is at work may go back to what it holds, however often it was put somewhere else', () => {
+  test('lets a processing application rewind to its current records after any number of seeks', () => {
     const seek: Told = [
       'c',
       { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' },

@@ -1,6 +1,6 @@
 import { partitionKey, type Invariant } from './invariant.ts';
 
-/** M3, M4: the ISR is never empty, has no double member, contains the leader, and is a subset of the replicas. */
+/** Checks that the ISR is non-empty, has no duplicates, contains the leader and is a subset of the replicas. */
 export function isrWithinReplicas(): Invariant {
   return {
     id: 'isr-within-replicas',

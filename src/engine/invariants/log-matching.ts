@@ -5,8 +5,8 @@ import { goesByOlderRules } from './older-rules.ts';
 import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 /**
- * P1: replicas that hold the same batch of the same leader epoch hold the same batches before it. By induction that is so while each batch that a
- * follower appends comes behind the one that it stood behind at the leader who wrote it.
+ * Checks that replicas with the same batch of the same leader epoch also agree on all earlier batches. By induction, it
+ * is enough that each batch has the same predecessor on a follower as on the leader that wrote it.
  */
 export function logMatching(): Invariant {
   const predecessors = new Map<string, ShadowBatch>();
@@ -46,13 +46,13 @@ function isSame(a: ShadowBatch, b: ShadowBatch): boolean {
   return a.crc === b.crc && a.baseOffset === b.baseOffset;
 }
 
-/** Cleaned logs have other batches, and so has an epoch that a leader wrote twice. */
+/** Returns whether batches may differ because of compaction or an epoch that was written twice. */
 function mayDiffer(ghosts: Ghosts, key: string, batches: readonly ShadowBatch[]): boolean {
   const from = cleanedBelow(ghosts, key);
   return batches.some((batch) => batch.baseOffset < from || isRewritten(ghosts.lostTails, key, batch));
 }
 
-/** The older rules explain it; it is told once. */
+/** Records a divergence caused by legacy truncation, once per partition. */
 function noteDivergence(
   ghosts: Ghosts,
   found: { readonly at: Ghosts['losses'][number]['at']; readonly key: string; readonly fromOffset: number },

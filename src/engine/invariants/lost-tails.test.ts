@@ -28,7 +28,7 @@ const leads = (leaderEpoch: number): Told => [
 ];
 const CUT_AT_BAD_BATCH = recovered(0, 'crc');
 
-/** Broker 1 has the only copy of an acknowledged record, meets these faults, and leads again. */
+/** Applies faults to broker 1, which has the only copy of an acknowledged record, and re-elects it. */
 function verdictAfter(faults: readonly Told[]): { readonly breaches: string[]; readonly losses: string[] } {
   const batch = { baseOffset: 0, sentCrc: 100 };
   const lines: readonly Told[] = [
@@ -85,7 +85,7 @@ test.each<[string, readonly Told[]]>([
   ['a kill', [corrupted()]],
   ['a power cut', [POWERED_OFF, corrupted()]],
   ['a kill, in a second log dir', [corrupted(`data-2/${SEGMENT}`)]],
-])('what recovery cuts off at a corrupt page after %s is lost to corruption', (_, faults) => {
+])('attributes records truncated at a corrupt page after %s to corruption', (_, faults) => {
   expect(verdictAfter([...faults, CUT_AT_BAD_BATCH])).toEqual({ breaches: [], losses: ['corruption on disk'] });
 });
 
@@ -96,6 +96,6 @@ test.each<[string, readonly Told[]]>([
   ['of another segment', [corrupted('orders-0/00000000000000000007.log'), CUT_AT_BAD_BATCH]],
   ['that recovery did not stop at', [corrupted(), recovered(0, 'none')]],
   ['that an earlier recovery has read', [corrupted(), recovered(1, 'none'), CUT_AT_BAD_BATCH]],
-])('a corrupt page %s excuses nothing', (_, faults) => {
+])('does not excuse a loss by a corrupt page %s', (_, faults) => {
   expect(verdictAfter(faults)).toEqual({ breaches: ['acknowledged-records'], losses: [] });
 });

@@ -4,19 +4,19 @@ import { plainName } from './own-topics.ts';
 import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 /**
- * What power cuts and corrupt pages took from whom, established from the run: the batches that a replica held before and no longer held
- * when its log had been recovered. A recovery that follows no power cut and stops at no corrupt page may lose nothing, so nothing is noted for it.
+ * Tracks the batches that each replica lost in recovery after a power cut or page corruption. Any other recovery must
+ * lose nothing, so it is not recorded.
  */
 export interface LostTails {
-  /** By broker id: its machine lost power, and the broker has not registered again since. */
+  /** The brokers whose machine lost power and that have not registered since. */
   readonly cutBrokers: Set<number>;
-  /** By broker id: files with a corrupt page, until a recovery has read them. */
+  /** The files with a corrupt page that no recovery has read yet, by broker id. */
   readonly corrupt: Map<number, string[]>;
-  /** By partition. */
+  /** The entries are keyed by partition. */
   readonly lost: Map<string, (Tail & { readonly cause: TailCause })[]>;
-  /** By partition, what followers cut from their own logs. */
+  /** The batches that followers truncated, by partition. */
   readonly cut: Map<string, Tail[]>;
-  /** By partition: epochs that a leader went on with after it had lost part of what it wrote in them. */
+  /** The epochs that a leader continued after losing part of them, by partition. */
   readonly rewritten: Map<string, RewrittenEpoch[]>;
 }
 
@@ -29,8 +29,9 @@ type TailCause = 'power cut' | 'corruption';
 type Recovery = Extract<TraceRecord['event'], { readonly type: 'LogRecovered' }>;
 
 /**
- * A leader that is back before anybody missed it goes on in the same leader epoch with a shorter log. Followers may keep what it lost:
- * their logs differ within one epoch, which no comparison of epochs can see. Kafka in ZooKeeper mode has no remedy for that.
+ * An epoch that a leader continued with a shorter log, because it restarted before its failure was detected. Followers
+ * may keep the lost records, so the logs diverge within one epoch, which epoch comparison cannot detect. Kafka in
+ * ZooKeeper mode has no fix for this.
  */
 export interface RewrittenEpoch {
   readonly leaderEpoch: number;
@@ -43,7 +44,7 @@ export function newLostTails(): LostTails {
   return { cutBrokers: new Set(), corrupt: new Map(), lost: new Map(), cut: new Map(), rewritten: new Map() };
 }
 
-/** Must see each event before the shadow logs change. */
+/** Tracks lost log tails. It must see each event before the shadow logs are updated. */
 export function noteLostTails(
   tails: LostTails,
   ghosts: Pick<Ghosts, 'logs' | 'brokerOfHost'>,
@@ -87,7 +88,10 @@ export function noteLostTails(
   }
 }
 
-/** Why this recovery may have lost something. A corrupt page counts once: what was read through is sound or gone, as is all behind the log's end. */
+/**
+ * Returns the fault that may explain a loss in this recovery. A corrupt page counts only once, because scanned segments
+ * and those past the log end are then valid or gone.
+ */
 function takeCause(tails: LostTails, recovery: Recovery): TailCause | null {
   const paths = tails.corrupt.get(recovery.brokerId) ?? [];
   const isLeft = (path: string): boolean => {
@@ -99,13 +103,13 @@ function takeCause(tails: LostTails, recovery: Recovery): TailCause | null {
   return tails.cutBrokers.has(recovery.brokerId) ? 'power cut' : null;
 }
 
-/** True when the recovery cut its log at a bad batch in this very file. */
+/** Returns whether recovery truncated the log at an invalid batch in this file. */
 export function stoppedIn(recovery: Recovery, path: string): boolean {
   const last = Math.max(...recovery.segments.filter((baseOffset) => baseOffset <= recovery.logEndOffset));
   return recovery.cutReason !== 'none' && segmentOf(recovery, path) === last;
 }
 
-/** The base offset of a segment of the recovered log; null for any other file. */
+/** Returns the base offset if the path is a segment of the recovered log, and otherwise null. */
 function segmentOf(recovery: Recovery, path: string): number | null {
   const [, folder, baseOffset] = /([^/]+)\/(\d+)\.log$/.exec(path) ?? [];
   return folder === plainName(partitionKey(recovery)) ? Number(baseOffset) : null;
@@ -135,13 +139,13 @@ function push<Key, Value>(map: Map<Key, Value[]>, key: Key, value: Value): void 
   else list.push(value);
 }
 
-/** What took this very batch from `brokerId`, or from the leader that then wrote its epoch anew; null when nothing did. */
+/** Returns the fault that removed this batch from `brokerId` or from a leader that then rewrote its epoch, or null. */
 export function lostTo(tails: LostTails, key: string, brokerId: number, batch: ShadowBatch): TailCause | null {
   const own = (tails.lost.get(key) ?? []).filter((tail) => isIn(tail, brokerId, batch));
   return (own.at(-1) ?? rewrittenEpochOf(tails, key, batch))?.cause ?? null;
 }
 
-/** True when `brokerId` held this very batch and cut it from its log. */
+/** Returns whether `brokerId` had this batch and truncated it. */
 export function wasCut(tails: LostTails, key: string, brokerId: number, batch: ShadowBatch): boolean {
   return (tails.cut.get(key) ?? []).some((tail) => isIn(tail, brokerId, batch));
 }
@@ -153,7 +157,7 @@ function isIn(tail: Tail, brokerId: number, batch: ShadowBatch): boolean {
   );
 }
 
-/** True when the batch belongs to the part of an epoch that its leader wrote twice, differently. */
+/** Returns whether the batch is in the part of an epoch that its leader wrote twice. */
 export function isRewritten(tails: LostTails, key: string, batch: ShadowBatch): boolean {
   return rewrittenEpochOf(tails, key, batch) !== undefined;
 }

@@ -4,14 +4,15 @@ import { wasCut } from './lost-tails.ts';
 import type { ShadowBatch } from './shadow-logs.ts';
 
 /**
- * Rules under which Kafka itself lost committed records and let logs differ: cuts to the high watermark (KIP-101), epochs compared only once (KIP-279),
- * or with a leader that nobody finds out to be none (KIP-320). What they explain is a loss, and no breach.
+ * Returns whether the run uses legacy rules under which Kafka lost committed records: truncating to the high watermark
+ * (before KIP-101), comparing epochs only once (before KIP-279) or not fencing leaders (before KIP-320). Their effects
+ * count as losses rather than violations.
  */
 export function goesByOlderRules({ truncation, fencesLeaderEpochs }: Features): boolean {
   return !fencesLeaderEpochs || truncation === 'highWatermark' || truncation === 'epochEnd';
 }
 
-/** Whether a broker lacks the batch because it cut its log by such a rule, or because logs had parted by one before. */
+/** Returns whether a broker lacks the batch because of legacy truncation or an earlier divergence caused by it. */
 export function lostToOlderRule(ghosts: Ghosts, key: string, brokerId: number, batch: ShadowBatch): boolean {
   return (
     goesByOlderRules(ghosts.features) && (ghosts.diverged.has(key) || wasCut(ghosts.lostTails, key, brokerId, batch))

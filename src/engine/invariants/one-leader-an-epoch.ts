@@ -1,6 +1,9 @@
 import { partitionKey, type Invariant } from './invariant.ts';
 
-/** M1, M2: for each partition and leader epoch there is at most one leader, as named by the controller and as played by brokers. */
+/**
+ * Checks that each leader epoch of a partition has at most one leader, both as elected by the controller and as assumed
+ * by brokers.
+ */
 export function oneLeaderAnEpoch(): Invariant {
   const named = new Map<string, number>();
   const played = new Map<string, number>();

@@ -2,12 +2,12 @@ import type { TraceRecord } from '../machine/contract.ts';
 import { losesGroups } from './groups-outlive-coordinators.ts';
 import type { Ghosts, Invariant } from './invariant.ts';
 
-/** `consumer-1-6f9619ff-...`: the client id or the instance id, and what the coordinator added. */
+/** Matches the UUID that the coordinator appends to a client id or instance id, as in `consumer-1-6f9619ff-...`. */
 const ADDED_BY_COORDINATOR = /-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /**
- * K7: in one generation of a group no partition belongs to two members, as they believe themselves. A static member that came back under another member
- * id is the same one.
+ * Checks that no two members own a partition in the same generation. A static member that returns with a new member id
+ * counts as the same member.
  */
 export function oneOwnerAGeneration(): Invariant {
   const groups = new Map<string, { generation: number; readonly owners: Map<string, string> }>();
@@ -19,7 +19,7 @@ export function oneOwnerAGeneration(): Invariant {
       if (event.type !== 'PartitionsAssigned') return;
       const { group, generation, memberId, partitions } = event;
       const known = groups.get(group);
-      // Who hears late of an older generation is not compared: that one is over.
+      // Ignore a late assignment for an older generation.
       if (known !== undefined && generation < known.generation) return;
       const owners = known?.generation === generation ? known.owners : new Map<string, string>();
       groups.set(group, { generation, owners });
@@ -38,7 +38,7 @@ export function oneOwnerAGeneration(): Invariant {
   };
 }
 
-/** Generations and offsets that a group had are gone: by someone's wish, or with the log. */
+/** Returns whether an event deletes or loses a group's generations and offsets. */
 export function forgetsGroups(ghosts: Ghosts, event: TraceRecord['event']): boolean {
   return event.type === 'GroupDeleted' || event.type === 'OffsetsRemoved' || losesGroups(ghosts, event);
 }

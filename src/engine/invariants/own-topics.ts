@@ -3,13 +3,13 @@ import { partitionKey, type Ghosts } from './invariant.ts';
 import { batchAt, replicaKey } from './shadow-logs.ts';
 
 /**
- * A topic that is deleted and made anew under the same name is another topic, as its id says. To the observer each has a name of its own: the
- * first that bore a name keeps it, a later one is called `orders#2`, so that nobody compares the records of the one with those of the other.
+ * Distinguishes recreated topics by topic id. The first topic keeps its name and later ones get names such as
+ * `orders#2`, so that their records are never compared.
  */
 export interface OwnTopics {
-  /** By topic name: the ids that bore it, in the order in which they were first heard of. */
+  /** The topic ids for each name, in order of first appearance. */
   readonly ids: Map<string, string[]>;
-  /** By replica: the id of the topic whose log it holds. */
+  /** The topic id of each replica's log. */
   readonly held: Map<string, string>;
 }
 
@@ -17,7 +17,7 @@ export function newOwnTopics(): OwnTopics {
   return { ids: new Map(), held: new Map() };
 }
 
-/** The record as it is where its topic is the only one of that name so far, else with the topic's own name. */
+/** Returns the record with its topic's unique name, which differs only for a recreated topic. */
 export function withOwnTopic(ghosts: Ghosts, record: TraceRecord): TraceRecord {
   const { event } = record;
   if (!('topic' in event)) return record;
@@ -30,7 +30,9 @@ export function withOwnTopic(ghosts: Ghosts, record: TraceRecord): TraceRecord {
   return topic === event.topic ? record : { ...record, event: { ...event, topic } };
 }
 
-/** The key in the ghosts of the partition that exists now; `partitionKey` where the topic was made once. */
+/**
+ * Returns the checker's key for the partition that exists now. It equals `partitionKey` unless the topic was recreated.
+ */
 export function presentKey(
   ghosts: Ghosts,
   { topic, partition }: { readonly topic: string; readonly partition: number },
@@ -38,13 +40,13 @@ export function presentKey(
   return partitionKey({ topic: presentTopic(ghosts, topic), partition });
 }
 
-/** The own name of the topic that exists now, given its name or the own name of an earlier one. */
+/** Returns the unique name of the topic that exists now, given its name or the unique name of an earlier one. */
 export function presentTopic({ topics }: Ghosts, topic: string): string {
   const name = plainName(topic);
   return ownName(topics, name, topics.ids.get(name)?.at(-1));
 }
 
-/** What the cluster calls a topic or a partition of the ghosts: `orders-0` for `orders#2-0`. */
+/** Converts a unique name back to the cluster's name, such as `orders#2-0` to `orders-0`. */
 export function plainName(own: string): string {
   return own.replace(/#\d+/, '');
 }
@@ -62,7 +64,9 @@ function ownName(topics: OwnTopics, topic: string, topicId: string | undefined):
 
 type OfTopic = Extract<TraceRecord['event'], { readonly topic: string }>;
 
-/** Which of the topics of that name an event is about. Where it does not say, a replica's is the one whose log it holds. */
+/**
+ * Returns the id of the topic that an event refers to. A replica's event without an id refers to the topic of its log.
+ */
 function idOf(ghosts: Ghosts, event: OfTopic): string | undefined {
   if ('topicId' in event) return event.topicId;
   const ids = ghosts.topics.ids.get(event.topic) ?? [];
@@ -70,7 +74,7 @@ function idOf(ghosts: Ghosts, event: OfTopic): string | undefined {
   if ('brokerId' in event && 'partition' in event)
     return ghosts.topics.held.get(replicaKey(event.brokerId, event.topic, event.partition)) ?? newest;
   if (event.type !== 'RecordsAcknowledged' && event.type !== 'RecordsConsumed') return newest;
-  // A client may hear late of a topic that is gone: the newest one is meant that has come so far.
+  // A client event may refer to a deleted topic, so use the newest topic that reached this offset.
   const upTo = event.type === 'RecordsConsumed' ? event.nextOffset : event.baseOffset + 1;
   for (let at = ids.length - 1; at >= 0; at--) {
     const id = ids[at];

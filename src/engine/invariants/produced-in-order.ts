@@ -1,18 +1,18 @@
 import { partitionKey, type Invariant } from './invariant.ts';
 
-/** Numbers of a producer's records in one partition, ascending, with their offsets. */
+/** The ascending numbers of a producer's records in one partition, with their offsets. */
 interface Acknowledged {
   readonly numbers: number[];
   readonly offsets: number[];
 }
 
-/** Values that an application makes are numbered (`v-17`); others say nothing of order. */
+/** Matches generated values such as `v-17`. Other values carry no order. */
 const NUMBERED = /^v(\d*)-(\d+)/;
 const MOST_KEPT = 500;
 
 /**
- * K5, K6: what an idempotent producer is told of its records keeps the order in which it sent them, and no two of them have one place. It holds as long as its broker
- * knows it and no committed record was lost: a new epoch, or a loss, begins a new order.
+ * Checks that an idempotent producer's acknowledged offsets are distinct and follow the send order. This holds only
+ * while the broker has the producer's state, so a new epoch or data loss resets the check.
  */
 export function producedInOrder(): Invariant {
   const idempotent = new Set<string>();
@@ -53,7 +53,7 @@ export function producedInOrder(): Invariant {
   };
 }
 
-/** Puts a record in its place by number; true when its neighbours' offsets do not lie on either side of its own. */
+/** Inserts a record by its number and returns true if its offset is out of order. */
 function insert(order: Acknowledged, number: number, offset: number): boolean {
   const { numbers, offsets } = order;
   let at = numbers.length;

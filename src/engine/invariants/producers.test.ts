@@ -6,7 +6,7 @@ import { breachesOf, newChecker, observe } from './checker.ts';
 type Event = TraceRecord['event'];
 const ORDERS = { topic: 'orders', partition: 0 } as const;
 
-/** Breaches of these events, in their order; a microsecond apart unless `timeOf` says otherwise. */
+/** Returns the violations for these events, which are one microsecond apart unless `timeOf` is given. */
 function breaches(events: readonly Event[], timeOf = (i: number): number => i): readonly string[] {
   const checker = newChecker();
   events.forEach((event, i) =>
@@ -53,7 +53,7 @@ const ID: Event = { type: 'ProducerIdAssigned', client: 'p', transactionalId: nu
 describe('sequences-without-gaps', () => {
   const found = (...events: readonly Event[]): boolean => breaches(events).includes('sequences-without-gaps');
 
-  test('sequences go on where the last batch ended, and a new epoch begins at 0', () => {
+  test('requires contiguous sequences that restart at 0 in a new epoch', () => {
     expect(
       found(
         appended(0, { baseSequence: 0 }, 3),
@@ -66,7 +66,7 @@ describe('sequences-without-gaps', () => {
     expect(found(appended(0, { baseSequence: 0 }), appended(1, { producerEpoch: 1, baseSequence: 1 }))).toBe(true);
   });
 
-  test('offsets that are sent twice in one transaction have no sequences to keep', () => {
+  test('ignores the sequences of transactional offset commits', () => {
     const sent = [0, 1].map((offset) => ({
       ...appended(offset, { isTransactional: true }),
       topic: '__consumer_offsets',
@@ -74,7 +74,7 @@ describe('sequences-without-gaps', () => {
     expect(found(...sent)).toBe(false);
   });
 
-  test('a producer that the log does not have begins anywhere', () => {
+  test('allows any first sequence for a producer that is not in the log', () => {
     expect(found(appended(0, null), appended(1, { baseSequence: 90 }), appended(2, { baseSequence: 91 }))).toBe(false);
   });
 });
@@ -82,13 +82,13 @@ describe('sequences-without-gaps', () => {
 describe('produced-in-order', () => {
   const found = (...events: readonly Event[]): boolean => breaches(events).includes('produced-in-order');
 
-  test('offsets keep the order of the records, also when answers do not', () => {
+  test('requires offsets in send order even if acknowledgements are reordered', () => {
     expect(found(ID, acknowledged(0, 'v-0', 'v-1'), acknowledged(3, 'v-3'), acknowledged(2, 'v-2'))).toBe(false);
     expect(found(ID, acknowledged(0, 'v-1'), acknowledged(1, 'v-0'))).toBe(true);
     expect(found(ID, acknowledged(0, 'v-0'), acknowledged(0, 'v-1'))).toBe(true);
   });
 
-  test('nothing is promised without idempotence', () => {
+  test('ignores producers without idempotence', () => {
     expect(found(acknowledged(0, 'v-1'), acknowledged(1, 'v-0'))).toBe(false);
   });
 });
@@ -143,20 +143,20 @@ describe('read-committed', () => {
   ];
   const found = (...events: readonly Event[]): boolean => breaches(events).includes('read-committed');
 
-  test('records of a committed transaction are given, those of an aborted one are not', () => {
+  test('requires committed records to be delivered and aborted ones to be skipped', () => {
     expect(found(...transaction('COMMIT'), read(['a', 'b'], 3))).toBe(false);
     expect(found(...transaction('COMMIT'), read(['a'], 3))).toBe(true);
     expect(found(...transaction('ABORT'), read([], 3))).toBe(false);
     expect(found(...transaction('ABORT'), read(['a', 'b'], 3))).toBe(true);
   });
 
-  test('those of an open one are not given either', () => {
+  test('reports delivered records of an open transaction', () => {
     expect(
       found(elected, leads, appended(0, { isTransactional: true }, 2), committedUpTo(2), read(['a', 'b'], 2)),
     ).toBe(true);
   });
 
-  test('a marker above the high watermark counts where a broker started with it, and only there', () => {
+  test('accepts a marker above the high watermark only if a broker loaded it at startup', () => {
     const ended = [
       elected,
       leads,
@@ -182,7 +182,7 @@ describe('read-committed', () => {
     told('TransactionAborted'),
   ];
 
-  test('markers say what the application was told, whichever comes first', () => {
+  test('requires markers to match the result reported to the application, in either order', () => {
     const sent = [begun, acknowledged(0, 'a', 'b')];
     expect(found(...sent, committed, ...transaction('COMMIT'))).toBe(false);
     expect(found(...sent, aborted, ...transaction('ABORT'))).toBe(false);
@@ -191,7 +191,7 @@ describe('read-committed', () => {
     expect(found(...sent, ...transaction('ABORT'), committed)).toBe(true);
   });
 
-  test('markers say the same in all partitions, also of a producer that is told nothing', () => {
+  test('requires the same marker in all partitions even if the producer gets no result', () => {
     const here = [acknowledged(0, 'a', 'b'), ...transaction('COMMIT')];
     const there = (marker: 'COMMIT' | 'ABORT'): Event[] =>
       [acknowledged(0, 'c', 'd'), ...transaction(marker)].map((event) => ({ ...event, partition: 1 }));
@@ -199,14 +199,14 @@ describe('read-committed', () => {
     expect(found(begun, ...here, ...there('ABORT'))).toBe(true);
   });
 
-  test('a commit ends the records of its transaction, and no others', () => {
+  test('requires a commit to cover exactly the records of its transaction', () => {
     expect(found(begun, acknowledged(0, 'a', 'b'), acknowledged(3, 'c'), committed, ...transaction('COMMIT'))).toBe(
       true,
     );
     expect(found(begun, aborted, begun, acknowledged(1, 'b'), committed, ...transaction('COMMIT'))).toBe(true);
   });
 
-  test('no transaction is committed without a record that was sent in it', () => {
+  test('reports a transaction that commits although one of its records failed', () => {
     const failed = (error: string): Event => ({
       type: 'RecordsFailed',
       client: 'p',
@@ -228,7 +228,7 @@ describe('read-committed', () => {
     expect(breaches(overtaken)).toEqual([]);
   });
 
-  describe('offsets of a transaction', () => {
+  describe('transactional offsets', () => {
     const offsets = [{ ...ORDERS, offset: 5 }];
     const ofGroup = { brokerId: 1, groupId: 'g' };
     const sent: Event = { type: 'TransactionOffsetsSent', client: 'p', transactionalId: 't', group: 'g', offsets };
@@ -243,14 +243,14 @@ describe('read-committed', () => {
       partitions: [],
     };
 
-    test('count when its markers are written', () => {
+    test('requires them to take effect when the markers are written', () => {
       expect(found(begun, sent, committed, counted, complete)).toBe(false);
       expect(found(begun, sent, committed, complete)).toBe(true);
       expect(found(begun, sent, committed, begun, complete)).toBe(true);
       expect(found(begun, sent, aborted, begun, committed, complete)).toBe(false);
     });
 
-    test('or are loaded by a new coordinator, before it takes the next ones', () => {
+    test('requires a new coordinator to load them before it accepts the next ones', () => {
       const moved = [begun, sent, { ...leads, topic: '__consumer_offsets' }, committed, begun, complete];
       const loaded = (offset: number): Event => ({
         type: 'GroupLoaded',

@@ -5,13 +5,13 @@ import { newTransactionOffsets, uncountedOffset } from './transaction-offsets.ts
 import { newWholeTransactions, tornTransaction } from './whole-transactions.ts';
 
 /**
- * K12: a consumer with `isolation.level=read_committed` is given no record of a transaction that is open or was aborted. It is given as many values as its range of
- * offsets has records outside transactions and in committed ones. A broker that starts takes a transaction for ended whose marker its log has, even where the
- * marker is above the high watermark (the producer snapshot at the log's end knows no open transaction, and none that is ended but not replicated).
- * That is exactly once only if the markers are true: so a transaction must also be whole, and its offsets must count with it.
+ * Checks that a `read_committed` consumer receives exactly the non-transactional and committed records in its offset
+ * range. A restarted broker treats a transaction as ended if its log has the marker, even above the high watermark,
+ * because the producer snapshot does not track unreplicated transactions. Exactly-once delivery also needs correct
+ * markers, so this checks transaction atomicity and transactional offsets too.
  */
 export function readCommitted(): Invariant {
-  /** By replica, the log end at its broker's last start. */
+  /** The log end offset of each replica when its broker last started. */
   const endAtStart = new Map<string, number>();
   const whole = newWholeTransactions();
   const offsets = newTransactionOffsets();
@@ -43,7 +43,7 @@ function noteStart(endAtStart: Map<string, number>, brokerId: number, ghosts: Gh
     if (key.startsWith(`${brokerId}/`)) endAtStart.set(key, log.at(-1)?.endOffset ?? 0);
 }
 
-/** What any replica's log had when its broker started, and has still. */
+/** Returns the batches that any replica had at its broker's start and still has. */
 function loadedAtStart(
   endAtStart: ReadonlyMap<string, number>,
   partition: string,
@@ -54,7 +54,7 @@ function loadedAtStart(
   );
 }
 
-/** Null where the observer does not have the whole range. */
+/** Counts the records visible to `read_committed` in a range. Returns null if the checker lacks part of the range. */
 function visibleCount(
   log: readonly ShadowBatch[],
   range: { readonly baseOffset: number; readonly nextOffset: number },
@@ -82,7 +82,7 @@ function visibleCount(
   return covered < range.nextOffset ? null : count;
 }
 
-/** How the transaction of a batch ended: by the next marker of its producer. */
+/** Returns the outcome of a batch's transaction from its producer's next marker, or null. */
 export function outcomeOf(log: readonly ShadowBatch[], at: number): 'COMMIT' | 'ABORT' | null {
   const producerId = log[at]?.producer?.producerId;
   for (let i = at + 1; i < log.length; i++) {

@@ -3,8 +3,8 @@ import { partitionKey, type Invariant } from './invariant.ts';
 import { replicaKey, type ShadowBatch } from './shadow-logs.ts';
 
 /**
- * K4: in a leader's log the batches of an idempotent producer follow one another by their sequences, and none is there twice. A producer that the log does not
- * have may begin anywhere, as Kafka's broker takes what it cannot judge; a new epoch begins at 0.
+ * Checks that an idempotent producer's batches have contiguous sequences without duplicates in a leader's log. A new
+ * epoch starts at 0, and an unknown producer may start anywhere, as in Kafka.
  */
 export function sequencesWithoutGaps(): Invariant {
   return {
@@ -19,12 +19,13 @@ export function sequencesWithoutGaps(): Invariant {
       )
         return;
       const { producerId, producerEpoch, baseSequence } = event.producer;
-      // Offsets of a transaction are written by the coordinator, always with sequence 0, and nobody checks it (AppendOrigin.COORDINATOR).
+      // The coordinator writes transactional offsets with sequence 0, which is not validated
+      // (AppendOrigin.COORDINATOR).
       if (baseSequence < 0 || event.topic === '__consumer_offsets') return;
       const log = ghosts.logs.replicas.get(replicaKey(event.brokerId, event.topic, event.partition)) ?? [];
       const last = lastOf(log, producerId);
       const key = partitionKey(event);
-      // What a cleaner has taken, the broker may have forgotten.
+      // The broker may have no producer state for cleaned records.
       if (last === null || last.producer === null || last.baseOffset < (ghosts.cleanedBelow.get(key) ?? 0)) return;
       const count = last.endOffset - last.baseOffset;
       const expected =
@@ -39,7 +40,7 @@ export function sequencesWithoutGaps(): Invariant {
   };
 }
 
-/** The producer's batch before the one that was just appended. */
+/** Returns the producer's batch before the one that was just appended. */
 function lastOf(log: readonly ShadowBatch[], producerId: number): ShadowBatch | null {
   for (let i = log.length - 2; i >= 0; i--) {
     const batch = log[i];

@@ -1,17 +1,20 @@
 import type { BatchProducer, BrokerTrace } from '../broker/contract/trace.ts';
 
-/** One batch of a replica's log as its appends told it. `crc` identifies the records (it covers all but offset and epoch). */
+/**
+ * A batch in a replica's log, rebuilt from the trace. `crc` identifies its records, because it excludes the offset and
+ * epoch.
+ */
 export interface ShadowBatch {
   readonly baseOffset: number;
   readonly endOffset: number;
   readonly leaderEpoch: number;
   readonly crc: number;
-  /** As it came to this replica; at the leader that wrote it, by what its producer knows it. */
+  /** The CRC as the replica received it. On the leader that wrote the batch, it matches the producer's. */
   readonly sentCrc: number;
   readonly producer: BatchProducer | null;
 }
 
-/** What each replica's log holds, rebuilt from the trace alone: appends, truncations, recoveries, deletions. */
+/** The contents of each replica's log, rebuilt from traced appends, truncations, recoveries and deletions. */
 export interface ShadowLogs {
   readonly replicas: Map<string, ShadowBatch[]>;
 }
@@ -33,7 +36,7 @@ export function shadowLog(
   return logs.replicas.get(replicaKey(brokerId, topic, partition)) ?? [];
 }
 
-/** Applies one broker event; events that say nothing of a log are passed over. */
+/** Applies a broker event, ignoring those that do not affect a log. */
 export function applyToShadowLogs(logs: ShadowLogs, event: BrokerTrace): void {
   switch (event.type) {
     case 'RecordsAppended': {
@@ -56,14 +59,14 @@ export function applyToShadowLogs(logs: ShadowLogs, event: BrokerTrace): void {
   }
 }
 
-/** Drops what lies at or beyond `endOffset`. */
+/** Removes the batches at or beyond `endOffset`. */
 export function cutShadowLog(logs: ShadowLogs, key: string, endOffset: number): void {
   const log = logs.replicas.get(key);
   if (log === undefined) return;
   while (log.length > 0 && (log[log.length - 1]?.endOffset ?? 0) > endOffset) log.pop();
 }
 
-/** The batch that holds `offset`, by binary search. */
+/** Finds the batch that contains `offset` by binary search. */
 export function batchAt(log: readonly ShadowBatch[], offset: number): ShadowBatch | null {
   let low = 0;
   let high = log.length - 1;
@@ -77,7 +80,7 @@ export function batchAt(log: readonly ShadowBatch[], offset: number): ShadowBatc
   return null;
 }
 
-/** The place of the first batch that ends above `offset`. */
+/** Returns the index of the first batch that ends above `offset`. */
 export function firstWithin(log: readonly ShadowBatch[], offset: number): number {
   let low = 0;
   let high = log.length;

@@ -4,21 +4,24 @@ import { partitionKey, type Ghosts } from './invariant.ts';
 
 type Event = TraceRecord['event'];
 
-/** An offset that a group's coordinator took with a transaction, and that does not count yet. */
+/** A transactional offset that the group coordinator accepted but has not applied yet. */
 interface SentOffset {
   readonly transactionalId: string;
   readonly group: string;
-  /** As in `orders-0`. */
+  /** A partition name such as `orders-0`. */
   readonly partition: string;
   readonly offset: number;
-  /** Its application was told of the commit. */
+  /** Whether the application has seen the commit succeed. */
   isCommitted: boolean;
 }
 
-/** What the observer keeps of offsets that go with transactions. */
+/** The checker's state for transactional offsets. */
 export interface TransactionOffsets {
   sent: readonly SentOffset[];
-  /** Transactional ids whose waiting offsets have seen no new leader of `__consumer_offsets`, which may still be loading. */
+  /**
+   * The transactional ids whose pending offsets have seen no `__consumer_offsets` leader change. A new leader may still
+   * be loading.
+   */
   readonly undisturbed: Set<string>;
 }
 
@@ -27,8 +30,8 @@ export function newTransactionOffsets(): TransactionOffsets {
 }
 
 /**
- * The offsets of a committed transaction count: when its markers are written, or, where the group has got another coordinator, before that one takes the
- * offsets of the next transaction. Returns what is wrong, or null.
+ * Checks that a committed transaction's offsets take effect when its markers are written or, after a coordinator
+ * change, before the next transaction's offsets are accepted. Returns the violation, or null.
  */
 export function uncountedOffset(offsets: TransactionOffsets, event: Event, ghosts: Ghosts): string | null {
   if (event.type === 'TransactionOffsetsSent') return onSent(offsets, event);
@@ -69,7 +72,7 @@ function onSent(offsets: TransactionOffsets, event: Extract<Event, { type: 'Tran
   return wrong;
 }
 
-/** Of these, none that was committed may still wait. */
+/** Reports a committed offset among those due that is still pending. */
 function demand(offsets: TransactionOffsets, isDue: (sent: SentOffset) => boolean): string | null {
   const lacking = offsets.sent.find((sent) => sent.isCommitted && isDue(sent));
   if (lacking === undefined) return null;
@@ -77,7 +80,10 @@ function demand(offsets: TransactionOffsets, isDue: (sent: SentOffset) => boolea
   return `offset ${lacking.offset} of ${lacking.partition} does not count for group ${lacking.group}, though its transaction was committed`;
 }
 
-/** It counts now, or has been replaced or removed, or its transaction ended without a commit that anybody was told of. */
+/**
+ * Returns whether the event applies, replaces or removes a pending offset, or ends its transaction without a reported
+ * commit.
+ */
 function settles(event: Event, sent: SentOffset): boolean {
   switch (event.type) {
     case 'TransactionBegun':

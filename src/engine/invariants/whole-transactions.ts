@@ -6,36 +6,39 @@ import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
 
 type Outcome = 'COMMIT' | 'ABORT';
 
-/** One transaction as its application knows it. */
+/** A transaction as its application sees it. */
 interface Transaction {
   readonly client: string;
   readonly producerId: number;
-  /** By partition. */
+  /** The entries are keyed by partition. */
   readonly shares: Map<string, Share>;
-  /** A record that was sent in it and failed. */
+  /** The value of a record that failed in this transaction, or null. */
   failed: string | null;
-  /** What its application was told, or else its first marker says. */
+  /** The outcome reported to the application, or else that of the first marker. */
   outcome: Outcome | null;
 }
 
-/** What was acknowledged of one transaction in one partition. */
+/** The acknowledged records of one transaction in one partition. */
 interface Share {
   readonly transaction: Transaction;
   readonly firstOffset: number;
   recordCount: number;
 }
 
-/** What the observer keeps to hold the logs against what applications did. */
+/** The checker's state for comparing the logs with the applications' transactions. */
 export interface WholeTransactions {
-  /** By client. */
+  /** The open transactions by client. */
   readonly open: Map<string, Transaction>;
-  /** By partition, shares whose marker is not committed yet. */
+  /** The acknowledged records whose marker is not committed yet, by partition. */
   readonly unended: Map<string, Share[]>;
-  /** By partition, where the last marker ends that a leader appended, until it is committed. */
+  /** The end offset of the last appended marker until it is committed, by partition. */
   readonly markerEnds: Map<string, number>;
-  /** By client and topic, when the client first had its metadata. */
+  /** The time at which each client first had each topic's metadata. */
   readonly knownSinceUs: Map<string, number>;
-  /** A leader of `__transaction_state` lacked what was committed there: a coordinator may decide anew what was decided. */
+  /**
+   * Whether a `__transaction_state` leader lost committed records, so that a coordinator may decide a transaction
+   * again.
+   */
   hasLostDecisions: boolean;
 }
 
@@ -50,8 +53,8 @@ export function newWholeTransactions(): WholeTransactions {
 }
 
 /**
- * All or nothing: no transaction is committed of which a record failed; its markers say the same in every partition, and what its application was told; and a
- * commit marker ends just those records that were acknowledged in it. Returns what is wrong, or null.
+ * Checks atomicity and returns the violation, or null. A transaction with a failed record never commits, its markers
+ * agree with each other and with the application, and a commit marker covers exactly its acknowledged records.
  */
 export function tornTransaction(
   whole: WholeTransactions,
@@ -122,8 +125,8 @@ function onAcknowledged(whole: WholeTransactions, event: Extract<ClientTrace, { 
 }
 
 /**
- * A send() that is refused because the commit has begun is in no transaction. The trace does not tell when it was called: one that is refused just as the
- * metadata of its topic comes has waited for that, and is taken to have been called before the commit.
+ * Records a failed send(), unless it was called after the commit began. The trace lacks the call time, so a send() that
+ * fails just as its topic's metadata arrives is assumed to have been called earlier.
  */
 function onFailed(
   whole: WholeTransactions,
@@ -147,7 +150,7 @@ function onEnded(whole: WholeTransactions, { client }: ClientTransaction, outcom
     : `${client} was told of the ${outcome} of a transaction whose markers say otherwise`;
 }
 
-/** The first word on how a transaction ended stands. */
+/** Returns whether an outcome matches the first one recorded for the transaction. */
 function agrees(whole: WholeTransactions, transaction: Transaction, outcome: Outcome): boolean {
   transaction.outcome ??= outcome;
   return transaction.outcome === outcome || whole.hasLostDecisions;
@@ -179,7 +182,7 @@ function onMarkersCommitted(
   return wrong;
 }
 
-/** The transaction that the log has there, from one marker of its producer to the next; null while it has no end. */
+/** Returns the transaction in the log between two markers of its producer, or null if it has not ended. */
 function loggedAround(
   log: readonly ShadowBatch[],
   { transaction, firstOffset }: Share,

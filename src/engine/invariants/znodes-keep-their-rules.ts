@@ -1,6 +1,6 @@
 import type { Invariant } from './invariant.ts';
 
-/** Zxids of one epoch. */
+/** The number of zxids in one epoch. */
 const EPOCH_SPAN = 4294967296;
 
 interface KnownZnode {
@@ -9,12 +9,13 @@ interface KnownZnode {
 }
 
 /**
- * Z4, Z5, Z7, Z8: an ephemeral lives as long as its session, which ends by a committed transaction; a session expires under a leader of that epoch; the
- * controller's znode has one owner, and its epoch rises by one with each; a version counts the changes since the creation.
+ * Checks the znode rules. An ephemeral znode lives exactly as long as its session, which a committed transaction ends.
+ * A session expires only under a leader of that epoch. The controller znode has one owner, and each owner increments
+ * the controller epoch. A version counts the changes since creation.
  */
 export function znodesKeepTheirRules(): Invariant {
   const znodes = new Map<string, KnownZnode>();
-  /** What each open session owns; null once it is closed. */
+  /** The znodes owned by each session, or null once it is closed. */
   const sessions = new Map<string, Set<string> | null>();
   const leaderEpochs = new Set<number>();
   let lastZxid = 0;
@@ -33,7 +34,7 @@ export function znodesKeepTheirRules(): Invariant {
       switch (event.type) {
         case 'ZooKeeperLeaderEstablished':
           leaderEpochs.add(event.epoch);
-          // It may begin with transactions that nobody had applied before it: what they changed is not known here.
+          // A new leader may start with transactions that no server has applied, so their changes are unknown.
           if (event.zxid > lastZxid) {
             znodes.clear();
             sessions.clear();
@@ -41,7 +42,7 @@ export function znodesKeepTheirRules(): Invariant {
           lastZxid = Math.max(lastZxid, event.zxid);
           return;
         case 'ZooKeeperTransactionApplied': {
-          // All servers apply it; the first one tells.
+          // Every server applies the transaction, so check only the first.
           if (event.zxid <= lastZxid) return;
           lastZxid = event.zxid;
           for (const { event: what, path, version, owner } of event.changes) {

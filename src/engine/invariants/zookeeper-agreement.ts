@@ -1,11 +1,11 @@
 import type { Invariant } from './invariant.ts';
 
 /**
- * Z1, Z2, Z3: an epoch has one leader, with a quorum behind it; a committed transaction leads to the same tree on every server, also on one that
- * took it from a snapshot or its disk; whoever leads has all that was ever committed.
+ * Checks that each ZooKeeper epoch has one leader with a quorum and all earlier commits, and that a committed
+ * transaction gives the same tree on every server, even after restoring a snapshot or log.
  */
 export function zooKeeperAgreement(): Invariant {
-  /** The digest of the tree after each committed zxid, and who said so first. */
+  /** The tree digest after each committed zxid, and the server that first reported it. */
   const digests = new Map<number, { readonly digest: number; readonly server: number }>();
   const leaders = new Map<number, number>();
   const servers = new Set<number>();

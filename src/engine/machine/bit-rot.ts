@@ -6,7 +6,7 @@ import type { DiskEffect, FlippedBit } from '../kernel/system.ts';
 import type { DiskFaults, DiskState } from './contract.ts';
 import { PAGE_BYTES } from './page-ranges.ts';
 
-/** Where the data of a page ends that is on the device and not dirty; null when it has none there. */
+/** Returns the end of a page's data if it is durable and clean, and otherwise null. */
 export function rottableEnd(disk: DiskState, path: string, page: number): number | null {
   const cached = mapGet(disk.cache, path);
   const stored = mapGet(disk.device, path);
@@ -15,7 +15,7 @@ export function rottableEnd(disk: DiskState, path: string, page: number): number
   return page * PAGE_BYTES < end && end <= stored.dataEnd ? end : null;
 }
 
-/** The file with a bit flipped. */
+/** Returns the file with one bit flipped. */
 export function flipped(file: FileImage, bit: FlippedBit): FileImage {
   const extents = arrayFrom(withFlippedBits(arrayToList(file.extents), 0, [bit]));
   return {
@@ -28,7 +28,7 @@ export function flipped(file: FileImage, bit: FlippedBit): FileImage {
   };
 }
 
-/** A flush that began before a bit of the file flipped: what it was to make durable, as it reads now. */
+/** Returns the image that a flush makes durable, including any bit that flipped after the flush began. */
 export function imageWithRot(disk: DiskState, path: string, image: FileImage): FileImage {
   const current = mapGet(disk.cache, path);
   if (
@@ -41,7 +41,7 @@ export function imageWithRot(disk: DiskState, path: string, image: FileImage): F
   return image.dataEnd > current.dataEnd ? image : withGeneration(cutFile(current, image.dataEnd), current.generation);
 }
 
-/** Where rot is after an operation: it goes with the bytes it is in. */
+/** Returns the flipped bits after an operation. They move or disappear with their bytes. */
 export function rotAfter(rot: DiskFaults['rot'], effect: DiskEffect): DiskFaults['rot'] {
   if (rot.size === 0) return rot;
   switch (effect.type) {
@@ -72,7 +72,7 @@ function withBits(rot: DiskFaults['rot'], path: string, keeps: (bit: FlippedBit)
   return kept.length === 0 ? mapDelete(rot, path) : mapSet(rot, path, kept);
 }
 
-/** Rot in bytes that the device did not keep is gone with them. */
+/** Removes the flipped bits in bytes that did not survive the power loss. */
 export function rotAfterPowerLoss(rot: DiskFaults['rot'], after: DiskState): DiskFaults['rot'] {
   let kept = rot;
   for (const [path, bits] of mapEntries(rot)) {

@@ -7,10 +7,10 @@ import { overlap, PAGE_BYTES, pageCount, pagesOf, without } from './page-ranges.
 import type { Draft } from './draft.ts';
 
 const NEW_READER: Reader = { nextPage: -1, windowPages: 0 };
-/** The first read-ahead of a reader, in pages; doubles while it reads on where it ended, up to `read_ahead_kb`. */
+/** The initial read-ahead in pages. It doubles on sequential reads, up to `read_ahead_kb`. */
 const FIRST_WINDOW_PAGES = 4;
 
-/** After a power cut: every page of every file is on the device only. */
+/** Marks every page of every file as uncached, as after a power cut. */
 export function allCold(device: FileTree): ColdPages {
   let ranges: ColdPages['ranges'] = emptyMap();
   for (const [path, file] of mapEntries(device))
@@ -18,7 +18,9 @@ export function allCold(device: FileTree): ColdPages {
   return { ranges, readers: emptyMap() };
 }
 
-/** A process reads a range: what is not in the page cache is fetched first, and what it sends behind this waits for that; not for what a start reads. */
+/**
+ * Reads a range and loads its uncached pages. Later sends in this step wait for the load, except for reads at startup.
+ */
 export function readPages(draft: Draft, effect: ReadEffect): void {
   const { disk } = draft.state;
   const cold = disk.coldPages.ranges.size === 0 ? undefined : mapGet(disk.coldPages.ranges, effect.path);
@@ -40,14 +42,14 @@ export function readPages(draft: Draft, effect: ReadEffect): void {
 }
 
 interface Fetched {
-  /** Pages that the reader asked for and that were not in the cache. */
+  /** The number of requested pages that were not in the cache. */
   readonly neededPages: number;
   readonly sequentialCount: number;
   readonly randomCount: number;
   readonly waitUs: number;
 }
 
-/** Fetches what the range lacks, with read-ahead behind it, and takes those pages off the cold ones. */
+/** Loads a range's uncached pages, plus read-ahead, into the cache. */
 function fetchRange(draft: Draft, cold: readonly PageRange[], effect: ReadEffect): Fetched {
   const { disk } = draft.state;
   const { profile } = draft.environment.spec;
@@ -84,7 +86,7 @@ function fetchRange(draft: Draft, cold: readonly PageRange[], effect: ReadEffect
   return { neededPages, sequentialCount, randomCount: missing.length - sequentialCount, waitUs: doneUs - draft.nowUs };
 }
 
-/** One page leaves the cache. */
+/** Evicts one page from the cache. */
 export function dropPage(draft: Draft, path: string, page: number): void {
   const others = without(mapGet(draft.state.disk.coldPages.ranges, path) ?? [], { from: page, to: page + 1 });
   const ranges: PageRange[] = [];
@@ -96,7 +98,7 @@ export function dropPage(draft: Draft, path: string, page: number): void {
   setRanges(draft, path, ranges);
 }
 
-/** Pages from `dataEnd` on are no longer the file's. */
+/** Stops tracking the pages from `dataEnd` on, which no longer belong to the file. */
 export function trimCold(draft: Draft, path: string, dataEnd: number): void {
   const { coldPages } = draft.state.disk;
   if (coldPages.ranges.size === 0) return;

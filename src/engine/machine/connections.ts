@@ -8,7 +8,10 @@ import { newSocket, removeSocket, sendOnSocket, socketOfConnection } from './net
 
 const NO_SOCKET = -1;
 
-/** connect(2): a SYN goes out; `connected` or `closed` comes back, or nothing if the peer is off or cut off. */
+/**
+ * Sends a SYN, like connect(2). The result is `connected` or `closed`, or nothing if the peer is powered off or
+ * unreachable.
+ */
 export function openConnection(
   draft: Draft,
   effect: { owner: string; connection: ConnectionId; host: HostName; port: number },
@@ -25,7 +28,7 @@ export function openConnection(
   sendOnSocket(draft, socket, { kind: 'syn', message: null, port: effect.port });
 }
 
-/** An unknown host is refused at once, but never inside the step that asked. */
+/** Refuses a connection to an unknown host promptly, but never within the same step. */
 function refuseUnknownHost(draft: Draft, effect: { owner: string; connection: ConnectionId }): void {
   const { rank, profile } = draft.environment.spec;
   const socket = newSocket(draft, {
@@ -61,7 +64,7 @@ function refuseUnknownHost(draft: Draft, effect: { owner: string; connection: Co
   });
 }
 
-/** Data for a connection that is closed already goes nowhere: its `closed` input is on the way to the process. */
+/** Sends a message. It is dropped if the connection is closed, because the `closed` input is already queued. */
 export function sendOnConnection(draft: Draft, connection: ConnectionId, message: WireMessage): void {
   const socket = socketOfConnection(draft, connection);
   if (socket === undefined) return;

@@ -7,40 +7,43 @@ import type { ConnectionId, EpochMs, HostName, InstantUs, MachineRank } from '..
 import type { WireMessage } from '../protocol/wire.ts';
 import type { ProcessCommandInput, ProcessSpec, ProcessState, ProcessTrace } from './process-kinds.ts';
 
-/** One segment of a TCP-like connection between two machines. Sockets are numbered per machine and never used again. */
+/** One segment of a TCP-like connection between two machines. Socket ids are per machine and never reused. */
 export interface Packet {
   readonly kind: 'syn' | 'synAck' | 'data' | 'fin' | 'rst';
   readonly from: MachineRank;
   readonly to: MachineRank;
   readonly fromSocket: number;
-  /** -1 in a SYN, which names a port instead. */
+  /** This is -1 in a SYN, which names a port instead. */
   readonly toSocket: number;
   readonly port: number;
   readonly message: WireMessage | null;
   readonly sizeBytes: number;
   readonly sentUs: InstantUs;
   readonly arrivesUs: InstantUs;
-  /** Counter of the sending machine: orders packets that arrive at one instant. */
+  /** The sender's sequence number, which orders packets that arrive at the same time. */
   readonly sequence: number;
 }
 
-/** Constants of the operating system and its device; a timing profile sets them. */
+/** The operating system and disk constants, which a timing profile sets. */
 export interface MachineProfile {
-  /** From the command to the process's first instruction (a JVM starts slowly). */
+  /** The delay from the start command to the process's first step, which models JVM startup. */
   readonly processStartUs: number;
   readonly loopbackUs: number;
-  /** The supervisor (systemd and its kind) starts a process that failed again after so long, a few times. */
+  /** The delay before a supervisor such as systemd restarts a failed process. It tries a limited number of times. */
   readonly restartDelayUs: number;
-  /** First retransmission time-out; doubles up to the greatest. */
+  /** The initial retransmission timeout, which doubles up to the maximum. */
   readonly tcpRetransmitUs: number;
   readonly tcpGreatestRetransmitUs: number;
   /** Unacknowledged data older than this resets the connection. */
   readonly tcpUserTimeoutUs: number;
   readonly deviceFlushUs: number;
   readonly deviceBytesPerSecond: number;
-  /** What a read costs that does not go on where the last one of its file ended. */
+  /** The cost of a read that does not continue the file's previous read. */
   readonly deviceSeekUs: number;
-  /** Linux's knobs of the page cache, by their names under /proc/sys/vm. Bytes of 0 mean the ratio, in percent of `memoryBytes`. */
+  /**
+   * The Linux page cache settings, named as in /proc/sys/vm. A byte limit of 0 selects the ratio, a percentage of
+   * `memoryBytes`.
+   */
   readonly dirtyWritebackCentisecs: number;
   readonly dirtyExpireCentisecs: number;
   readonly dirtyBackgroundBytes: number;
@@ -48,7 +51,7 @@ export interface MachineProfile {
   readonly dirtyBytes: number;
   readonly dirtyRatio: number;
   readonly memoryBytes: number;
-  /** /sys/block/.../queue/read_ahead_kb: the most that a sequential reader gets ahead of itself. */
+  /** The maximum sequential read-ahead (/sys/block/.../queue/read_ahead_kb). */
   readonly readAheadKb: number;
 }
 
@@ -59,7 +62,7 @@ export interface MachineSpec {
   readonly profile: MachineProfile;
 }
 
-/** What the world tells a machine about others: host names to ranks, and the link it has towards each. */
+/** The network topology that a machine sees: host names, ranks and link settings. */
 export interface Surroundings {
   /** The roles of each machine, by rank. */
   readonly roles: readonly MachineRoles[];
@@ -95,7 +98,7 @@ export interface LinkState {
   readonly cut: boolean;
   readonly nextFreeUs: InstantUs;
   readonly draws: number;
-  /** Sent into the cut, in order; retransmitted once healed. */
+  /** The packets sent while the link was cut, in order. They are retransmitted once it heals. */
   readonly held: readonly Packet[];
 }
 
@@ -104,10 +107,10 @@ export interface Socket {
   readonly connection: ConnectionId;
   readonly owner: string;
   readonly peer: MachineRank;
-  /** -1 while connecting. */
+  /** This is -1 while connecting. */
   readonly peerSocket: number;
   readonly status: 'connecting' | 'open';
-  /** No later packet of this direction may arrive before this. */
+  /** The earliest arrival time of the next packet in this direction. */
   readonly lastArrivalUs: InstantUs;
 }
 
@@ -115,90 +118,90 @@ export type ProcessStatus = 'off' | 'starting' | 'running' | 'paused' | 'exited'
 
 export interface ProcessSlot {
   readonly status: ProcessStatus;
-  /** Null before the first start and after the process ended. */
+  /** This is null before the first start and after the process ends. */
   readonly state: ProcessState | null;
   readonly incarnation: number;
   readonly nextConnection: number;
   readonly listening: readonly number[];
-  /** Those of the process, in the order they came up; a handful, so that looking through them costs less than an index. */
+  /** The process's timers in creation order. There are few, so scanning is cheaper than an index. */
   readonly timers: readonly TimerState[];
-  /** What arrived while the process was stopped by SIGSTOP. */
+  /** The inputs that arrived while the process was stopped by SIGSTOP. */
   readonly backlog: PersistentArray<SystemInput<WireMessage, ProcessCommandInput>>;
   readonly exitCode: number | null;
   readonly exitReason: string | null;
   readonly statusSinceUs: InstantUs;
-  /** How often the supervisor still tries after a failure; a start by hand gives it new tries. */
+  /** The remaining supervisor restarts. A manual start resets them. */
   readonly restartsLeft: number;
-  /** It was told to end so that it can start again at once. */
+  /** Whether the process restarts as soon as it exits. */
   readonly startsAgain: boolean;
 }
 
-/** One timer of a process. Setting it anew moves `atUs` and leaves its event in the heap where it is, if that comes no later. */
+/** A process timer. Resetting it updates `atUs` and reuses its event in the heap unless that would fire too late. */
 export interface TimerState {
   readonly owner: string;
   readonly name: string;
-  /** Number in the machine's sequence of the call that set it: its place among the events of one instant. */
+  /** The machine sequence number of the call that set the timer, which orders simultaneous events. */
   readonly generation: number;
-  /** Infinity once cancelled: the entry stays as long as its event is in the heap. */
+  /** This is Infinity once cancelled. The entry remains while its event is in the heap. */
   readonly atUs: InstantUs;
-  /** The event that stands in the heap for it. */
+  /** The timer's event in the heap. */
   readonly armed: { readonly atUs: InstantUs; readonly generation: number };
 }
 
-/** Page cache and device are two trees that share extents. */
+/** A disk, modelled as page cache and device file trees that share extents. */
 export interface DiskState {
   readonly cache: FileTree;
   readonly device: FileTree;
-  /** Path to the instant since when it has data that the device lacks. */
+  /** The time at which each dirty file became dirty, by path. */
   readonly dirtySinceUs: PersistentMap<InstantUs>;
-  /** Data in the page cache that the device lacks, over all files. */
+  /** The total bytes in the page cache that are not on the device. */
   readonly dirtyBytes: number;
   /** Creations, renames and deletions not yet committed to the device, in order. */
   readonly journal: PersistentArray<JournalEntry>;
   readonly deviceFreeUs: InstantUs;
-  /** Each content that is not a continuation of an earlier one gets a generation of its own. */
+  /** The next content generation. Any change other than an append gets a new one. */
   readonly nextGeneration: number;
-  /** Paths with a flush under way, and how many. */
+  /** The number of flushes in progress, by path. */
   readonly flushing: PersistentMap<number>;
-  /** Rises with each change of the device. */
+  /** Increases with each change to the device. */
   readonly flushSequence: number;
-  /** The device after its latest changes, oldest first: a host that keeps it somewhere real may have been cut off a little behind. */
+  /** The most recent device versions, oldest first. A host that persists the device may have stopped at one of them. */
   readonly recentDevices: readonly DeviceVersion[];
   readonly writeBackArmed: boolean;
-  /** Write-back that is on its way to the device. */
+  /** The write-back in progress. */
   readonly writingBack: readonly PathImage[];
   /** Bytes that processes wrote. */
   readonly writtenBytes: number;
   readonly counters: DiskCounters;
-  /** Pages that are on the device only, and how far their readers have got. */
+  /** The uncached pages and the read-ahead state of their files. */
   readonly coldPages: ColdPages;
-  /** Null as long as nothing is wrong with it. */
+  /** This is null while the disk has no faults. */
   readonly faults: DiskFaults | null;
 }
 
-/** What somebody did to a disk. */
+/** The faults injected into a disk. */
 export interface DiskFaults {
-  /** What may still be written; null: enough. */
+  /** The remaining space, or null if it is unlimited. */
   readonly freeBytes: number | null;
-  /** Top directories whose device answers with EIO; the empty one is the whole disk. */
+  /** The top-level directories that fail with EIO. An empty string means the entire disk. */
   readonly failedDirs: readonly string[];
-  /** How many times as long everything takes. */
+  /** The factor by which all operations are slowed. */
   readonly slowFactor: number;
-  /** Path to the bits that flipped in what was written there, for whoever reads it without reading the file. */
+  /** The flipped bits by path, for readers that use in-memory data instead of the file. */
   readonly rot: PersistentMap<readonly RottenBit[]>;
 }
 
 export interface RottenBit extends FlippedBit {
-  /** The life of the process in which it flipped, 0 without one: a later one read the file as it is now. */
+  /** The process incarnation in which the bit flipped, or 0. Later incarnations read the corrupt file directly. */
   readonly incarnation: number;
 }
 
 export type DiskCommand =
-  /** Null: there is room again. */
+  /** Null removes the space limit. */
   | { readonly type: 'fillDisk'; readonly freeBytes: number | null }
   | { readonly type: 'failDisk'; readonly dir: string; readonly fails: boolean }
   | { readonly type: 'slowDisk'; readonly factor: number }
-  /** Without a byte chance takes one of the page. */
+  /** If `byte` is null, a random byte of the page is corrupted. */
   | { readonly type: 'corruptPage'; readonly path: string; readonly page: number; readonly byte: number | null };
 
 export interface PathImage {
@@ -206,33 +209,33 @@ export interface PathImage {
   readonly image: FileImage;
 }
 
-/** What a disk did since the machine was made: bytes unless named otherwise. */
+/** The disk's totals since the machine was created. */
 export interface DiskCounters {
-  /** Reached the device because a process waited for it, and because of age or amount. */
+  /** The bytes made durable by fsync and by write-back. */
   readonly flushedBytes: number;
   readonly writtenBackBytes: number;
-  /** Read by processes, from the page cache and from the device. */
+  /** The bytes that processes read from the page cache and from the device. */
   readonly cacheReadBytes: number;
   readonly deviceReadBytes: number;
-  /** Part of both that went from the page cache to a socket without passing the process (sendfile). */
+  /** The part of those reads that went directly to a socket through sendfile. */
   readonly sendfileBytes: number;
-  /** Reads of the device that went on where the last one of the file ended, and those that did not. */
+  /** The numbers of device reads that did and did not continue the file's previous read. */
   readonly sequentialReadCount: number;
   readonly randomReadCount: number;
-  /** How long readers waited for the device, and writers because too much was dirty. */
+  /** The time that readers waited for the device, and that writers were throttled by the dirty limit. */
   readonly readWaitUs: number;
   readonly throttledUs: number;
 }
 
-/** After a power cut the page cache is empty: only what a file had on the device then can be cold. */
+/** The pages that are not in the page cache, which is empty after a power cut. */
 export interface ColdPages {
-  /** Path to the ranges of pages that are not in the cache, ascending and apart from one another. */
+  /** The ascending, disjoint ranges of uncached pages, by path. */
   readonly ranges: PersistentMap<readonly PageRange[]>;
-  /** Path to the reader's place: the page behind the last device read, and how many pages the next read-ahead takes. */
+  /** The read-ahead state by path: the page after the last device read and the next window size. */
   readonly readers: PersistentMap<Reader>;
 }
 
-/** Pages [from, to). */
+/** The half-open page range [from, to). */
 export interface PageRange {
   readonly from: number;
   readonly to: number;
@@ -245,7 +248,9 @@ export interface Reader {
 
 export interface DeviceVersion {
   readonly flushSequence: number;
-  /** The machine's step that made it: a host writes down whole steps, so the device between two changes of one is never asked for. */
+  /**
+   * The machine step that produced this version. Hosts persist complete steps, so versions within a step are not kept.
+   */
   readonly step: number;
   readonly device: FileTree;
 }
@@ -253,7 +258,7 @@ export interface DeviceVersion {
 export type JournalEntry =
   | { readonly op: 'create'; readonly path: string; readonly modifiedMs: EpochMs }
   | { readonly op: 'delete'; readonly path: string }
-  /** A cut of the data: size and content are journalled together, so a later fsync of any file makes it durable too. */
+  /** A truncation. Its size and content are journalled together, so a later fsync of any file makes it durable. */
   | {
       readonly op: 'cut';
       readonly path: string;
@@ -262,31 +267,34 @@ export type JournalEntry =
       readonly to: number;
       readonly modifiedMs: EpochMs;
     }
-  /** `image` when a flush of `from` was under way: the process waits for it before renaming, so the new name never shows less. */
+  /**
+   * `image` is set if `from` was being flushed. The process waits for that before renaming, so the new name never has
+   * less data.
+   */
   | { readonly op: 'rename'; readonly from: string; readonly to: string; readonly image: FileImage | null };
 
 export interface MachineState {
-  /** What was installed since the machine was set up; null: what its spec says. */
+  /** The program installed since the machine was created, or null to use its spec. */
   readonly program: ProcessSpec | null;
   readonly power: 'on' | 'off';
-  /** It is being taken away, or is: nothing starts here any more, until another program is installed. */
+  /** Whether the machine is being or has been removed. Nothing starts on it until a program is installed. */
   readonly isRetired: boolean;
   readonly process: ProcessSlot;
   readonly sockets: PersistentMap<Socket>;
-  /** Connection id of the process to socket id. */
+  /** Maps the process's connection ids to socket ids. */
   readonly connections: PersistentMap<number>;
   readonly nextSocket: number;
   readonly links: PersistentArray<LinkState | null>;
   readonly disk: DiskState;
   readonly draws: PersistentMap<number>;
-  /** Peers whose packets fell on the powered-off machine: their retransmission meets a reset after power comes back. */
+  /** The packets that arrived while the machine was powered off. Their retransmissions get a reset once it is back. */
   readonly unanswered: readonly Packet[];
   readonly sequence: number;
   readonly stepCount: number;
   readonly lanes: TraceLanes;
 }
 
-/** Order inside one machine: (time, class, source, source sequence). */
+/** The event classes. Events on a machine are ordered by time, class, source and source sequence. */
 export const EVENT_CLASS = { command: 0, message: 1, disk: 2, timer: 3 } as const;
 
 export interface MachineEvent {
@@ -328,7 +336,10 @@ export type MachineCommand =
   | { readonly type: 'kill' }
   | { readonly type: 'pause' }
   | { readonly type: 'resume' }
-  /** With a flush sequence the survivors are just what the device held then (a reload of the page); null lets chance decide, or tears pages. */
+  /**
+   * With `exactDevice`, exactly that device version survives, as on a page reload. With null, the surviving data is
+   * random and pages may be torn.
+   */
   | { readonly type: 'powerOff'; readonly exactDevice: number | null; readonly torn: boolean }
   | {
       readonly type: 'setLink';
@@ -337,31 +348,31 @@ export type MachineCommand =
       readonly settings: LinkSettings | null;
     }
   | DiskCommand
-  /** From its next start on the machine runs this program. */
+  /** Installs the program that the machine runs from its next start. */
   | { readonly type: 'install'; readonly program: ProcessSpec }
-  /** SIGTERM, and a start as soon as the process has ended; one that does not run stays so. */
+  /** Sends SIGTERM and restarts the process once it exits. It does nothing if the process is not running. */
   | { readonly type: 'restart' }
-  /** SIGTERM, or SIGKILL for one that stands still; the machine is switched off once the process has ended. */
+  /** Sends SIGTERM, or SIGKILL to a paused process, and powers the machine off once the process has ended. */
   | { readonly type: 'retire' }
   | { readonly type: 'client'; readonly command: ProcessCommandInput };
 
-/** What a machine step asks of its runner and world. */
+/** An effect of a machine step for its runner and world. */
 export type MachineEffect =
   | { readonly type: 'schedule'; readonly event: MachineEvent }
   | { readonly type: 'packet'; readonly packet: Packet }
   | { readonly type: 'trace'; readonly record: TraceRecord }
-  /** The device changed: `after` null means deleted. A host that keeps the device somewhere real writes this down. */
+  /** A file changed on the device, or was deleted if `after` is null. A host that persists the device stores this. */
   | {
       readonly type: 'deviceChanged';
       readonly path: string;
       readonly before: FileImage | null;
       readonly after: FileImage | null;
       readonly flushSequence: number;
-      /** A process waits for it (fsync); else it is write-back. */
+      /** True for fsync and false for write-back. */
       readonly flushed: boolean;
     };
 
-/** Enough to seek to an event: instant, machine, step of that machine. */
+/** Identifies an event by time, machine and step, which is enough to seek to it. */
 export interface EventId {
   readonly atUs: InstantUs;
   readonly machine: MachineRank;
@@ -374,7 +385,7 @@ export interface TraceRecord {
   readonly event: MachineTrace | ProcessTrace;
 }
 
-/** Domain events of the operating system and the wire. */
+/** The trace events of the operating system and the network. */
 export type MachineTrace =
   | { readonly type: 'ProcessStarting'; readonly incarnation: number }
   | { readonly type: 'ProcessStarted'; readonly incarnation: number }
@@ -396,11 +407,11 @@ export type MachineTrace =
   | { readonly type: 'LinkHealed'; readonly to: HostName }
   | { readonly type: 'LinkChanged'; readonly to: HostName }
   | { readonly type: 'ConnectionClosed'; readonly peer: HostName; readonly reason: CloseReason }
-  /** A process met this error. */
+  /** A process encountered this disk error. */
   | { readonly type: 'DiskFailed'; readonly path: string; readonly error: DiskError }
   | { readonly type: 'DiskFilled'; readonly freeBytes: number }
   | { readonly type: 'DiskFreed' }
-  /** The device under a directory, or the whole disk where that is empty. */
+  /** The device under a directory failed. An empty `dir` means the entire disk. */
   | { readonly type: 'DiskBroken'; readonly dir: string }
   | { readonly type: 'DiskHealed'; readonly dir: string }
   | { readonly type: 'DiskSlowed'; readonly factor: number }

@@ -8,10 +8,10 @@ import { isFailed } from './disk-failures.ts';
 import { bootOf, changeDisk, count, missingBytes, slowness, transferUs, unstoredBytes } from './disk-state.ts';
 import { schedule, type Draft } from './draft.ts';
 
-/** More steps that change the device than one window of the live host has. */
+/** The number of device versions kept, which exceeds the device-changing steps in one window of the live host. */
 const RECENT_DEVICES = 256;
 
-/** fsync: everything in the file so far, and its name, once the device gets to it. */
+/** Starts an fsync, which makes the file's current data and name durable once the device completes it. */
 export function startFlush(draft: Draft, effect: Extract<DiskEffect, { type: 'flush' }>): void {
   const { disk } = draft.state;
   const image = mapGet(disk.cache, effect.path) ?? null;
@@ -38,14 +38,14 @@ export function startFlush(draft: Draft, effect: Extract<DiskEffect, { type: 'fl
   });
 }
 
-/** A flush reached the device: the metadata journal first, then the file as it was when the flush was asked for. */
+/** Completes a flush by committing the metadata journal and then the file as it was when the flush started. */
 export function completeFlush(draft: Draft, path: string, asked: FileImage | null): void {
   abandonFlush(draft, path);
   commitJournal(draft);
   if (asked === null) return;
   const image = imageWithRot(draft.state.disk, path, asked);
   const current = mapGet(draft.state.disk.cache, path);
-  // The path may have been replaced or renamed away since; what is on the device then is newer or another file.
+  // If the path was replaced or renamed in the meantime, the device holds a newer or different file.
   if (current === undefined || current.generation < image.generation) return;
   const onDevice = mapGet(draft.state.disk.device, path);
   if (onDevice !== undefined && isNewer(onDevice, image)) return;
@@ -53,7 +53,7 @@ export function completeFlush(draft: Draft, path: string, asked: FileImage | nul
   writeDevice(draft, path, image);
 }
 
-/** The device failed under a flush: nothing of it counts. */
+/** Ends a flush without making anything durable, as after a device failure. */
 export function abandonFlush(draft: Draft, path: string): void {
   const { flushing } = draft.state.disk;
   const left = (mapGet(flushing, path) ?? 1) - 1;
@@ -64,7 +64,7 @@ export function isNewer(a: FileImage, b: FileImage): boolean {
   return a.generation > b.generation || (a.generation === b.generation && a.dataEnd > b.dataEnd);
 }
 
-/** Puts a file's content on the device under a name that is there. */
+/** Writes a file's content to the device under an existing name. */
 export function writeDevice(draft: Draft, path: string, image: FileImage): void {
   const before = mapGet(draft.state.disk.device, path);
   const same =
@@ -86,13 +86,13 @@ function markClean(draft: Draft, path: string): void {
       cached.generation === stored.generation &&
       cached.dataEnd === stored.dataEnd &&
       cached.sizeBytes === stored.sizeBytes);
-  // What came after the write began stays dirty, from now on.
+  // Data written after the flush began stays dirty, counted from now.
   changeDisk(draft, {
     dirtySinceUs: clean ? mapDelete(disk.dirtySinceUs, path) : mapSet(disk.dirtySinceUs, path, draft.nowUs),
   });
 }
 
-/** Creations, renames, deletions and cuts so far are on the device, in order. */
+/** Commits the pending creations, renames, deletions and truncations to the device in order. */
 export function commitJournal(draft: Draft): void {
   const { faults } = draft.state.disk;
   const journal = arrayToList(draft.state.disk.journal);
@@ -106,13 +106,13 @@ export function commitJournal(draft: Draft): void {
   );
 }
 
-/** Some entries of the journal are on the device; others wait for a device that failed. */
+/** Commits some journal entries and keeps those that wait for a failed device. */
 export function commitEntries(draft: Draft, entries: readonly JournalEntry[], waiting: readonly JournalEntry[]): void {
   const { disk } = draft.state;
-  // Taken off first: from here on the device says what is stored.
+  // Remove the entries first, so that the device alone determines what is stored.
   changeDisk(draft, { journal: arrayFrom(waiting) });
   for (const entry of entries) commitEntry(draft, entry);
-  // What the journal promised and what the device now holds are the same, so the dirty bytes are what they were.
+  // The dirty count already assumed that the journal was committed, so it does not change.
   changeDisk(draft, { dirtyBytes: disk.dirtyBytes });
 }
 
@@ -150,7 +150,10 @@ function commitEntry(draft: Draft, entry: JournalEntry): void {
   }
 }
 
-/** The one place where the device changes: counts it, and says so to a host that keeps it somewhere real. */
+/**
+ * Changes a file on the device, updates the counters and notifies the host. All device changes go through this
+ * function.
+ */
 export function changeDevice(draft: Draft, path: string, after: FileImage | null): void {
   const { disk } = draft.state;
   const before = mapGet(disk.device, path) ?? null;
@@ -166,7 +169,7 @@ export function changeDevice(draft: Draft, path: string, after: FileImage | null
   draft.effects.push({ type: 'deviceChanged', path, before, after, flushSequence, flushed: draft.flushing });
 }
 
-/** The list of latest device versions with one more, in the place of one that the same step made. */
+/** Appends a device version, replacing any from the same step. */
 function withVersion({ recentDevices }: DiskState, version: DeviceVersion): readonly DeviceVersion[] {
   const end =
     recentDevices[recentDevices.length - 1]?.step === version.step ? recentDevices.length - 1 : recentDevices.length;

@@ -3,15 +3,14 @@ import type { DiskEffect, DiskFailure } from '../kernel/system.ts';
 import type { DiskFaults, DiskState } from './contract.ts';
 import { overlap, pagesOf } from './page-ranges.ts';
 
-/** True when the device under this path answers with EIO. */
+/** Returns whether the device under this path fails with EIO. */
 export function isFailed(faults: DiskFaults | null, path: string): boolean {
   return faults !== null && faults.failedDirs.some((dir) => dir === '' || path.startsWith(`${dir}/`));
 }
 
 /**
- * The first of these system calls that the disk would refuse, with its error: what a process asks before it relies on them. Space
- * is taken and given back in order.
- * `Simplified:` free space is that of the whole machine, also where its log dirs fail one by one.
+ * Returns the first of these system calls that would fail, so that a process can check before relying on them. Space is
+ * consumed and freed in order. `Simplified:` free space is per machine, although log dirs fail individually.
  */
 export function firstFailure(disk: DiskState, effects: readonly { readonly type: string }[]): DiskFailure | null {
   const { faults } = disk;
@@ -49,7 +48,7 @@ function isCold(disk: DiskState, effect: Extract<DiskEffect, { type: 'read' }>):
   return overlap(mapGet(disk.coldPages.ranges, effect.path) ?? [], pagesOf(effect)).length > 0;
 }
 
-/** Bytes that an operation takes of what is free; less than 0 when it gives some back. Holes and names take none. */
+/** Returns the space that an operation consumes, which is negative if it frees some. Holes and names take none. */
 export function spaceTaken(disk: DiskState, effect: DiskEffect): number {
   switch (effect.type) {
     case 'append':

@@ -16,7 +16,7 @@ const append = (path: string, sizeBytes: number): DiskEffect => ({
 const flush = (path: string, operation = 1): DiskEffect => ({ type: 'flush', owner: 'me', operation, path });
 const command = (disk: TestMachineDisk, what: DiskCommand): void => disk.step((draft) => onDiskCommand(draft, what));
 
-/** A log with one page and a bit on the device. */
+/** Creates a disk with a durable log of slightly more than one page. */
 function withLog(sizeBytes = PAGE + 100): TestMachineDisk {
   const disk = new TestMachineDisk();
   disk.perform(append('data1/log', sizeBytes), flush('data1/log'));
@@ -25,7 +25,7 @@ function withLog(sizeBytes = PAGE + 100): TestMachineDisk {
 }
 
 describe('a full disk', () => {
-  test('refuses what does not fit, in the order of the calls; what is deleted or cut makes room', () => {
+  test('rejects writes that do not fit and counts space freed by earlier calls', () => {
     const disk = withLog();
     command(disk, { type: 'fillDisk', freeBytes: 100 });
     const failure = (...effects: DiskEffect[]): unknown => firstFailure(disk.disk, effects);
@@ -33,7 +33,7 @@ describe('a full disk', () => {
     expect(failure(append('a', 60), append('b', 40), flush('b'))).toBeNull();
     expect(failure({ type: 'resize', path: 'data1/log', sizeBytes: PAGE }, append('a', 200))).toBeNull();
     expect(failure({ type: 'delete', path: 'data1/log' }, append('a', PAGE + 200))).toBeNull();
-    // Holes take no room: Kafka preallocates its indexes.
+    // Holes take no space, which matters because Kafka preallocates its indexes.
     expect(failure({ type: 'resize', path: 'index', sizeBytes: 10_485_760 })).toBeNull();
     disk.perform(append('a', 100));
     expect(failure(append('a', 1))).toEqual({ path: 'a', error: 'ENOSPC' });
@@ -41,7 +41,7 @@ describe('a full disk', () => {
     expect(disk.disk.faults).toBeNull();
   });
 
-  test('what a power cut loses is free again', () => {
+  test('frees the space of data lost in a power cut', () => {
     const disk = new TestMachineDisk();
     command(disk, { type: 'fillDisk', freeBytes: 1000 });
     disk.perform(append('never-flushed', 600));
@@ -51,15 +51,15 @@ describe('a full disk', () => {
   });
 });
 
-describe('a disk that fails', () => {
-  test('answers every call under the dir with EIO, a flush under way too, and writes nothing back until it is healed', () => {
+describe('a failed disk', () => {
+  test('returns EIO under the failed directory, even for a pending flush, and stops write-back until healed', () => {
     const disk = withLog();
     disk.perform(append('data1/log', 50), append('data2/log', 50));
     disk.perform(flush('data1/log', 8));
     command(disk, { type: 'failDisk', dir: 'data1', fails: true });
     expect(firstFailure(disk.disk, [append('data2/log', 1)])).toBeNull();
     expect(firstFailure(disk.disk, [flush('data1/log')])).toEqual({ path: 'data1/log', error: 'EIO' });
-    // What is in the page cache can still be read.
+    // Cached data can still be read.
     const read: DiskEffect = { type: 'read', path: 'data1/log', position: 0, sizeBytes: 10, by: 'sendfile' };
     expect(firstFailure(disk.disk, [read])).toBeNull();
     disk.wait(20_000_000);
@@ -74,7 +74,7 @@ describe('a disk that fails', () => {
 });
 
 describe('bit rot', () => {
-  test('flips one bit on the device, drops the page, and makes nothing dirty', () => {
+  test('flips one bit on the device and evicts the page without dirtying it', () => {
     const disk = withLog();
     disk.perform(append('data1/log', 10));
     command(disk, { type: 'corruptPage', path: 'data1/log', page: 0, byte: 7 });
@@ -90,7 +90,7 @@ describe('bit rot', () => {
     expect(mapGet(disk.disk.device, 'data1/log')?.dataEnd).toBe(PAGE + 110);
   });
 
-  test('a flush that was under way keeps its promise', () => {
+  test('still makes the data of a pending flush durable', () => {
     const disk = withLog();
     disk.perform(append('data1/log', 3 * PAGE), flush('data1/log', 9));
     command(disk, { type: 'corruptPage', path: 'data1/log', page: 0, byte: 0 });
@@ -100,7 +100,7 @@ describe('bit rot', () => {
     expect(mapGet(disk.disk.device, 'data1/log')?.dataEnd).toBe(4 * PAGE + 100);
   });
 
-  test('a dirty page cannot rot; rot goes with its file and is gone with its bytes', () => {
+  test('skips dirty pages, follows renames and disappears with the corrupt bytes', () => {
     const disk = withLog();
     disk.perform(append('data1/log', 10));
     command(disk, { type: 'corruptPage', path: 'data1/log', page: 1, byte: 0 });
@@ -114,7 +114,7 @@ describe('bit rot', () => {
 });
 
 describe('a slow disk', () => {
-  test('takes so many times as long', () => {
+  test('multiplies the flush time by the factor', () => {
     const disk = new TestMachineDisk();
     command(disk, { type: 'slowDisk', factor: 10 });
     disk.perform(append('log', 1000), flush('log', 3));

@@ -12,7 +12,7 @@ import { draw, trace, type Draft } from './draft.ts';
 
 const NO_FAULTS: DiskFaults = { freeBytes: null, failedDirs: [], slowFactor: 1, rot: emptyMap() };
 
-/** A fault that somebody asked for, or its end. The world has checked that it makes sense. */
+/** Injects or clears a disk fault. The world has already validated the command. */
 export function onDiskCommand(draft: Draft, command: DiskCommand): void {
   const faults = draft.state.disk.faults ?? NO_FAULTS;
   switch (command.type) {
@@ -38,21 +38,21 @@ export function onDiskCommand(draft: Draft, command: DiskCommand): void {
   }
 }
 
-/** A disk without any fault has none, so that a plain run pays nothing for them. */
+/** Stores the faults, using null if there are none so that a healthy disk has no overhead. */
 function setFaults(draft: Draft, faults: DiskFaults): void {
   const none =
     faults.freeBytes === null && faults.failedDirs.length === 0 && faults.slowFactor === 1 && faults.rot.size === 0;
   changeDisk(draft, { faults: none ? null : faults });
 }
 
-/** Keeps account of an operation on a disk with faults: what is free, and rot that went with its bytes. */
+/** Updates the free space and flipped bits for an operation on a faulty disk. */
 export function accountForFaults(draft: Draft, faults: DiskFaults, effect: DiskEffect): void {
   const { disk } = draft.state;
   const freeBytes = faults.freeBytes === null ? null : Math.max(0, faults.freeBytes - spaceTaken(disk, effect));
   setFaults(draft, { ...faults, freeBytes, rot: rotAfter(faults.rot, effect) });
 }
 
-/** After a power cut: what was lost is free again, and rot in lost bytes is gone with them. */
+/** Frees the space and drops the flipped bits of the data lost in a power cut. */
 export function faultsAfterPowerLoss(before: DiskState, after: DiskState): DiskFaults | null {
   const { faults } = before;
   if (faults === null) return null;
@@ -64,7 +64,7 @@ export function faultsAfterPowerLoss(before: DiskState, after: DiskState): DiskF
   };
 }
 
-/** A bit of a page that is on the device flips there, and the page leaves the cache: the next read sees it. */
+/** Flips a bit of a durable page and evicts the page from the cache, so that the next read sees it. */
 function corruptPage(draft: Draft, command: Extract<DiskCommand, { type: 'corruptPage' }>): void {
   const { disk } = draft.state;
   const { path, page } = command;
@@ -90,7 +90,7 @@ function corruptPage(draft: Draft, command: Extract<DiskCommand, { type: 'corrup
     faults: { ...faults, rot: mapSet(faults.rot, path, [...(mapGet(faults.rot, path) ?? []), bit]) },
   });
   changeDevice(draft, path, withGeneration(flipped(stored, bit), generation));
-  // Both changed alike: the device lacks what it lacked before.
+  // The cache and device changed alike, so the dirty count is unchanged.
   changeDisk(draft, { dirtyBytes: disk.dirtyBytes });
   dropPage(draft, path, page);
   trace(draft, { type: 'PageCorrupted', path, page, position });

@@ -38,7 +38,7 @@ export function emptyDisk(files: FileTree): DiskState {
   };
 }
 
-/** A copy that its one owner changes before anybody else sees it. */
+/** Returns a shallow mutable copy. Modify it only before it is shared. */
 export function copyDisk(disk: DiskState): Mutable<DiskState> {
   return {
     cache: disk.cache,
@@ -64,7 +64,7 @@ export function changeDisk(draft: Draft, fields: Partial<DiskState>): void {
   draft.state.disk = changed(copyDisk(draft.state.disk), fields);
 }
 
-/** Counts on: each given field is added to what was counted before. */
+/** Adds the given amounts to the disk counters. */
 export function count(draft: Draft, more: Partial<DiskCounters>): void {
   const before = draft.state.disk.counters;
   changeDisk(draft, {
@@ -82,29 +82,34 @@ export function count(draft: Draft, more: Partial<DiskCounters>): void {
   });
 }
 
-/** Operations of an earlier boot are void; the number of power cycles is the count of the `boot` stream. */
+/**
+ * Returns the number of power cycles, which is the draw count of the `boot` stream. Operations from an earlier boot are
+ * ignored.
+ */
 export function bootOf(draft: Draft): number {
   return mapGet(draft.state.draws, 'boot') ?? 0;
 }
 
-/** Which content a file has, and how far: files of one generation differ by a tail only. */
+/** Identifies a file's content. Files of the same generation differ only in length. */
 export interface Content {
   readonly generation: number;
   readonly dataEnd: number;
 }
 
-/** Bytes of `file` that are not in `stored`. */
+/** Returns the number of bytes in `file` that are not in `stored`. */
 export function missingBytes(file: FileImage | undefined, stored: Content | undefined): number {
   return file === undefined ? 0 : file.dataEnd - sharedBytes(file, stored);
 }
 
-/** Bytes of a file in the cache that the device will not hold once the journal is on it. */
+/** Returns the cached bytes of a file that the device would still lack after committing the journal. */
 export function unstoredBytes(disk: DiskState, path: string): number {
   const file = mapGet(disk.cache, path);
   return file === undefined ? 0 : missingBytes(file, storedContent(disk, path));
 }
 
-/** How many bytes from the start of `file` on are in `stored` as they are here. Behind a write in place all counts as new, up to the end. */
+/**
+ * Returns the length of the prefix that `file` shares with `stored`. Everything after an in-place write counts as new.
+ */
 export function sharedBytes(file: FileImage, stored: Content | undefined): number {
   if (stored === undefined) return 0;
   if (stored.generation === file.generation) return Math.min(file.dataEnd, stored.dataEnd);
@@ -112,7 +117,10 @@ export function sharedBytes(file: FileImage, stored: Content | undefined): numbe
   return Math.min(file.dataEnd, stored.dataEnd, file.origin.sharedBytes);
 }
 
-/** What the device will hold of the file that is called `path` now, once the journal is on it: its data may be there under an older name. */
+/**
+ * Returns the content that the device will have for `path` after committing the journal. It may currently be under an
+ * older name.
+ */
 export function storedContent(disk: DiskState, path: string): Content | undefined {
   if (disk.journal.length === 0) return mapGet(disk.device, path);
   let name = path;
@@ -127,7 +135,7 @@ export function storedContent(disk: DiskState, path: string): Content | undefine
       } else if (entry.from === name) return undefined;
     } else if (entry.path === name) {
       if (entry.op === 'cut') cuts.unshift(entry);
-      // Nothing of a file is on the device before its name is.
+      // A file has no data on the device before its name is there.
       else return undefined;
     }
   }
@@ -146,24 +154,27 @@ function contentAfter(
   return content;
 }
 
-/** Above so many dirty bytes write-back starts at once: vm.dirty_background_bytes, or its ratio of the memory where that is 0. */
+/**
+ * Returns the dirty bytes above which write-back starts immediately: vm.dirty_background_bytes, or its ratio if that is
+ * 0.
+ */
 export function backgroundLimit(profile: MachineProfile): number {
   return profile.dirtyBackgroundBytes > 0
     ? profile.dirtyBackgroundBytes
     : Math.floor((profile.memoryBytes * profile.dirtyBackgroundRatio) / 100);
 }
 
-/** Above so many dirty bytes who writes must wait: vm.dirty_bytes, or its ratio. */
+/** Returns the dirty bytes above which writers are throttled: vm.dirty_bytes, or its ratio if that is 0. */
 export function throttleLimit(profile: MachineProfile): number {
   return profile.dirtyBytes > 0 ? profile.dirtyBytes : Math.floor((profile.memoryBytes * profile.dirtyRatio) / 100);
 }
 
-/** How long the device takes to move so many bytes. */
+/** Returns the time that the device takes to transfer the bytes. */
 export function transferUs(draft: Draft, sizeBytes: number): number {
   return Math.ceil((sizeBytes * 1_000_000 * slowness(draft)) / draft.environment.spec.profile.deviceBytesPerSecond);
 }
 
-/** How many times as long as usual everything takes. */
+/** Returns the disk's slowdown factor. */
 export function slowness(draft: Draft): number {
   return draft.state.disk.faults?.slowFactor ?? 1;
 }

@@ -4,21 +4,21 @@ import type { DiskState, PageRange } from './contract.ts';
 import { sharedBytes, storedContent } from './disk-state.ts';
 import { PAGE_BYTES } from './page-ranges.ts';
 
-/** Where the bytes of a file are: its content as processes see it, and which part of that only the page cache has. */
+/** Describes how much of a file is durable and how much is only in the page cache. */
 export interface FileStatus {
   readonly path: string;
   readonly sizeBytes: number;
-  /** End of the data; what comes up to `sizeBytes` is preallocated and reads as zeros. */
+  /** The end of the data. The rest up to `sizeBytes` is preallocated and reads as zeros. */
   readonly dataEnd: number;
-  /** The first byte that the device does not have; `dataEnd` when it has all. Bytes below it are on the device as they are here. */
+  /** The length of the prefix that is durable, which equals `dataEnd` for a clean file. */
   readonly onDeviceUpTo: number;
-  /** The name or the size is not on the device yet. */
+  /** Whether the name or size is not yet on the device. */
   readonly journalOnly: boolean;
-  /** Since when it waits for write-back; null when the device has everything. */
+  /** The time at which the file became dirty, or null if it is clean. */
   readonly dirtySinceUs: InstantUs | null;
-  /** A flush or write-back of it is under way. */
+  /** Whether a flush or write-back is in progress. */
   readonly flushing: boolean;
-  /** Pages that are on the device only, as nobody has read them since the power came. */
+  /** The pages that are not cached because they have not been read since boot. */
   readonly coldPages: readonly PageRange[];
   /** Changes whenever the content does. */
   readonly version: string;
@@ -26,12 +26,12 @@ export interface FileStatus {
 
 const NONE_COLD: readonly PageRange[] = [];
 
-/** Status of one file of the page cache; null when there is no such file. */
+/** Returns a file's status, or null if it does not exist. */
 export function fileStatus(disk: DiskState, path: string): FileStatus | null {
   const file = mapGet(disk.cache, path);
   if (file === undefined) return null;
   const stored = mapGet(disk.device, path);
-  // A rename or a cut that waits in the journal makes nothing dirty.
+  // A rename or truncation pending in the journal does not make data dirty.
   const onDeviceUpTo = sharedBytes(file, storedContent(disk, path));
   return {
     path,
@@ -46,12 +46,12 @@ export function fileStatus(disk: DiskState, path: string): FileStatus | null {
   };
 }
 
-/** Status of every file of the page cache, by path. */
+/** Returns the status of every file, sorted by path. */
 export function allFileStatuses(disk: DiskState): readonly FileStatus[] {
   return mapKeys(disk.cache).flatMap((path) => fileStatus(disk, path) ?? []);
 }
 
-/** Pages of a file of which some bytes are only in the page cache: [first, end) by number of page. */
+/** Returns the half-open range [first, end) of a file's dirty pages. */
 export function dirtyPages(status: FileStatus): { readonly first: number; readonly end: number } {
   if (status.onDeviceUpTo >= status.dataEnd) return { first: 0, end: 0 };
   return { first: Math.floor(status.onDeviceUpTo / PAGE_BYTES), end: Math.ceil(status.dataEnd / PAGE_BYTES) };

@@ -11,7 +11,7 @@ import { acceptEvent, newRunner, nextEventUs, runEvent, newOutput, type DeviceCh
 
 const LINK: LinkSettings = { latencyUs: 1000, jitterUs: 0, lossPerMillion: 0, bytesPerSecond: 1_000_000_000 };
 
-/** A megabyte a second, a seek of 10 ms: numbers that are easy to reckon with. */
+/** A profile with round numbers: one megabyte per second and a 10 ms seek. */
 export const TEST_DISK_PROFILE: MachineProfile = {
   processStartUs: 1000,
   loopbackUs: 10,
@@ -32,12 +32,12 @@ export const TEST_DISK_PROFILE: MachineProfile = {
   readAheadKb: 32,
 };
 
-/** The disk of one machine by itself: operations of no process, time that passes, a power cut. */
+/** A test harness for one machine's disk without a process. */
 export class TestMachineDisk {
   readonly runner: Runner;
   readonly changes: DeviceChange[] = [];
   readonly traces: TraceRecord[] = [];
-  /** Operations of flushes that are done. */
+  /** The operation numbers of the completed flushes. */
   readonly flushed: number[] = [];
   nowUs = 0;
   private commandCount = 0;
@@ -72,7 +72,7 @@ export class TestMachineDisk {
     return this.runner.state.disk;
   }
 
-  /** Performs operations in one step; returns how long what is sent behind them would wait. */
+  /** Performs operations in one step and returns how long later sends would be delayed. */
   perform(...effects: readonly DiskEffect[]): number {
     return this.step((draft) => {
       for (const effect of effects) performDiskEffect(draft, effect);
@@ -80,7 +80,7 @@ export class TestMachineDisk {
     });
   }
 
-  /** Anything inside one step of the machine. */
+  /** Runs a function inside one machine step. */
   step<T>(act: (draft: Draft) => T): T {
     const draft = beginDraft(this.runner.environment, this.runner.state, this.nowUs);
     const result = act(draft);
@@ -89,7 +89,7 @@ export class TestMachineDisk {
     return result;
   }
 
-  /** Lets the device do what is due until `untilUs`. */
+  /** Runs the device's events until `untilUs`. */
   wait(untilUs: number): void {
     while (nextEventUs(this.runner) <= untilUs) {
       const output = newOutput();
@@ -103,7 +103,7 @@ export class TestMachineDisk {
     this.nowUs = Math.max(this.nowUs, untilUs);
   }
 
-  /** Power off and, without any process, on again. */
+  /** Cuts and restores the power without starting a process. */
   cutPower(cut: { readonly exactDevice?: number; readonly torn?: boolean } = {}): void {
     const command = { type: 'powerOff', exactDevice: cut.exactDevice ?? null, torn: cut.torn ?? false } as const;
     const step = stepMachine(this.runner.environment, this.runner.state, { type: 'command', command }, this.nowUs);
@@ -120,7 +120,7 @@ export class TestMachineDisk {
   }
 }
 
-/** The dirty bytes, reckoned from the files. */
+/** Recomputes the dirty bytes from the files. */
 export function reckonedDirtyBytes(disk: DiskState): number {
   let sum = 0;
   for (const [path] of mapEntries(disk.cache)) sum += unstoredBytes(disk, path);

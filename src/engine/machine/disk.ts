@@ -26,7 +26,7 @@ import { accountForFaults } from './disk-faults.ts';
 import { clockMs, trace, type Draft } from './draft.ts';
 import { armWriteBack, heedDirtyLimits } from './write-back.ts';
 
-/** Performs one disk operation on the page cache; a flush also occupies the device and answers later. */
+/** Performs a disk operation on the page cache. A flush also occupies the device and completes later. */
 export function performDiskEffect(draft: Draft, effect: DiskEffect): void {
   const { disk } = draft.state;
   if (effect.type === 'rename' && !fileExists(disk.cache, effect.from))
@@ -55,7 +55,7 @@ export function performDiskEffect(draft: Draft, effect: DiskEffect): void {
   }
 }
 
-/** One system call: the journal has the folder under one name or the other, never files of it under both (`isOneRename`). */
+/** Renames a directory atomically, so the journal never has its files under both names (`isOneRename`). */
 function renameFolder(draft: Draft, from: string, to: string): void {
   for (const path of filesInFolder(draft.state.disk.cache, from))
     performDiskEffect(draft, { type: 'rename', from: path, to: to + path.slice(from.length) });
@@ -65,7 +65,7 @@ function deleteFolder(draft: Draft, folder: string): void {
   for (const path of filesInFolder(draft.state.disk.cache, folder)) performDiskEffect(draft, { type: 'delete', path });
 }
 
-/** A disk with faults: what it refuses is not done, and what it does takes room. */
+/** Returns whether a faulty disk allows the operation, and accounts for its space if it does. */
 function isAllowed(draft: Draft, faults: DiskFaults, effect: DiskEffect): boolean {
   const failure = firstFailure(draft.state.disk, [effect]);
   if (failure === null) {
@@ -76,7 +76,7 @@ function isAllowed(draft: Draft, faults: DiskFaults, effect: DiskEffect): boolea
   return false;
 }
 
-/** Nearly every write: bytes at the end of a file that is there. Neither its name nor what it held changes. */
+/** Appends to a file. This is the fast path, because an existing file's name and earlier content do not change. */
 function appendToCache(draft: Draft, path: string, bytes: Uint8Array): void {
   const { disk } = draft.state;
   const file = mapGet(disk.cache, path);
@@ -91,7 +91,7 @@ function appendToCache(draft: Draft, path: string, bytes: Uint8Array): void {
   heedDirtyLimits(draft);
 }
 
-/** A page that is not in the cache is fetched first; the file's other pages stay where they are, and what the device has before the position stays good. */
+/** Overwrites bytes, loading their page first if it is not cached. The durable data before the position stays valid. */
 function writeInPlace(draft: Draft, effect: Extract<DiskEffect, { type: 'write' }>): void {
   const { path, position, bytes } = effect;
   if (draft.state.disk.coldPages.ranges.size > 0)
@@ -100,7 +100,7 @@ function writeInPlace(draft: Draft, effect: Extract<DiskEffect, { type: 'write' 
   const origin = mapGet(disk.cache, path)?.origin ?? null;
   const cache = writeIntoFile(disk.cache, path, effect);
   const written = mapGet(cache, path);
-  // Written over once more before the first time reached the device: that still has the content from before both.
+  // If an earlier overwrite has not reached the device, the device still has the content from before both.
   const isStored = origin !== null && storedContent(disk, path)?.generation === origin.generation;
   const sharedWithStored = isStored
     ? { generation: origin.generation, sharedBytes: Math.min(origin.sharedBytes, position) }
@@ -146,12 +146,12 @@ function writeCache(draft: Draft, path: string, cache: FileTree, writtenBytes: n
   heedDirtyLimits(draft);
 }
 
-/** Bytes in the place of others, where any other new content is in the cache as a whole. */
+/** Returns whether the change was an in-place write rather than a full replacement. */
 function isWrittenOver(before: FileImage, after: FileImage): boolean {
   return after.origin !== null && after.origin !== before.origin;
 }
 
-/** What a write means for the journal: a new name, or data cut off at the end. */
+/** Returns the journal entry for a write that creates or truncates a file, or null. */
 function journalEntryOf(
   path: string,
   before: FileImage | undefined,
@@ -175,7 +175,7 @@ function journalEntryOf(
     : null;
 }
 
-/** True when the extents are the first ones of `before`: a cut, not other content. */
+/** Returns whether `after` is a truncation of `before`, judging by their shared extents. */
 function isCutOf(after: FileImage, before: FileImage): boolean {
   const first = arrayGet(after.extents, 0);
   const original = arrayGet(before.extents, 0);

@@ -19,25 +19,25 @@ import { firstFailure } from './disk-failures.ts';
 import type { Mutable } from '../kernel/mutable.ts';
 import type { ProcessTrace, Programs } from './process-kinds.ts';
 
-/** What a machine's steps share besides state: who it is, what surrounds it, where it may allocate. */
+/** The environment shared by a machine's steps: its spec, the network topology and the allocator. */
 export interface MachineEnvironment {
   readonly spec: MachineSpec;
   readonly programs: Programs;
   readonly seed: number;
-  /** Epoch milliseconds of virtual zero. */
+  /** The epoch milliseconds at simulated time zero. */
   readonly epochMs: number;
   readonly context: ReusedContext;
   /** Replaced by the world when a machine is added. */
   surroundings: Surroundings;
-  /** Keys of the chance streams already asked for; a cache of pure values. */
+  /** Memoizes the keys of the random streams. */
   readonly streamKeys: Record<string, number>;
-  /** The same for the links of this machine, by rank of the peer. */
+  /** Memoizes the random stream keys of this machine's links, by peer rank. */
   readonly linkKeys: (number | undefined)[];
 }
 
 /**
- * One step in the making: the state so far and the effects so far. Lives only inside `stepMachine`. The state and its process
- * slot are this draft's own copies, changed in place; what the step ends with is as immutable as any.
+ * The state and effects of a step in progress, used only inside `stepMachine`. The state and its process slot are
+ * private copies that are mutated in place and become immutable when the step ends.
  */
 export interface Draft {
   readonly environment: MachineEnvironment;
@@ -46,9 +46,9 @@ export interface Draft {
   readonly state: DraftState;
   laneA: number;
   laneB: number;
-  /** How long what is sent in the rest of this step waits for the disk. */
+  /** The disk delay added to everything sent in the rest of this step. */
   stallUs: number;
-  /** What changes the device in this step was waited for (fsync). */
+  /** Whether this step's device changes come from an fsync. */
   flushing: boolean;
 }
 
@@ -67,7 +67,7 @@ export function beginDraft(environment: MachineEnvironment, state: MachineState,
   };
 }
 
-/** A copy that its one owner changes before anybody else sees it. */
+/** Returns a shallow mutable copy. Modify it only before it is shared. */
 export function copyState(state: MachineState): DraftState {
   const { process } = state;
   return {
@@ -101,7 +101,7 @@ export function copyState(state: MachineState): DraftState {
   };
 }
 
-/** The state with lanes and step count brought up to date. */
+/** Returns the final state, with the hash and step count updated. */
 export function endDraft(draft: Draft): MachineState {
   draft.state.stepCount += 1;
   draft.state.lanes = { a: draft.laneA, b: draft.laneB };
@@ -126,7 +126,7 @@ export function draw(draft: Draft, purpose: string): number {
   return drawAt(key, n);
 }
 
-/** The context of every step of one machine: made once, as it stands for nothing outside the step it is given to. */
+/** A step context that is allocated once per machine, because it is valid only during a step. */
 export interface ReusedContext extends Mutable<StepContext> {
   draft: Draft | null;
 }
@@ -159,7 +159,7 @@ export function newContext(arena: Arena, codecs: Codecs): ReusedContext {
   return context;
 }
 
-/** The context that the process's step sees. */
+/** Returns the context for the process's step. */
 export function processContext(draft: Draft): StepContext {
   const { context } = draft.environment;
   context.draft = draft;
@@ -168,12 +168,12 @@ export function processContext(draft: Draft): StepContext {
   return context;
 }
 
-/** The machine's clock, which stamps files. */
+/** Returns the machine's wall-clock time, which is used for file timestamps. */
 export function clockMs(draft: Draft): EpochMs {
   return draft.environment.epochMs + Math.floor(draft.nowUs / 1000);
 }
 
-/** The next number of this machine's source sequence: orders what it schedules and sends. */
+/** Returns the machine's next sequence number, which orders the events that it schedules and sends. */
 export function nextSequence(draft: Draft): number {
   const sequence = draft.state.sequence;
   draft.state.sequence = sequence + 1;

@@ -1,6 +1,9 @@
 import type { MachineEvent } from './contract.ts';
 
-/** A binary heap of one machine's future events, ordered by (time, class, source, sequence). Mutable; copied at a checkpoint. */
+/**
+ * A mutable binary heap of a machine's pending events, ordered by time, class, source and sequence. Checkpoints copy
+ * it.
+ */
 export interface EventHeap {
   readonly items: MachineEvent[];
 }
@@ -43,7 +46,7 @@ export function popEvent(heap: EventHeap): MachineEvent | undefined {
   return first;
 }
 
-/** Places `event` at the root and lets it sink. */
+/** Places `event` at the root and sifts it down. */
 function sink(items: MachineEvent[], event: MachineEvent): void {
   const length = items.length;
   let at = 0;

@@ -1,4 +1,4 @@
-/** 0 is an end in order, 143 the answer to SIGTERM. */
+/** Returns whether an exit code is a failure. Codes 0 (clean exit) and 143 (SIGTERM) are not. */
 export function isFailure(code: number): boolean {
   return code !== 0 && code !== 143;
 }

@@ -4,7 +4,10 @@ import type { Draft } from './draft.ts';
 import { foldEffect } from './fold-trace.ts';
 import type { ProcessTrace } from './process-kinds.ts';
 
-/** The words of a trace event, by the rule: its name, then every field in order, of the values of records their lengths. The `nodeId` of an acknowledgement counts with its packet, a `sentCrc` with its batch. */
+/**
+ * Returns the reference hash words of an event: its name and then each field in order, with lengths for record values.
+ * `nodeId` and `sentCrc` are omitted, because the packet and the batch cover them.
+ */
 function wordsOf(event: ProcessTrace): number[] {
   const wordsOfValue = (value: unknown): number[] => {
     if (typeof value === 'string') return [hashString(value)];
@@ -94,7 +97,7 @@ describe('trace hash', () => {
   ];
 
   test.each(EVENTS.map((event) => [event.type, event] as const))(
-    'every field of %s counts, in order',
+    'hashes every field of %s in order',
     (_type, event) => {
       expect(folded(event)).toEqual(foldedByRule(event));
     },

@@ -5,9 +5,9 @@ import type { MachineInput, Packet } from './contract.ts';
 import { fold, type Draft } from './draft.ts';
 import type { ProcessCommandInput, ProcessTrace } from './process-kinds.ts';
 
-/** Hash words of names used again and again; caches of pure values, so they may live outside any state. */
+/** Memoizes the hashes of names. The values are pure, so the cache can live outside the state. */
 const nameHashes = new Map<string, number>();
-/** Those met last, by a slot that takes a look at two letters to find: most names of a step are here. */
+/** The size of a direct-mapped cache, indexed by a name's length and two letters, that serves most lookups. */
 const SLOTS = 128;
 const slotNames: string[] = Array.from({ length: SLOTS }, () => '');
 const slotHashes: number[] = Array.from({ length: SLOTS }, () => hashString(''));
@@ -25,7 +25,7 @@ function nameHash(name: string): number {
   return hash;
 }
 
-/** Words of the names met at nearly every step. */
+/** The precomputed hashes of the most frequent names. */
 const PACKET = hashString('packet');
 const DATA = hashString('data');
 const PROCESS_TIMER = hashString('processTimer');
@@ -39,7 +39,7 @@ const WATERMARK = hashString('HighWatermarkAdvanced');
 const ACKNOWLEDGED = hashString('RecordsAcknowledged');
 const CONSUMED = hashString('RecordsConsumed');
 
-/** Folds what came in: time, kind, peer and what identifies a message. */
+/** Hashes an input's time, kind, peer and message identity. */
 export function foldInput(draft: Draft, input: MachineInput): void {
   fold(draft, draft.nowUs | 0);
   if (input.type === 'packet') return foldPacket(draft, input.packet);
@@ -77,7 +77,7 @@ export function foldMessage(draft: Draft, message: WireMessage | null): void {
   else fold(draft, nameHash(message.kind));
 }
 
-/** Folds what a process did: kind, target and sizes; trace events field by field. */
+/** Hashes an effect's kind, target and sizes. Trace events are hashed field by field. */
 export function foldEffect(draft: Draft, effect: SystemEffect<WireMessage, ProcessTrace>): void {
   switch (effect.type) {
     case 'send':
@@ -110,7 +110,10 @@ export function foldEffect(draft: Draft, effect: SystemEffect<WireMessage, Proce
   }
 }
 
-/** The event's name, then its fields in order, the name again among them. The four events of every record have their own way. */
+/**
+ * Hashes an event's name and then all its fields in order, including the name. The four per-record events have fast
+ * paths.
+ */
 function foldEvent(draft: Draft, event: ProcessTrace): void {
   switch (event.type) {
     case 'RecordsAppended':
@@ -127,7 +130,10 @@ function foldEvent(draft: Draft, event: ProcessTrace): void {
   }
 }
 
-/** What `foldFields` would fold, field by field in the order in which `traceAppend` writes them. `sentCrc` is left out: `batchCrc` comes of it. */
+/**
+ * The fast path of `foldFields`, in the field order of `traceAppend`. It omits `sentCrc`, from which `batchCrc`
+ * derives.
+ */
 function foldAppended(draft: Draft, event: Extract<ProcessTrace, { type: 'RecordsAppended' }>): void {
   fold(draft, APPENDED);
   fold(draft, APPENDED);
@@ -142,7 +148,7 @@ function foldAppended(draft: Draft, event: Extract<ProcessTrace, { type: 'Record
   foldNumber(draft, event.batchCrc);
 }
 
-/** As `foldAppended`, for `moveHighWatermark`. */
+/** The fast path of `foldFields`, in the field order of `moveHighWatermark`. */
 function foldWatermark(draft: Draft, event: Extract<ProcessTrace, { type: 'HighWatermarkAdvanced' }>): void {
   fold(draft, WATERMARK);
   fold(draft, WATERMARK);
@@ -155,7 +161,10 @@ function foldWatermark(draft: Draft, event: Extract<ProcessTrace, { type: 'HighW
   foldNumber(draft, event.previous);
 }
 
-/** As `foldAppended`, for the producer's `complete`. `nodeId` and `sentCrc` are left out: the packet has folded who answered, the append what. */
+/**
+ * The fast path of `foldFields`, in the field order of the producer's `complete`. It omits `nodeId` and `sentCrc`,
+ * which the packet and the append already cover.
+ */
 function foldAcknowledged(draft: Draft, event: Extract<ProcessTrace, { type: 'RecordsAcknowledged' }>): void {
   fold(draft, ACKNOWLEDGED);
   fold(draft, ACKNOWLEDGED);
@@ -168,7 +177,7 @@ function foldAcknowledged(draft: Draft, event: Extract<ProcessTrace, { type: 'Re
   foldTexts(draft, event.values);
 }
 
-/** As `foldAppended`, for the consumer's `onPartitionData`. */
+/** The fast path of `foldFields`, in the field order of the consumer's event. */
 function foldConsumed(draft: Draft, event: Extract<ProcessTrace, { type: 'RecordsConsumed' }>): void {
   fold(draft, CONSUMED);
   fold(draft, CONSUMED);
@@ -183,7 +192,8 @@ function foldConsumed(draft: Draft, event: Extract<ProcessTrace, { type: 'Record
 }
 
 function foldFields(draft: Draft, event: object): void {
-  // In the order in which the one place that makes the event writes its fields: the same everywhere. (Keys, as values cost far more.)
+  // Key order is deterministic because each event is created in one place. Iterating over keys is much cheaper than
+  // over values.
   const fields = event as Readonly<Record<string, unknown>>;
   for (const name of Object.keys(fields)) {
     if (name === 'values') foldTexts(draft, fields[name] as readonly string[]);
@@ -191,14 +201,17 @@ function foldFields(draft: Draft, event: object): void {
   }
 }
 
-/** The values of records count by their lengths: their bytes are in the CRC of their batch, and reading every letter again costs more than all else here. */
+/**
+ * Hashes only the lengths of record values. The batch CRC covers their bytes, and hashing them again would dominate the
+ * cost.
+ */
 function foldTexts(draft: Draft, texts: readonly string[]): void {
   for (const text of texts) fold(draft, text.length);
 }
 
 function foldNumber(draft: Draft, value: number): void {
   fold(draft, value | 0);
-  // Beyond 32 bits (zxids, offsets) the high word counts too.
+  // Values beyond 32 bits, such as zxids and offsets, also contribute their high word.
   if (value > 2147483647 || value < -2147483648) fold(draft, Math.floor(value / 4294967296) | 0);
 }
 
@@ -209,7 +222,7 @@ function foldValue(draft: Draft, value: unknown): void {
   else if (Array.isArray(value)) for (const item of value) foldValue(draft, item);
 }
 
-/** Which input a backlog holds, for the hash of a resumed process. */
+/** Hashes an input from a resumed process's backlog. */
 export function foldSystemInput(draft: Draft, input: SystemInput<WireMessage, ProcessCommandInput>): void {
   fold(draft, nameHash(input.type));
   if (input.type === 'received') foldMessage(draft, input.message);

@@ -12,7 +12,7 @@ describe('disk', () => {
       (path) => `${path}:${[...(readFile((net.runners[0] as Runner).state.disk.cache, path) ?? ['none'])].join('')}`,
     );
 
-  test('SIGKILL keeps the page cache; a power cut keeps what was flushed and at most a prefix of the rest', () => {
+  test('keeps the page cache on SIGKILL, but only flushed data and a prefix of the rest on a power cut', () => {
     programs.set('a', (input) =>
       input.type === 'init'
         ? [
@@ -45,7 +45,7 @@ describe('disk', () => {
     expect(files(exact)[0]).toBe('log:12');
   });
 
-  test('a checkpoint written by tmp, flush and rename is whole or old after a power cut at any moment', () => {
+  test('keeps a checkpoint written by tmp, flush and rename atomic across a power cut at any time', () => {
     const replaceCheckpoint = (value: number): Effect[] => [
       { type: 'replace', path: 'checkpoint.tmp', bytes: bytes(value, value, value) },
       { type: 'flush', owner: 'me', operation: value, path: 'checkpoint.tmp' },
@@ -72,7 +72,7 @@ describe('disk', () => {
     expect(seen.size).toBeGreaterThan(4);
   });
 
-  test('a cut is durable with the next fsync of any file: a log never grows back beyond its flushed checkpoint', () => {
+  test('makes a truncation durable with the next fsync of any file', () => {
     for (let cutUs = 50_500; cutUs < 53_000; cutUs += 211) {
       programs.set('a', (input) =>
         input.type === 'init'
@@ -99,7 +99,7 @@ describe('disk', () => {
     }
   });
 
-  test('write-back makes dirty files durable after their time, and rests when nothing is dirty', () => {
+  test('writes dirty files back after they expire and then goes idle', () => {
     programs.set('a', (input) => (input.type === 'init' ? [{ type: 'append', path: 'log', bytes: bytes(5, 6) }] : []));
     const net = newNet();
     run(net, 2_900_000);

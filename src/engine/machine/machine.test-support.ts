@@ -4,7 +4,9 @@ import type { LinkSettings, MachineCommand, MachineProfile, TraceRecord } from '
 import { acceptEvent, acceptPacket, newOutput, newRunner, nextEventUs, runEvent, type Runner } from './runner.ts';
 import { surroundingsOf, TEST_PROFILE } from './surroundings.test-support.ts';
 
-/** A program for these tests: what it does on each input is given by the test; what it was told is its state. */
+/**
+ * An effect of a test program. The test scripts its reactions, and its state is the list of inputs that it received.
+ */
 export type Effect = SystemEffect<never, never>;
 type Input = SystemInput<{ kind: string; text: string; sizeBytes: number }, { text: string }>;
 interface Told {
@@ -89,7 +91,7 @@ export function command(net: Net, rank: number, what: MachineCommand, atUs: numb
   });
 }
 
-/** One event at a time in the order (time, rank). */
+/** Runs events one at a time, ordered by time and rank. */
 export function run(net: Net, untilUs: number): void {
   for (;;) {
     const runner = net.runners.reduce((first, other) => (nextEventUs(other) < nextEventUs(first) ? other : first));
@@ -111,13 +113,16 @@ export const data = (text: string): never => ({ kind: 'test', text, sizeBytes: 1
 export const connect = (host: string): Effect => ({ type: 'connect', owner: 'me', connection: 100, host, port: 9 });
 export const listen: Effect = { type: 'listen', port: 9 };
 
-/** For `beforeEach`, in each file: files share this module, and a hook that it set would hold for the first of them alone. */
+/**
+ * Resets the programs. Each file must call it in `beforeEach`, because a hook in this shared module would apply only to
+ * the first file.
+ */
 export function forgetPrograms(): void {
   programs.clear();
   commandCount = 0;
 }
 
-/** `a` connects to `b` and says hello when connected; `b` listens and answers. */
+/** Scripts `a` to connect to `b` and send a greeting, and `b` to listen and reply. */
 export function helloPrograms(): void {
   programs.set('a', (input) =>
     input.type === 'init'

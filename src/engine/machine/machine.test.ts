@@ -23,7 +23,7 @@ import { acceptEvent, checkpointRunner, restoreRunner, type Runner } from './run
 beforeEach(forgetPrograms);
 
 describe('connections', () => {
-  test('a handshake, a message and an answer take a latency each, in order', () => {
+  test('delivers a handshake, a message and a reply in order, each after the link latency', () => {
     helloPrograms();
     const net = newNet();
     run(net, 1_000_000);
@@ -35,7 +35,7 @@ describe('connections', () => {
     expect((welcome?.atUs ?? 0) - (connected?.atUs ?? 0)).toBeGreaterThanOrEqual(2000);
   });
 
-  test('nobody listens: refused; SIGKILL: the peer learns it; unknown host: refused', () => {
+  test('refuses a closed port and an unknown host, and notifies the peer on SIGKILL', () => {
     programs.set('a', (input) =>
       input.type === 'init'
         ? [{ type: 'setTimer', owner: 'me', name: 'go', atUs: 5000 }]
@@ -54,7 +54,7 @@ describe('connections', () => {
     expect(second.runners[1]?.state.process.status).toBe('killed');
   });
 
-  test('a cut holds what is sent and healing delivers it in order; a cut for too long resets', () => {
+  test('holds packets on a cut link, delivers them in order after healing and resets after a long cut', () => {
     helloPrograms();
     const sendTen: Program = (input) =>
       input.type === 'connected'
@@ -81,7 +81,7 @@ describe('connections', () => {
     expect(second.traces.map((record) => record.event.type)).toContain('ConnectionClosed');
   });
 
-  test('a power cut says nothing; what is sent into it meets a reset after power comes back', () => {
+  test('does not notify the peer of a power cut and resets the connection once power returns', () => {
     helloPrograms();
     const net = newNet();
     command(net, 1, { type: 'powerOff', exactDevice: null, torn: false }, 50_000);
@@ -104,7 +104,7 @@ describe('connections', () => {
     expect(told(net, 0).at(-1)).toBe('closed reset');
   });
 
-  test('SIGSTOP keeps sockets open: what arrives waits and is handled at SIGCONT', () => {
+  test('keeps sockets open during SIGSTOP and handles queued input on SIGCONT', () => {
     helloPrograms();
     const net = newNet();
     command(net, 1, { type: 'pause' }, 4000);
@@ -119,7 +119,7 @@ describe('connections', () => {
 });
 
 describe('timers and order', () => {
-  test('timers that ended while the process was stopped: one that an earlier one cancels or sets anew is not heard at SIGCONT', () => {
+  test('skips an expired timer on SIGCONT if an earlier one cancels or resets it', () => {
     programs.set('a', (input) => {
       if (input.type === 'init')
         return ['first', 'second', 'third'].map((name, i) => ({
@@ -145,7 +145,7 @@ describe('timers and order', () => {
     ]);
   });
 
-  test('setting a timer again replaces it, cancelling removes it, a dead process gets none', () => {
+  test('replaces a reset timer, removes a cancelled one and fires none for a dead process', () => {
     programs.set('a', (input) =>
       input.type === 'init'
         ? [
@@ -169,14 +169,14 @@ describe('timers and order', () => {
     expect(told(net, 0)).toEqual(['init', 'timer once', 'timer once', 'timer late'].filter((_, i) => i !== 2));
   });
 
-  test('a timer moved time and again keeps one event in the heap, and fires at its last time, in its last place', () => {
+  test('keeps one heap event for a repeatedly reset timer and fires it in its final order', () => {
     programs.set('a', (input, context) => {
       if (input.type === 'init') return [{ type: 'setTimer', owner: 'me', name: 'tick', atUs: 2000 }];
       if (input.type !== 'timer') return [];
       if (input.name !== 'tick' || context.nowUs >= 50_000) return [];
       return [
         { type: 'setTimer', owner: 'me', name: 'deadline', atUs: context.nowUs + 30_000 },
-        // Set after the deadline at the same instant: comes after it.
+        // This timer is set after the deadline for the same time, so it fires after it.
         { type: 'setTimer', owner: 'me', name: 'follower', atUs: context.nowUs + 30_000 },
         { type: 'cancelTimer', owner: 'me', name: 'gone' },
         { type: 'setTimer', owner: 'me', name: 'gone', atUs: context.nowUs + 1500 },
@@ -199,7 +199,7 @@ describe('timers and order', () => {
     expect(net.runners[0]?.state.process.timers).toEqual([]);
   });
 
-  test('the same run gives the same hash; loss and jitter come from the seed; one more byte changes it', () => {
+  test('gives the same hash for the same seed and a different hash for one extra byte', () => {
     const lossy: LinkSettings = { ...LINK, lossPerMillion: 200_000 };
     const hashes = [1, 2, 3].map((variant) => {
       helloPrograms();
@@ -225,7 +225,7 @@ describe('timers and order', () => {
     expect(hashes[0]).not.toEqual(hashes[2]);
   });
 
-  test('a checkpoint goes on to the very same state, and the original is not disturbed', () => {
+  test('reaches the same state from a checkpoint without affecting the original', () => {
     helloPrograms();
     const net = newNet();
     run(net, 6500);

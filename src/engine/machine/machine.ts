@@ -31,7 +31,7 @@ import {
 import { onPacket } from './sockets.ts';
 import { holdTimer, isDue, rearm, takeTimer, type TimerInput } from './timers.ts';
 
-/** A machine that is switched off, with these files on its disk. */
+/** Creates a powered-off machine with these files on its disk. */
 export function newMachine(files: FileTree = emptyTree()): MachineState {
   return {
     power: 'off',
@@ -58,7 +58,7 @@ export interface MachineStep {
   readonly effects: readonly MachineEffect[];
 }
 
-/** One input of the operating system: a packet, a command, a timer, a disk completion. */
+/** Handles one operating system input: a packet, command, timer or disk completion. */
 export function stepMachine(
   environment: MachineEnvironment,
   state: MachineState,
@@ -73,7 +73,7 @@ export function stepMachine(
   return { state: endDraft(draft), effects: draft.effects };
 }
 
-/** The event of a timer that was set anew or cancelled is no news: it neither counts nor hashes. */
+/** Skips the event of a reset or cancelled timer without counting or hashing it. */
 function passOver(environment: MachineEnvironment, state: MachineState, input: TimerInput): MachineStep {
   const next = rearm(state, input, environment.spec.rank);
   if (next === null) return { state, effects: NO_EFFECTS };
@@ -111,7 +111,7 @@ function onInput(draft: Draft, input: MachineInput): void {
   }
 }
 
-/** Nobody answers; what was sent is met by a reset once the machine is up again and the peer retransmits. */
+/** Remembers a packet sent to a powered-off machine. The peer's retransmission gets a reset after power returns. */
 function keepUnanswered(draft: Draft, input: Extract<MachineInput, { type: 'packet' }>): void {
   const { packet } = input;
   if (
@@ -192,7 +192,7 @@ function start(draft: Draft): void {
   startProcess(draft, RESTARTS);
 }
 
-/** A process that stands still hears no SIGTERM. */
+/** Retires the machine. A paused process cannot handle SIGTERM, so it is killed. */
 function retire(draft: Draft): void {
   draft.state.isRetired = true;
   if (draft.state.process.status === 'paused') killProcess(draft);
@@ -226,7 +226,7 @@ function switchOff(draft: Draft, cut: Cut): ReturnType<typeof losePower> {
   return loss;
 }
 
-/** Cuts are of the cable and stay; what the kernel still meant to retransmit is gone. */
+/** Drops the packets awaiting retransmission. Link cuts are physical, so they remain. */
 function emptyLinks(draft: Draft): MachineState['links'] {
   const { links } = draft.state;
   return arrayFrom(arrayToList(links).map((link) => (link === null ? null : changed(copyLink(link), { held: [] }))));
@@ -239,7 +239,7 @@ function setLink(draft: Draft, command: Extract<MachineCommand, { type: 'setLink
   else trace(draft, command.cut ? { type: 'LinkCut', to } : { type: 'LinkHealed', to });
 }
 
-/** A hash of the whole state, for tests that compare hosts at checkpoints; arena places do not count. */
+/** Hashes the entire state, ignoring arena positions, for tests that compare hosts at checkpoints. */
 export function stateDigest(state: MachineState): number {
   return hashString(
     JSON.stringify(state, (_key, value: unknown) => (value instanceof Uint8Array ? bytesDigest(value) : value)),

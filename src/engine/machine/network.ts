@@ -49,7 +49,7 @@ export function newSocket(draft: Draft, socket: Omit<Socket, 'id' | 'lastArrival
   return whole;
 }
 
-/** Sends one segment of a socket's connection; the socket is still among the machine's. */
+/** Sends one segment on a socket, which must still be registered. */
 export function sendOnSocket(
   draft: Draft,
   socket: Socket,
@@ -84,7 +84,7 @@ export function copyLink(link: LinkState): Mutable<LinkState> {
   return { settings, cut, nextFreeUs, draws, held };
 }
 
-/** Answers a packet that no socket here knows. */
+/** Sends a reset for a packet that matches no socket. */
 export function sendReset(draft: Draft, packet: Packet): void {
   if (packet.kind === 'rst') return;
   transmit(draft, {
@@ -132,14 +132,17 @@ function transmit(draft: Draft, outgoing: Outgoing): Packet {
   const link = linkTo(draft, outgoing.to);
   if (link.cut) return holdPacket(draft, link, packet);
   const passed = passLink(draft, link, { to: outgoing.to, sizeBytes });
-  // The link is free for others while the sender waits for its disk.
+  // The link stays free for other packets while the sender waits for its disk.
   packet.arrivesUs = Math.max(passed.arrivesUs + draft.stallUs, outgoing.notBeforeUs);
   setLink(draft, outgoing.to, passed.link);
   draft.effects.push({ type: 'packet', packet });
   return packet;
 }
 
-/** Loss is delay: each lost try waits one retransmission time-out, doubling. */
+/**
+ * Computes a packet's arrival time. Loss is modelled as delay: each lost attempt adds a doubling retransmission
+ * timeout.
+ */
 function passLink(
   draft: Draft,
   link: LinkState,
@@ -183,7 +186,7 @@ export function linkTo(draft: Draft, to: MachineRank): LinkState {
   return { settings, cut: false, nextFreeUs: 0, draws: 0, held: [] };
 }
 
-/** Settings of the directed link between two machines when nothing was commanded. */
+/** Returns the default settings of the directed link between two machines. */
 export function defaultLink(surroundings: Surroundings, from: MachineRank, to: MachineRank): LinkSettings {
   const ends = [surroundings.roles[from], surroundings.roles[to]];
   const { links } = surroundings;
@@ -210,7 +213,10 @@ function armTcpTimeout(draft: Draft, peer: MachineRank, sentUs: InstantUs): void
   schedule(draft, { atUs, class: EVENT_CLASS.timer, input: { type: 'tcpTimeout', peer } });
 }
 
-/** Cuts, heals or changes the link towards `to`. Healing retransmits what was held, each at its next try. */
+/**
+ * Cuts, heals or reconfigures the link to `to`. After healing, each held packet is sent at its next retransmission
+ * time.
+ */
 export function changeLink(
   draft: Draft,
   to: MachineRank,
@@ -224,13 +230,13 @@ export function changeLink(
     changed(copyLink(link), { cut, settings: change.settings ?? link.settings, held: cut ? link.held : [] }),
   );
   if (cut) return;
-  // Order holds in a connection also when its socket is closed by now and only its last segments are still to go out.
+  // Preserve the order within a connection, even if its socket has closed in the meantime.
   const lastArrivals = new Map<number, InstantUs>();
   for (const packet of link.held)
     lastArrivals.set(packet.fromSocket, retransmit(draft, packet, lastArrivals.get(packet.fromSocket) ?? 0));
 }
 
-/** Sends a held packet at its next try; returns when it arrives. */
+/** Sends a held packet at its next retransmission time and returns its arrival time. */
 function retransmit(draft: Draft, packet: Packet, earliestUs: InstantUs): InstantUs {
   const { profile } = draft.environment.spec;
   let waitUs = profile.tcpRetransmitUs;
@@ -250,7 +256,7 @@ function retransmit(draft: Draft, packet: Packet, earliestUs: InstantUs): Instan
   return arrivesUs;
 }
 
-/** Connections with data unacknowledged for too long are reset locally. Returns them, already removed. */
+/** Removes and returns the sockets whose data has been unacknowledged for too long. */
 export function expireHeld(draft: Draft, peer: MachineRank): Socket[] {
   const link = linkTo(draft, peer);
   const limitUs = draft.nowUs - draft.environment.spec.profile.tcpUserTimeoutUs;
@@ -271,7 +277,7 @@ export function expireHeld(draft: Draft, peer: MachineRank): Socket[] {
   return expired;
 }
 
-/** What the link still holds for a socket that is no more; a FIN stays, so that the peer learns after healing. */
+/** Traces a connection that closed abnormally. */
 export function traceClosed(draft: Draft, peer: MachineRank, reason: CloseReason): void {
   if (reason === 'closed') return;
   trace(draft, { type: 'ConnectionClosed', peer: hostOf(draft, peer), reason });

@@ -23,7 +23,7 @@ const read = (path: string, position: number, sizeBytes: number, by: 'sendfile' 
 const onDevice = (disk: TestMachineDisk, path: string): number => mapGet(disk.disk.device, path)?.dataEnd ?? -1;
 
 describe('write-back', () => {
-  test('by age: what was dirty for dirty_expire_centisecs goes out at the next wake-up, not before', () => {
+  test('writes a file back at the first wake-up after dirty_expire_centisecs', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('log', 1000));
     disk.wait(1_500_000);
@@ -38,7 +38,7 @@ describe('write-back', () => {
     expect(disk.disk.counters.writtenBackBytes).toBe(2000);
   });
 
-  test('by amount: above dirty_background_bytes the oldest files go out at once, until no more than that is dirty', () => {
+  test('writes the oldest files back immediately above dirty_background_bytes', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('a', 12_000));
     disk.wait(10);
@@ -51,14 +51,14 @@ describe('write-back', () => {
     expect([onDevice(disk, 'a'), onDevice(disk, 'b'), disk.disk.dirtyBytes]).toEqual([12_000, 0, 9000]);
   });
 
-  test('above dirty_bytes the writer waits until the device has written the excess', () => {
+  test('throttles the writer above dirty_bytes until the excess is written', () => {
     const disk = new TestMachineDisk();
     expect(disk.perform(append('a', 30_000))).toBe(0);
     expect(disk.perform(append('a', 15_000))).toBe(5000);
     expect(disk.disk.counters.throttledUs).toBe(5000);
   });
 
-  test('what is written while write-back is under way stays dirty; a file renamed meanwhile is left for the next time', () => {
+  test('keeps data dirty that is written or renamed during write-back', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('a', 9000), append('b', 10_000));
     disk.wait(3_000_000);
@@ -71,7 +71,7 @@ describe('write-back', () => {
     expect([onDevice(disk, 'a'), onDevice(disk, 'c')]).toEqual([9500, 10_000]);
   });
 
-  test('a flush behind write-back waits for the device', () => {
+  test('queues a flush behind write-back', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('a', 25_000), append('b', 1000));
     disk.perform(flush('b', 7));
@@ -93,7 +93,7 @@ describe('reads', () => {
     return disk;
   };
 
-  test('what was written since power came on is read from the page cache and costs no time; sendfile is counted as such', () => {
+  test('serves data written since boot from the cache without delay and counts sendfile bytes', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('log', 9000));
     expect(disk.perform(read('log', 0, 5000), read('log', 5000, 4000, 'read'))).toBe(0);
@@ -105,11 +105,11 @@ describe('reads', () => {
     });
   });
 
-  test('after a power cut a first read seeks; the next one goes on behind the read-ahead without a seek', () => {
+  test('seeks on the first read after a power cut but not on sequential reads', () => {
     const disk = coldDisk(40 * PAGE);
     expect(disk.perform(read('log', 0, PAGE))).toBe(10_000 + Math.ceil((5 * PAGE * 1_000_000) / 1_000_000));
     disk.wait(2_000_000);
-    // The four pages behind the first were read ahead.
+    // The next four pages were read ahead.
     expect(disk.perform(read('log', PAGE, 4 * PAGE))).toBe(0);
     expect(disk.disk.counters).toMatchObject({
       cacheReadBytes: 4 * PAGE,
@@ -124,7 +124,7 @@ describe('reads', () => {
     expect(disk.disk.counters).toMatchObject({ randomReadCount: 2, sequentialReadCount: 1 });
   });
 
-  test('a file read to its end is warm again, also under another name; what is appended was never cold', () => {
+  test('caches appended data and fully read files, even after a rename', () => {
     const disk = coldDisk(3 * PAGE);
     disk.perform(append('log', 2 * PAGE), { type: 'rename', from: 'log', to: 'old' });
     expect(disk.perform(read('old', 3 * PAGE, 2 * PAGE))).toBe(0);
@@ -134,7 +134,7 @@ describe('reads', () => {
   });
 });
 
-describe('a write in place', () => {
+describe('in-place writes', () => {
   const write = (path: string, position: number, bytes: readonly number[]): DiskEffect => ({
     type: 'write',
     path,
@@ -148,7 +148,7 @@ describe('a write in place', () => {
     return disk;
   };
 
-  test('changes those bytes alone; the device lacks what comes from there on, not the whole file', () => {
+  test('changes only those bytes and dirties the file from that position on', () => {
     const disk = flushed(10_000);
     disk.perform(write('index', 9000, [7, 8, 9]));
     const bytes = readFile(disk.disk.cache, 'index') ?? new Uint8Array(0);
@@ -164,7 +164,7 @@ describe('a write in place', () => {
     expect(textOf(disk.disk.device, 'index')).toBe(textOf(disk.disk.cache, 'index'));
   });
 
-  test('is on the device after a power cut, or is not; the file is there either way', () => {
+  test('leaves either the old or the new content after a power cut', () => {
     const left = new Set<string>();
     for (let seed = 0; seed < 20; seed++) {
       const disk = flushed(10, seed);
@@ -175,7 +175,7 @@ describe('a write in place', () => {
     expect([...left].sort()).toEqual(['1111111111', '1111221111']);
   });
 
-  test('fetches its page when that is cold, and leaves the others where they are', () => {
+  test('loads its uncached page and leaves the rest of the file uncached', () => {
     const disk = flushed(40 * PAGE);
     disk.cutPower();
     expect(disk.perform(write('index', 20 * PAGE, [1]))).toBeGreaterThan(10_000);
@@ -187,7 +187,7 @@ describe('a write in place', () => {
 });
 
 describe('a power cut', () => {
-  test('asked for a torn page, it leaves one of each dirty file whose name is on the device', () => {
+  test('tears one page of each dirty file with a durable name on request', () => {
     const disk = new TestMachineDisk();
     disk.perform(append('log', 2 * PAGE), flush('log'));
     disk.wait(1_000_000);
@@ -200,7 +200,7 @@ describe('a power cut', () => {
   });
 });
 
-test('a folder that was renamed has one name after a power cut, the old or the new, with everything in it', () => {
+test('leaves a renamed directory complete under either its old or its new name', () => {
   const names = ['0.index', '0.log', '0.timeindex', 'leader-epoch-checkpoint'];
   const left = new Set<string>();
   for (let seed = 0; seed < 40; seed++) {
@@ -216,7 +216,7 @@ test('a folder that was renamed has one name after a power cut, the old or the n
   );
 });
 
-test('a file has the time of its last write or cut, under any name, also after a power cut', () => {
+test("preserves a file's modification time across renames and power cuts", () => {
   const disk = new TestMachineDisk();
   const modified = (path: string): number => mapGet(disk.disk.cache, path)?.modifiedMs ?? -1;
   disk.wait(5_000_000);
@@ -234,7 +234,7 @@ test('a file has the time of its last write or cut, under any name, also after a
   expect(modified('old')).toBe(3000);
 });
 
-/** Any operation on a handful of names. */
+/** An arbitrary operation on a few paths. */
 const operation = fc.oneof(
   {
     weight: 5,
@@ -266,19 +266,19 @@ type Operation = {
 
 const FOLDERS = ['a', 'b', 'c'];
 
-/** Two files in each of the first two folders. */
+/** There are two files in each of the first two directories. */
 function pathOf(index: number): string {
   return `${FOLDERS[index >> 1]}/f${index}`;
 }
 
-/** What the disk was told and what it promised. */
+/** A reference model of the operations performed and the data that must be durable. */
 class Watcher {
   readonly disk: TestMachineDisk;
-  /** Every content that a file ever had, whole. */
+  /** Every full content that any file has had. */
   readonly contents = new Set<string>();
-  /** The names there were after each change of names. */
+  /** The set of file names after each change to them. */
   readonly namesAfter: string[] = [''];
-  /** Path to what was flushed there, until something other than an append happens to it. */
+  /** The flushed content by path, until an operation other than an append changes the file. */
   readonly promised = new Map<string, Uint8Array>();
   private readonly asked = new Map<number, { path: string; bytes: Uint8Array }>();
   private fill = 0;
@@ -302,7 +302,7 @@ class Watcher {
     this.namesAfter.push(listPaths(this.disk.disk.cache).join());
   }
 
-  /** As the system does it: only to a name that no folder with files has. */
+  /** Like the real system call, this renames only onto a missing or empty directory. */
   private moveFolder(from: string, to: string): void {
     const { cache } = this.disk.disk;
     if (filesInFolder(cache, to).length > 0) return;
@@ -360,8 +360,8 @@ function textOf(files: FileTree, path: string): string {
   return String.fromCharCode(...(readFile(files, path) ?? []));
 }
 
-describe('any operations', () => {
-  test('dirty bytes are what the device lacks, and rest at none', () => {
+describe('random operations', () => {
+  test('counts exactly the bytes missing from the device and eventually reaches zero', () => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(), (operations, seed) => {
         const watcher = new Watcher(seed);
@@ -379,7 +379,7 @@ describe('any operations', () => {
     );
   });
 
-  test('a power cut at any moment loses nothing that was flushed, keeps names of one moment and prefixes of what files held', () => {
+  test('keeps flushed data, a consistent set of names and file prefixes after a power cut', () => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(), fc.boolean(), (operations, seed, torn) => {
         const watcher = new Watcher(seed);

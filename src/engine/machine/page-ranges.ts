@@ -3,12 +3,12 @@ import type { PageRange } from './contract.ts';
 
 export const PAGE_BYTES = 4096;
 
-/** The pages that a read touches. */
+/** Returns the pages that a read touches. */
 export function pagesOf(read: ReadEffect): PageRange {
   return { from: Math.floor(read.position / PAGE_BYTES), to: Math.ceil((read.position + read.sizeBytes) / PAGE_BYTES) };
 }
 
-/** The parts of `ranges` inside `wanted`. */
+/** Returns the parts of `ranges` inside `wanted`. */
 export function overlap(ranges: readonly PageRange[], wanted: PageRange): PageRange[] {
   const parts: PageRange[] = [];
   for (const range of ranges) {
@@ -19,7 +19,7 @@ export function overlap(ranges: readonly PageRange[], wanted: PageRange): PageRa
   return parts;
 }
 
-/** `ranges` outside `taken`. */
+/** Returns the parts of `ranges` outside `taken`. */
 export function without(ranges: readonly PageRange[], taken: PageRange): PageRange[] {
   const parts: PageRange[] = [];
   for (const range of ranges) {

@@ -14,15 +14,16 @@ import { draw, type Draft } from './draft.ts';
 export interface PowerLoss {
   readonly lostBytes: number;
   readonly lostFiles: readonly string[];
-  /** Bytes that each of them lost. */
+  /** The bytes lost from each of those files. */
   readonly lostFileBytes: readonly number[];
-  /** Files of which the last page that survived is torn. */
+  /** The files whose last surviving page is torn. */
   readonly tornFiles: readonly string[];
 }
 
 /**
- * How the survivors are chosen. `exactDevice`: just what the device held after that flush (a reload of the page). `torn`: write-back
- * had reached the dirty files and was in the middle of a page of each. Neither: chance decides, also whether a page is torn.
+ * Selects the data that survives a power cut. `exactDevice` keeps exactly that device version, as on a page reload.
+ * `torn` interrupts write-back in the middle of a page of each dirty file. With neither, the outcome is random and may
+ * include torn pages.
  */
 export interface Cut {
   readonly exactDevice: number | null;
@@ -30,8 +31,8 @@ export interface Cut {
 }
 
 /**
- * Power is gone: the device keeps what was flushed and what write-back had reached by then: a prefix of the journal, and of each
- * dirty file a prefix of its pages, perhaps with the last one torn. The page cache is empty.
+ * Simulates power loss and empties the page cache. The device keeps the flushed data, a prefix of the journal and a
+ * prefix of each dirty file's pages, of which the last may be torn.
  */
 export function losePower(draft: Draft, cut: Cut): PowerLoss {
   const before = draft.state.disk.cache;
@@ -62,7 +63,7 @@ export function losePower(draft: Draft, cut: Cut): PowerLoss {
   return { ...compareTrees(before, device), tornFiles };
 }
 
-/** Whether two entries are files that went to another folder with the folder they are in: the device has both renames or none. */
+/** Returns whether two entries belong to one directory rename, which must survive entirely or not at all. */
 function isOneRename(one: JournalEntry | undefined, next: JournalEntry | undefined): boolean {
   if (one?.op !== 'rename' || next?.op !== 'rename') return false;
   return (
@@ -76,7 +77,7 @@ function folderOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/') + 1);
 }
 
-/** Goes back to the device as it was after a flush; the run cannot go on if that is longer ago than is kept. */
+/** Restores the device version at a flush sequence. The run cannot continue if that version is no longer kept. */
 function takeDeviceOf(draft: Draft, flushSequence: number): void {
   const { disk } = draft.state;
   const version = disk.recentDevices.find((recent) => recent.flushSequence === flushSequence);
@@ -87,12 +88,12 @@ function takeDeviceOf(draft: Draft, flushSequence: number): void {
   changeDisk(draft, { device: version.device, flushSequence });
 }
 
-/** What a dirty file has on the device afterwards; true when its last page is torn. */
+/** Decides how much of a dirty file survives, and returns true if its last page is torn. */
 function survive(draft: Draft, path: string, torn: boolean): boolean {
   const { disk } = draft.state;
   const cached = mapGet(disk.cache, path);
   const stored = mapGet(disk.device, path);
-  // A file whose name never reached the device has nowhere to survive.
+  // A file whose name never reached the device cannot survive.
   if (cached === undefined || stored === undefined) return false;
   const chance = draw(draft, 'power-pages');
   if (stored.generation !== cached.generation && stored.dataEnd > 0) {

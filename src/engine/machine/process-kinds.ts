@@ -33,7 +33,7 @@ export type ProcessState =
 
 export type ProcessTrace = BrokerTrace | ControllerTrace | ZooKeeperTrace | ClientTrace;
 
-/** What a person may ask of a process. */
+/** The commands that a user can send to a process. */
 export type ProcessCommandInput = AdminCommand | ProducerCommand | ConsumerCommand;
 
 type Input = SystemInput<WireMessage, ProcessCommandInput>;
@@ -46,7 +46,10 @@ export interface StartFacts {
   readonly host: HostName;
 }
 
-/** The code of the processes that a machine may run. A host gives each machine those it needs (`programs/`), so that no Worker reads the code of the others. */
+/**
+ * The code of the processes that a machine can run. A host supplies only those that it needs (`programs/`), so that a
+ * Worker does not load the others.
+ */
 export interface Programs {
   readonly initProcess: (spec: ProcessSpec, start: StartFacts, context: StepContext) => ProcessStep;
   readonly stepProcess: (process: ProcessState, input: Input, context: StepContext) => ProcessStep;
@@ -59,7 +62,7 @@ export function lift<Kind extends ProcessState['kind'], State>(
   return { state: { kind, state: step.state }, effects: step.effects };
 }
 
-/** Commands are checked by the world before they are given; one that the process does not know is our own mistake. */
+/** Asserts that an input is not a command. The world validates commands, so an unexpected one is a bug. */
 export function withoutCommand(input: Input): SystemInput<WireMessage, never> {
   assert(input.type !== 'command', 'no command for this kind of process');
   return input;

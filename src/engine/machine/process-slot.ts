@@ -17,7 +17,7 @@ import type { ProcessCommandInput, ProcessStep, ProcessTrace } from './process-k
 type ProcessInput = SystemInput<WireMessage, ProcessCommandInput>;
 type ProcessEffect = SystemEffect<WireMessage, ProcessTrace>;
 
-/** A slot in which nothing runs. */
+/** Creates a slot with no running process. */
 export function stoppedSlot(status: ProcessStatus, incarnation: number): ProcessSlot {
   return {
     status,
@@ -44,7 +44,7 @@ function setStatus(draft: Draft, status: ProcessStatus): void {
   draft.state.process.statusSinceUs = draft.nowUs;
 }
 
-/** Tries of the supervisor after one start by hand. */
+/** The number of supervisor restarts after a manual start. */
 export const RESTARTS = 5;
 
 export function startProcess(draft: Draft, restartsLeft: number): void {
@@ -68,7 +68,7 @@ export function onProcessReady(draft: Draft, incarnation: number): void {
   finishStep(draft, step);
 }
 
-/** Hands an input to the process, or keeps it for a stopped one, or drops it. */
+/** Delivers an input to a running process, queues it for a paused one and otherwise drops it. */
 export function deliver(draft: Draft, input: ProcessInput): void {
   const { process } = draft.state;
   if (process.status === 'paused') process.backlog = arrayPush(process.backlog, input);
@@ -128,7 +128,7 @@ export function pauseProcess(draft: Draft): void {
   trace(draft, { type: 'ProcessPaused' });
 }
 
-/** SIGCONT: all that waited is handled now, in the order it came; but no timer that what came before it cancels. */
+/** Handles SIGCONT by delivering the backlog in order, skipping timers that earlier inputs cancel. */
 export function resumeProcess(draft: Draft): void {
   const { process } = draft.state;
   if (process.status !== 'paused') return;
@@ -143,13 +143,13 @@ export function resumeProcess(draft: Draft): void {
   }
 }
 
-/** SIGTERM, and it stays down: also one that was closing in order to start again. */
+/** Sends SIGTERM and cancels any pending restart. */
 export function terminateProcess(draft: Draft): void {
   draft.state.process.startsAgain = false;
   signalEnd(draft);
 }
 
-/** A process that is only starting has nothing to put in order. */
+/** Sends SIGTERM. A process that is still starting has nothing to clean up and exits immediately. */
 function signalEnd(draft: Draft): void {
   const { status } = draft.state.process;
   if (status === 'starting') return exitProcess(draft, { code: 143, reason: 'SIGTERM' });
@@ -158,7 +158,7 @@ function signalEnd(draft: Draft): void {
   deliver(draft, { type: 'signal', signal: 'SIGTERM' });
 }
 
-/** A process that is only starting has read nothing yet. */
+/** Restarts the process gracefully. One that is still starting has not read its config yet and is left alone. */
 export function restartInOrder(draft: Draft): void {
   const { process } = draft.state;
   if (process.status !== 'running' && process.status !== 'paused') return;
@@ -166,7 +166,7 @@ export function restartInOrder(draft: Draft): void {
   signalEnd(draft);
 }
 
-/** SIGKILL: the system closes the sockets; the page cache is the system's and stays. */
+/** Handles SIGKILL. The kernel closes the sockets, and the page cache survives. */
 export function killProcess(draft: Draft): void {
   const { status } = draft.state.process;
   if (status !== 'running' && status !== 'paused' && status !== 'starting') return;
@@ -194,7 +194,7 @@ function exitProcess(draft: Draft, exit: { code: number; reason: string }): void
   schedule(draft, { atUs, class: EVENT_CLASS.timer, input: { type: 'processRestart', incarnation } });
 }
 
-/** The supervisor starts what failed, unless somebody has acted meanwhile. */
+/** Restarts a failed process, unless its state has changed in the meantime. */
 export function restartProcess(draft: Draft, incarnation: number): void {
   const { process, power } = draft.state;
   if (power === 'on' && process.status === 'exited' && process.incarnation === incarnation)

@@ -19,7 +19,7 @@ import { newEventHeap, peekEvent, popEvent, pushEvent, type EventHeap } from './
 import { newMachine, stepMachine } from './machine.ts';
 import type { ProcessSpec, Programs } from './process-kinds.ts';
 
-/** A machine that runs: its immutable state and the mutable heap of its future events. One per machine, in any host. */
+/** Runs one machine in any host. It holds the immutable state and the mutable heap of pending events. */
 export interface Runner {
   readonly environment: MachineEnvironment;
   readonly heap: EventHeap;
@@ -28,7 +28,7 @@ export interface Runner {
   lastUs: InstantUs;
 }
 
-/** A runner's whole value at one moment: state by reference, events copied. */
+/** A snapshot of a runner, which shares the state and copies the events. */
 export interface RunnerCheckpoint {
   readonly spec: MachineSpec;
   readonly state: MachineState;
@@ -37,7 +37,7 @@ export interface RunnerCheckpoint {
 
 export type DeviceChange = Extract<MachineEffect, { type: 'deviceChanged' }>;
 
-/** What a window of one machine gave, in order. */
+/** The ordered output of one machine during a window. */
 export interface Output {
   readonly packets: Packet[];
   readonly traces: TraceRecord[];
@@ -55,7 +55,7 @@ export interface RunnerOptions {
   readonly seed: number;
   readonly epochMs: number;
   readonly surroundings: Surroundings;
-  /** None unless given: nothing can be compressed then. */
+  /** The compression codecs. Without them, nothing can be compressed. */
   readonly codecs?: Codecs;
 }
 
@@ -90,12 +90,12 @@ export function restoreRunner(options: Omit<RunnerOptions, 'spec'>, checkpoint: 
   };
 }
 
-/** Time of the next event, or Infinity when the machine is idle. */
+/** Returns the time of the next event, or Infinity if the machine is idle. */
 export function nextEventUs(runner: Runner): InstantUs {
   return peekEvent(runner.heap)?.atUs ?? Infinity;
 }
 
-/** Puts a packet from another machine (or itself) among the future events. */
+/** Schedules the arrival of a packet. */
 export function acceptPacket(runner: Runner, packet: Packet): void {
   pushEvent(runner.heap, {
     atUs: packet.arrivesUs,
@@ -110,7 +110,7 @@ export function acceptEvent(runner: Runner, event: MachineEvent): void {
   pushEvent(runner.heap, event);
 }
 
-/** Handles every event before `endUs`. Packets for others and all else that leaves the machine goes to `output`. */
+/** Runs all events before `endUs` and collects packets, traces and device changes in `output`. */
 export function runWindow(runner: Runner, endUs: InstantUs, output: Output): void {
   for (;;) {
     const event = peekEvent(runner.heap);
@@ -119,7 +119,7 @@ export function runWindow(runner: Runner, endUs: InstantUs, output: Output): voi
   }
 }
 
-/** Handles the one next event. */
+/** Runs the next event. */
 export function runEvent(runner: Runner, output: Output): void {
   const event = popEvent(runner.heap);
   assert(event !== undefined, 'an event to handle');
@@ -148,7 +148,7 @@ function take(runner: Runner, effect: MachineEffect, output: Output): void {
   }
 }
 
-/** What the machine runs, or would run when it is started. */
+/** Returns the program that the machine runs or would run on start. */
 export function programOf({ environment, state }: Runner): ProcessSpec {
   return state.program ?? environment.spec.process;
 }

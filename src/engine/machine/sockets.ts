@@ -50,7 +50,7 @@ function belongsTo(packet: Packet, socket: Socket): boolean {
   return packet.fromSocket === socket.peerSocket;
 }
 
-/** The kernel completes the handshake for whoever listens, also for a process stopped by SIGSTOP. */
+/** Completes the handshake for a listening process, even one that is stopped by SIGSTOP. */
 function onSyn(draft: Draft, packet: Packet): void {
   const { process } = draft.state;
   const listens =

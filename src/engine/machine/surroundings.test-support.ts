@@ -2,7 +2,7 @@ import { emptyMap, mapSet } from '../kernel/persistent-map.ts';
 import type { HostName } from '../kernel/units.ts';
 import type { LinkSettings, MachineRole, MachineProfile, Surroundings } from './contract.ts';
 
-/** A machine as most tests have it: quick to start, its page cache as Linux keeps it. */
+/** The default test profile, with a fast start and Linux-like page cache settings. */
 export const TEST_PROFILE: MachineProfile = {
   processStartUs: 1000,
   loopbackUs: 10,
@@ -23,7 +23,7 @@ export const TEST_PROFILE: MachineProfile = {
   readAheadKb: 128,
 };
 
-/** Machines that know one another by their places in the list, with the same link between any two. */
+/** Builds a topology in which ranks follow the list order and all links are the same. */
 export function surroundingsOf(
   hosts: readonly HostName[],
   kindOf: (host: HostName, rank: number) => MachineRole,

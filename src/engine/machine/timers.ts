@@ -13,8 +13,8 @@ export type TimerInput = Extract<MachineInput, { type: 'processTimer' }>;
 type TimerName = Pick<TimerState, 'owner' | 'name'>;
 
 /**
- * A process's timers. Most of them are deadlines that are set and cancelled with every request and hardly ever reached, so a timer
- * keeps at most one event in the heap: one that comes too early looks when the timer stands now and goes there.
+ * Returns a timer's index, or -1. Most timers are request deadlines that rarely fire, so each keeps at most one heap
+ * event, which reschedules itself if it comes too early.
  */
 function indexOfTimer(timers: readonly TimerState[], timer: TimerName): number {
   for (let i = 0; i < timers.length; i++) {
@@ -24,7 +24,7 @@ function indexOfTimer(timers: readonly TimerState[], timer: TimerName): number {
   return -1;
 }
 
-/** To V8 the index -1 is a property name: one such read makes every later one at that place slow. */
+/** Avoids reading index -1, which V8 treats as a property name and which would deoptimize this access. */
 function timerAt(timers: readonly TimerState[], at: number): TimerState | undefined {
   return at < 0 ? undefined : timers[at];
 }
@@ -73,20 +73,23 @@ function timerEvent(rank: number, process: Pick<ProcessSlot, 'incarnation'>, tim
   return { atUs: unboxed(atUs), class: EVENT_CLASS.timer, source: rank, sequence: generation, input };
 }
 
-/** The timer whose event this is, or null: its process is gone, or another event stands for it since. */
+/** Returns the timer for an event, or null if its process is gone or another event has replaced it. */
 function timerOf(state: MachineState, input: TimerInput): TimerState | null {
   if (state.power === 'off' || input.incarnation !== state.process.incarnation) return null;
   const known = timerAt(state.process.timers, indexOfTimer(state.process.timers, input));
   return known !== undefined && known.armed.generation === input.generation ? known : null;
 }
 
-/** Whether the process is to hear of this event, rather than the timer having been set anew or cancelled since. */
+/** Returns whether a timer event should fire, which it should not if the timer was reset or cancelled. */
 export function isDue(state: MachineState, input: TimerInput): boolean {
   const known = timerOf(state, input);
   return known !== null && known.generation === input.generation && known.atUs !== Infinity;
 }
 
-/** An event that came before its timer: what stands in the heap for it next, and the timers then. Null when nothing changes. */
+/**
+ * Handles an event that came before its timer is due. Returns the updated timers and the next event, or null if nothing
+ * changes.
+ */
 export function rearm(
   state: MachineState,
   input: TimerInput,
@@ -106,19 +109,19 @@ export function rearm(
   return { timers, event: timerEvent(rank, state.process, next) };
 }
 
-/** The timer is over; it may be set again from here on. */
+/** Removes an expired timer, so that it can be set again. */
 export function takeTimer(draft: Draft, timer: TimerName): void {
   const timers = draft.state.process.timers.slice();
   timers.splice(indexOfTimer(timers, timer), 1);
   draft.state.process.timers = timers;
 }
 
-/** No event stands for the timer. */
+/** Marks a timer that has no event in the heap. */
 const HELD: TimerState['armed'] = { atUs: Infinity, generation: -1 };
 
 /**
- * The timer of a stopped process is over, and waits with everything else for SIGCONT. It stays on the list: what is handled before it
- * then may still cancel it or set it anew.
+ * Holds a paused process's expired timer until SIGCONT. It stays in the list, because earlier inputs may still cancel
+ * or reset it.
  */
 export function holdTimer(draft: Draft, input: TimerInput): void {
   const { timers } = draft.state.process;
@@ -127,7 +130,7 @@ export function holdTimer(draft: Draft, input: TimerInput): void {
   putTimer(draft, at, { owner, name, generation, atUs, armed: HELD });
 }
 
-/** Takes a held timer off the list; false when it was cancelled or set anew meanwhile. */
+/** Removes a held timer. Returns false if it was cancelled or reset in the meantime. */
 export function takeHeldTimer(draft: Draft, timer: TimerName): boolean {
   const known = draft.state.process.timers[indexOfTimer(draft.state.process.timers, timer)];
   if (known === undefined || known.armed.generation !== HELD.generation) return false;

@@ -17,7 +17,7 @@ import { schedule, type Draft } from './draft.ts';
 
 const US_PER_CENTISEC = 10 * US_PER_MS;
 
-/** The flusher wakes `dirty_writeback_centisecs` from now; it sleeps while nothing is dirty. */
+/** Schedules the flusher after `dirty_writeback_centisecs`. It does not run while nothing is dirty. */
 export function armWriteBack(draft: Draft): void {
   if (draft.state.disk.writeBackArmed) return;
   changeDisk(draft, { writeBackArmed: true });
@@ -25,7 +25,7 @@ export function armWriteBack(draft: Draft): void {
   schedule(draft, { atUs, class: EVENT_CLASS.disk, input: { type: 'writeBack', boot: bootOf(draft) } });
 }
 
-/** The flusher woke: what has been dirty for `dirty_expire_centisecs` goes to the device, the journal with it. */
+/** Commits the journal and writes back the files that have been dirty for `dirty_expire_centisecs`. */
 export function writeBack(draft: Draft): void {
   changeDisk(draft, { writeBackArmed: false });
   const expireUs = draft.environment.spec.profile.dirtyExpireCentisecs * US_PER_CENTISEC;
@@ -37,7 +37,10 @@ export function writeBack(draft: Draft): void {
   if (draft.state.disk.dirtySinceUs.size > 0) armWriteBack(draft);
 }
 
-/** After a write: above the background limit the flusher starts at once, above the other one the writer waits for the device. */
+/**
+ * Applies the dirty limits after a write. The background limit starts write-back, and the hard limit also throttles the
+ * writer.
+ */
 export function heedDirtyLimits(draft: Draft): void {
   const { dirtyBytes, writingBack } = draft.state.disk;
   const { profile } = draft.environment.spec;
@@ -51,7 +54,7 @@ export function heedDirtyLimits(draft: Draft): void {
   count(draft, { throttledUs: waitUs });
 }
 
-/** Oldest files first, until no more than the limit would be left. */
+/** Writes back the oldest files until the dirty bytes would be within the limit. */
 function writeBackAmount(draft: Draft, limitBytes: number): void {
   commitJournal(draft);
   const { disk } = draft.state;
@@ -77,7 +80,7 @@ function imagesOf(draft: Draft, entries: readonly (readonly [string, number])[])
   return images;
 }
 
-/** The device takes the files one after another, a seek for each, from its first dirty page on. What is written meanwhile stays dirty. */
+/** Submits files to the device in order, each with one seek and from its first dirty page. Later writes stay dirty. */
 function submit(draft: Draft, images: readonly PathImage[]): void {
   if (images.length === 0) return;
   const { disk } = draft.state;
@@ -94,7 +97,7 @@ function submit(draft: Draft, images: readonly PathImage[]): void {
   schedule(draft, { atUs: doneUs, class: EVENT_CLASS.disk, input: { type: 'writtenBack', boot: bootOf(draft) } });
 }
 
-/** Write-back has reached the device. A file that was replaced or renamed meanwhile is left for the next time. */
+/** Completes a write-back. A file that was replaced or renamed in the meantime is left for the next one. */
 export function finishWriteBack(draft: Draft): void {
   const { writingBack } = draft.state.disk;
   changeDisk(draft, { writingBack: [] });

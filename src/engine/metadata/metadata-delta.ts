@@ -71,7 +71,7 @@ export interface PartitionStateChange {
 export interface PartitionMetadata {
   readonly partition: PartitionId;
   readonly controllerEpoch: ControllerEpoch;
-  /** -1: none. */
+  /** This is -1 if there is no leader. */
   readonly leader: BrokerId;
   readonly leaderEpoch: LeaderEpoch;
   readonly isr: readonly BrokerId[];

@@ -23,7 +23,10 @@ import {
 const BROKER = 4;
 const TOPIC = 2;
 
-/** Sets a config of the broker called `name`, or of all when it has none; what is null is taken back. Kafka's message, null when it is done. */
+/**
+ * Alters the configs of broker `name`, or of all brokers if it is empty. A null value deletes a config. Returns Kafka's
+ * error message, or null on success.
+ */
 function alter(
   kafka: TestKafka,
   asked: number,
@@ -57,8 +60,8 @@ function described(
 const retentionOf = (kafka: TestKafka, broker: number): number | undefined =>
   mapGet(brokerPart(kafka, broker).partitions, 'orders-0')?.log.config.retentionMs;
 
-describe('configs of brokers', () => {
-  test("set for the whole cluster at one broker, all obey at once; a broker's own value is stronger, a topic's is strongest", () => {
+describe('dynamic broker configs', () => {
+  test('applies cluster-wide configs on all brokers, below per-broker and topic overrides', () => {
     const kafka = kafkaWithOrders([2, 1]);
     expect(alter(kafka, 2, '', { 'log.retention.ms': '60000' })).toBeNull();
     expect(znode(kafka, '/config/brokers/<default>')).toBe('{"version":1,"config":{"log.retention.ms":"60000"}}');
@@ -82,7 +85,7 @@ describe('configs of brokers', () => {
     expect(retentionOf(kafka, 1)).toBe(60_000);
   });
 
-  test('with more fetcher threads every partition goes on with its own', () => {
+  test('redistributes partitions when the number of fetchers increases', () => {
     const kafka = kafkaWithOrders([2, 1]);
     for (const topic of ['a', 'b', 'c', 'd']) createTopic(kafka, topic, { '0': [2, 1] });
     run(kafka, 3);
@@ -99,7 +102,7 @@ describe('configs of brokers', () => {
     expect(copied()).toHaveLength(1);
   });
 
-  test('what a file alone may say is refused, and nothing is written', () => {
+  test('rejects a static config and writes nothing', () => {
     const kafka = kafkaWithOrders([2, 1]);
     expect(alter(kafka, 1, '1', { 'log.retention.ms': '1000', 'num.partitions': '3' })).toBe(
       'Cannot update these configs dynamically: Set(num.partitions)',
@@ -111,7 +114,7 @@ describe('configs of brokers', () => {
     expect(retentionOf(kafka, 1)).toBe(604_800_000);
   });
 
-  test('a broker that starts goes by what was set before, also while it was down', () => {
+  test('applies configs at startup, including those set while the broker was down', () => {
     const kafka = kafkaWithOrders([2, 1]);
     expect(alter(kafka, 2, '2', { 'log.cleaner.backoff.ms': '100' })).toBeNull();
     command(kafka, 'b2', { type: 'kill' });
@@ -130,7 +133,7 @@ describe('configs of brokers', () => {
   test.each([
     ['the whole cluster', (kafka: TestKafka) => alter(kafka, 1, '', { 'unclean.leader.election.enable': 'true' })],
     ['the topic', alterTopic],
-  ])('a partition without a leader gets one when unclean elections are allowed for %s', (_, allow) => {
+  ])('elects a leader for an offline partition when unclean election is enabled for %s', (_, allow) => {
     const kafka = kafkaWithOrders([2, 1], { 'replica.lag.time.max.ms': '1000' });
     const state = () =>
       JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null') as {
@@ -154,7 +157,7 @@ describe('configs of brokers', () => {
     expect(state()).toMatchObject({ leader: 1, isr: [1] });
   });
 
-  test('AlterConfigs replaces all that was set', () => {
+  test('AlterConfigs replaces all dynamic configs', () => {
     const kafka = kafkaWithOrders([2, 1]);
     expect(alter(kafka, 1, '', { 'log.retention.ms': '60000' })).toBeNull();
     const resources = [

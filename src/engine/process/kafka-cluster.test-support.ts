@@ -41,7 +41,7 @@ import {
 } from '../control-plane/zookeeper/client/session.ts';
 import { kafkaServer, type KafkaServerConfig, type KafkaServerState } from './kafka-server.ts';
 
-/** Brokers and an ensemble on real machines, with one client that asks both by hand. */
+/** A command for the test client, which sends raw requests to the brokers and the ZooKeeper ensemble. */
 type ClientCommand =
   | { readonly zk: readonly ZkOperation[]; readonly tag: string }
   | { readonly api: ApiName; readonly broker: number; readonly body: unknown; readonly tag: string };
@@ -155,7 +155,10 @@ function kindOf(host: string): MachineRole {
   return host.startsWith('zk') ? 'zookeeper' : host === 'client' ? 'client' : 'broker';
 }
 
-/** `zookeepers` servers zk1..., brokers b1..., and a machine `client`. Brokers start when told to, the rest at once. */
+/**
+ * Creates ZooKeeper servers zk1..., brokers b1... and a machine named `client`. The test must start the brokers, and
+ * the others start immediately.
+ */
 export function newTestKafka(
   zookeepers: number,
   brokerIds: readonly number[],
@@ -200,7 +203,7 @@ interface Shared {
   readonly servers: readonly string[];
   readonly configs: Readonly<Record<string, string>>;
   readonly features: Features;
-  /** By host. */
+  /** Keyed by host. */
   readonly racks: Readonly<Record<string, string>>;
 }
 
@@ -266,7 +269,7 @@ export function run(kafka: TestKafka, seconds: number): void {
   kafka.nowUs = untilUs;
 }
 
-/** Runs until this holds, at most so long; says whether it came to hold. */
+/** Runs until the condition holds or the time is up, and returns whether it holds. */
 export function runUntil(kafka: TestKafka, seconds: number, holds: () => boolean, stepSeconds = 0.05): boolean {
   for (let at = 0; at < seconds; at += stepSeconds) {
     if (holds()) return true;
@@ -299,7 +302,7 @@ export function znode(kafka: TestKafka, path: string): string | null {
   return null;
 }
 
-/** The text of a file as the broker's page cache has it. */
+/** Returns a file's text from the broker's page cache. */
 export function fileText(kafka: TestKafka, brokerId: number, path: string): string | null {
   const bytes = readFile(runnerOf(kafka, `b${brokerId}`).state.disk.cache, path);
   return bytes === null ? null : utf8Decode(bytes);
@@ -310,7 +313,7 @@ export function askZooKeeper(kafka: TestKafka, operations: readonly ZkOperation[
   command(kafka, 'client', { type: 'client', command: { zk: operations, tag } as never });
 }
 
-/** What CreateTopics leaves in ZooKeeper. */
+/** Writes the znodes that CreateTopics would write. */
 export function createTopic(
   kafka: TestKafka,
   topic: string,
@@ -336,7 +339,7 @@ export function createTopic(
   ]);
 }
 
-/** Sends a request; returns the tag by which `answerTo` finds the answer. */
+/** Sends a request and returns the tag for looking up its response. */
 export function ask<Api extends ApiName>(kafka: TestKafka, broker: number, api: Api, body: RequestBodies[Api]): string {
   const tag = `request-${kafka.tags++}`;
   command(kafka, 'client', { type: 'client', command: { api, broker, body, tag } as never });
@@ -355,7 +358,7 @@ export function tracesOf(kafka: TestKafka, type: TraceRecord['event']['type']): 
   return kafka.traces.filter((record) => record.event.type === type);
 }
 
-/** Brokers 1 and 2 with the partition orders-0, whose replicas are in this order. */
+/** Starts brokers 1 and 2 with partition orders-0 on the given replicas. */
 export function kafkaWithOrders(
   replicas: readonly number[],
   configs: Readonly<Record<string, string>> = {},

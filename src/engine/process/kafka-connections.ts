@@ -17,7 +17,10 @@ import {
 import { API_HANDLERS } from '../protocol/api-handlers.ts';
 import { unreachable } from '../kernel/assert.ts';
 
-/** SocketServer: a connection has one request under way, whose id is the connection's. Answers so keep the order of requests. */
+/**
+ * Accepts a connection (SocketServer). It handles one request at a time, identified by the connection id, so responses
+ * stay in order.
+ */
 export function onAccepted(work: Work, connection: ConnectionId, peer: HostName): void {
   const { phase } = work.state;
   if (phase.name === 'stopping' || phase.name === 'closing') {
@@ -44,13 +47,13 @@ export function onAcceptedMessage(work: Work, connection: ConnectionId, message:
     });
 }
 
-/** Requests that come before the start is complete wait in their connections. */
+/** Returns whether requests are served. Before startup completes, they wait on their connections. */
 function servesRequests(work: Work): boolean {
   const { name } = work.state.phase;
   return name === 'running' || name === 'controlledShutdown';
 }
 
-/** The start is complete: what waited is served, connection by connection. */
+/** Serves the requests that arrived during startup. */
 export function serveWaitingRequests(work: Work): void {
   for (const accepted of mapValues(work.state.connections)) beginNext(work, accepted);
 }
@@ -62,7 +65,7 @@ function beginNext(work: Work, accepted: AcceptedConnection): void {
   else begin(work, { connection, peer, current: null, waiting: waiting.slice(1) }, first);
 }
 
-/** Hands a request to the part that serves its API; one that nobody serves ends the connection, as in Kafka. */
+/** Routes a request to the component for its API. As in Kafka, an unsupported API closes the connection. */
 function begin(work: Work, accepted: AcceptedConnection, frame: RequestFrame): void {
   putConnection(work, {
     connection: accepted.connection,
@@ -88,18 +91,18 @@ function begin(work: Work, accepted: AcceptedConnection, frame: RequestFrame): v
   }
 }
 
-/** The answer to the request under way, unless its connection is gone; the next one begins. */
+/** Sends the response to a connection's current request, if it is still open, and starts the next request. */
 export function respond(work: Work, requestId: number, body: ResponseBodies[ApiName]): void {
   const accepted = mapGet(work.state.connections, String(requestId));
   if (accepted === undefined || accepted.current === null) return;
   const { api, version, correlationId } = accepted.current;
-  // Parts answer a request with the body of its own API.
+  // The cast is safe because a component responds with the body for the request's API.
   const message = makeResponse<ApiName>({ api, version, correlationId }, body) as WireMessage;
   work.scope.effects.push({ type: 'send', connection: accepted.connection, message });
   beginNext(work, accepted);
 }
 
-/** The request under way is done without an answer (acks=0). */
+/** Completes the current request without a response (acks=0). */
 export function finishRequest(work: Work, requestId: number): void {
   const accepted = mapGet(work.state.connections, String(requestId));
   if (accepted !== undefined) beginNext(work, accepted);
@@ -111,7 +114,7 @@ export function closeAccepted(work: Work, connection: ConnectionId): void {
   onAcceptedClosed(work, connection);
 }
 
-/** SocketServer.stopProcessingRequests. */
+/** Closes all accepted connections (SocketServer.stopProcessingRequests). */
 export function closeAllAccepted(work: Work): void {
   for (const accepted of mapValues(work.state.connections)) closeAccepted(work, accepted.connection);
 }

@@ -22,7 +22,7 @@ import {
 } from '../control-plane/zookeeper/broker-adapter/contract.ts';
 import { translateEffects } from '../control-plane/zookeeper/broker-adapter/adapter.ts';
 
-/** Which log dirs a start can use: what it does to each first is to lock it (LogManager.createAndValidateLogDirs). */
+/** Locks each log dir and reports which ones are usable (LogManager.createAndValidateLogDirs). */
 export function openLogDirs(
   dirs: readonly LogDir[],
   context: StepContext,
@@ -44,22 +44,22 @@ export interface DirFailure extends DiskFailure {
   readonly dir: LogDir;
 }
 
-/** The log dirs as the process knows them now; whoever has not begun to load them, or has closed them, counts all as serving. */
+/** Returns the current log dirs. Before loading and after closing, all count as online. */
 function logDirsOf({ phase, broker, brokerConfig }: KafkaServerState): LogDirs {
   if (phase.name === 'starting') return phase.logDirs;
   if (phase.name === 'recovering') return phase.loaded.logDirs;
   return broker?.logDirs ?? { online: brokerConfig.logDirs, offline: [] };
 }
 
-/** The serving log dir that a failed system call was for; null for one that is offline already. */
+/** Returns the online log dir of a failed system call, or null if it is already offline. */
 export function failedDirOf(state: KafkaServerState, failure: DiskFailure): DirFailure | null {
   const dir = logDirOfPath(logDirsOf(state), failure.path);
   return dir === undefined ? null : { dir, ...failure };
 }
 
 /**
- * LogManager.handleLogDirFailure. The step whose system call failed has not happened: it is done again without the dir. Without another
- * dir the process halts at once (Exit.halt), without a controlled shutdown, and the answer is false.
+ * Takes a failed log dir offline so that the step can be rerun without it (LogManager.handleLogDirFailure). If it was
+ * the last one, the process halts without a controlled shutdown (Exit.halt) and this returns false.
  */
 export function survivesWithout(work: Work, failure: DirFailure, perform: (effect: AdapterEffect) => void): boolean {
   const dirs = logDirsOf(work.state);
@@ -82,7 +82,7 @@ export function survivesWithout(work: Work, failure: DirFailure, perform: (effec
   return true;
 }
 
-/** What the start learned of the log dirs that it cannot use. */
+/** Traces a failed log dir. */
 export function traceFailure(
   work: Work,
   failure: { readonly dir: LogDir; readonly error: DiskError | 'IOException'; readonly reason: string },

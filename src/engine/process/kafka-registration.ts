@@ -10,7 +10,10 @@ import { fail } from './kafka-shutdown.ts';
 const CREATE = 'register';
 const INSPECT = 'registration-owner';
 
-/** KafkaZkClient.registerBroker: the ephemeral `/brokers/ids/N`, made and filled in one transaction. Its czxid is the broker epoch. */
+/**
+ * Creates and fills the ephemeral `/brokers/ids/N` in one transaction, whose czxid becomes the broker epoch
+ * (KafkaZkClient.registerBroker).
+ */
 export function register(work: Work): void {
   const { config } = work.state;
   const path = brokerPath(config.brokerId);
@@ -30,7 +33,10 @@ export function isRegistrationAnswer(answer: ZkAnswer): boolean {
   return answer.tag === `${SERVER_TAG}-${CREATE}` || answer.tag === `${SERVER_TAG}-${INSPECT}`;
 }
 
-/** After a session expired, registration begins anew with the next one; the answers of the old one say nothing. */
+/**
+ * Handles a registration response. Responses from an expired session are ignored, because the next session registers
+ * again.
+ */
 export function onRegistrationAnswer(work: Work, answer: ZkAnswer): void {
   const result = answer.results[answer.results.length - 1];
   if (result === undefined || answer.results.some((each) => !each.ok && each.error === 'SESSIONEXPIRED')) return;
@@ -51,8 +57,9 @@ function inspect(work: Work): void {
 }
 
 /**
- * CheckedEphemeral.getAfterNodeExists: the node may be ours after all; one left by our own earlier session is replaced (KAFKA-7165); one
- * that is gone by now is made again; one of another session that lives is an error.
+ * Handles an existing registration znode (CheckedEphemeral.getAfterNodeExists). This session's znode is accepted, one
+ * from this process's previous session is replaced (KAFKA-7165), and a vanished one is recreated. Any other owner is an
+ * error.
  */
 function onOwner(work: Work, result: ZkResult): void {
   const { session, registeredSessionId, config } = work.state;
@@ -70,12 +77,12 @@ function onOwner(work: Work, result: ZkResult): void {
   );
 }
 
-/** At start the broker gives up; one that ran and lost its session stays as it is, unregistered. */
+/** Fails the startup. A running broker that lost its session stays up but unregistered. */
 function refuse(work: Work, reason: string): void {
   if (work.state.phase.name === 'registering') fail(work, reason);
 }
 
-/** The broker has an epoch: both parts are told, and with the first one the start is complete. */
+/** Passes the new broker epoch to the broker and controller. The first registration completes the startup. */
 function onRegistered(work: Work, czxid: number): void {
   const { session, phase, config } = work.state;
   const brokerEpoch = config.features.fencesBrokerEpochs ? czxid : NO_EPOCH;

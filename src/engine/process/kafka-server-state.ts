@@ -24,39 +24,42 @@ import type { ZooKeeperSession } from '../control-plane/zookeeper/client/session
 import type { AdapterState, ZkBroker } from '../control-plane/zookeeper/broker-adapter/adapter-state.ts';
 import type { AdapterInput } from '../control-plane/zookeeper/broker-adapter/contract.ts';
 
-/** What a kafka-server is started with. `configs` are Kafka's names and texts; whatever is absent has Kafka's default. */
+/**
+ * The startup config of a kafka-server. `configs` uses Kafka's names and string values, and omitted ones have Kafka's
+ * defaults.
+ */
 export interface KafkaServerConfig {
   readonly brokerId: BrokerId;
   readonly rack: string | null;
   readonly host: HostName;
   readonly port: number;
-  /** Hosts of the ensemble; clients are served on port 2181. */
+  /** The hosts of the ZooKeeper ensemble, which serve clients on port 2181. */
   readonly zookeeperServers: readonly HostName[];
   readonly configs: ConfigTexts;
   readonly features: Features;
 }
 
-/** KafkaServer: one process with a broker, a controller and one ZooKeeper session that both use. */
+/** One process with a broker and a controller that share a ZooKeeper session (KafkaServer). */
 export interface KafkaServerState {
   readonly config: KafkaServerConfig;
   readonly brokerConfig: BrokerConfig;
   readonly phase: KafkaServerPhase;
   readonly session: ZooKeeperSession;
-  /** The session that the registration belongs to; null before the first. */
+  /** The session that owns the registration, or null before the first. */
   readonly registeredSessionId: string | null;
   /** Connections that were accepted, by id. */
   readonly connections: PersistentMap<AcceptedConnection>;
-  /** From the moment when the logs are loaded. */
+  /** This is null until the logs are loaded. */
   readonly broker: BrokerState | null;
   readonly brokerAdapter: AdapterState;
   readonly controller: ControllerState;
-  /** CreateTopics and CreatePartitions under way. */
+  /** The topic admin requests in progress. */
   readonly topicAdmin: TopicAdminState;
 }
 
 export type KafkaServerPhase =
   | StartingPhase
-  /** Logs are being read through; the requests of a first client wait. */
+  /** The logs are being recovered, and client requests wait. */
   | {
       readonly name: 'recovering';
       readonly clusterId: string;
@@ -66,21 +69,21 @@ export type KafkaServerPhase =
   | { readonly name: 'registering' }
   | { readonly name: 'running' }
   | ControlledShutdownPhase
-  /** Files are being written. `exit` says how the process will end. */
+  /** The files are being flushed. `exit` is the exit status to use afterwards. */
   | { readonly name: 'stopping'; readonly exit: ExitFacts }
-  /** The ZooKeeper session is being closed; then the process ends. */
+  /** The ZooKeeper session is being closed before the process exits. */
   | { readonly name: 'closing'; readonly exit: ExitFacts };
 
 export interface StartingPhase {
   readonly name: 'starting';
-  /** What is being asked of ZooKeeper; `connecting` until there is a session. */
+  /** The current ZooKeeper step, which is `connecting` until there is a session. */
   readonly step: 'connecting' | 'paths' | 'clusterId' | 'topics' | 'topicConfigs';
-  /** The disk as it was at the start. */
+  /** The disk contents at startup. */
   readonly files: FileTree;
   readonly logDirs: LogDirs;
-  /** What `meta.properties` says in each log dir that could be opened; null where there is none. */
+  /** The `meta.properties` of each online log dir, or null if it has none. */
   readonly stored: readonly { readonly dir: LogDir; readonly properties: MetaProperties | null }[];
-  /** What this broker would call the cluster if it came first. */
+  /** The cluster id that this broker proposes if none exists. */
   readonly proposedClusterId: string;
   readonly clusterId: string;
   readonly topics: readonly string[];
@@ -97,7 +100,9 @@ export interface ExitFacts {
   readonly reason: string;
 }
 
-/** One request is under way at a time; those behind it wait, so that answers keep the order of requests (muted channel). */
+/**
+ * An accepted connection. It is muted while a request is handled, so later requests wait and responses stay in order.
+ */
 export interface AcceptedConnection {
   readonly connection: ConnectionId;
   readonly peer: HostName;
@@ -107,7 +112,7 @@ export interface AcceptedConnection {
 
 export type KafkaServerEffect = SystemEffect<WireMessage, BrokerTrace | ControllerTrace>;
 
-/** What is left to be handed to a part in this step, in order. */
+/** An input queued for one of the process's components in this step. */
 export type PartInput =
   | { readonly part: 'broker'; readonly input: AdapterInput }
   | { readonly part: 'controller'; readonly input: ControllerInput }
@@ -119,7 +124,7 @@ export type TopicAdminInput =
   | Extract<ZkTold, { type: 'zkAnswer' }>
   | { readonly type: 'timer'; readonly name: string };
 
-/** One step in the making: the state as far as it has come, the effects so far, and what the parts still have to hear. */
+/** The state, effects and queued component inputs of a step in progress. */
 export interface Work {
   state: KafkaServerState;
   readonly scope: Scope<KafkaServerEffect>;
@@ -134,7 +139,7 @@ export function updateState(work: Work, fields: Partial<KafkaServerState>): void
   work.state = Object.assign(copyServer(work.state), fields);
 }
 
-/** As `updateState`, for the two that change with nearly every input. */
+/** A faster `updateState` for the broker, which like the connections changes on nearly every input. */
 export function setBroker(work: Work, { broker, adapter }: ZkBroker): void {
   const next = copyServer(work.state);
   next.broker = broker;

@@ -29,7 +29,7 @@ import { testBatch } from '../broker/test-support.ts';
 
 const CONFIGS = { 'replica.lag.time.max.ms': '10000' };
 
-/** Brokers up and registered, a controller elected. */
+/** Starts and registers the brokers and waits for a controller. */
 function startedKafka(brokerIds: readonly number[] = [1, 2, 3]): TestKafka {
   const kafka = newTestKafka(3, brokerIds, CONFIGS);
   run(kafka, 3);
@@ -65,8 +65,8 @@ function errorOf(kafka: TestKafka, tag: string): number | null {
   return answerTo(kafka, tag, 'Produce')?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
 }
 
-describe('start', () => {
-  test('brokers make the paths, agree on a cluster id, register and know one another', () => {
+describe('startup', () => {
+  test('brokers create the paths, agree on a cluster id, register and discover each other', () => {
     const kafka = startedKafka();
     const clusterId = /"id":"([^"]{22})"/.exec(znode(kafka, '/cluster/id') ?? '')?.[1];
     expect(clusterId).toBeDefined();
@@ -88,7 +88,7 @@ describe('start', () => {
     expect(epochs).toEqual([1, 2, 3].map((id) => brokerPart(kafka, id).brokerEpoch));
   });
 
-  test('a broker with the properties of another cluster does not start', () => {
+  test("a broker does not start with another cluster's meta.properties", () => {
     const kafka = newTestKafka(1, [1]);
     const other = newTestKafka(1, [1, 2], {}, { seed: 2 });
     for (const [cluster, host] of [
@@ -108,7 +108,7 @@ describe('start', () => {
     expect(serverOf(other, 2)?.phase.name).toBe('running');
   });
 
-  test('started again while its old registration lives, a broker recovers, fails, closes cleanly and exits; later it comes up', () => {
+  test('a broker exits cleanly while its old registration exists and starts successfully later', () => {
     const kafka = withTopic();
     command(kafka, 'b3', { type: 'kill' });
     run(kafka, 1);
@@ -125,8 +125,8 @@ describe('start', () => {
   });
 });
 
-describe('serving', () => {
-  test('a topic in ZooKeeper becomes replicas, and acks=all is answered once all have the record', () => {
+describe('request handling', () => {
+  test('creates replicas for a topic and completes acks=all once all have the record', () => {
     const kafka = withTopic();
     const tag = send(kafka, 1, 'a');
     expect(runUntil(kafka, 3, () => errorOf(kafka, tag) !== null)).toBe(true);
@@ -139,7 +139,7 @@ describe('serving', () => {
       });
   });
 
-  test('answers come in the order of requests: a parked produce holds up what follows on its connection', () => {
+  test('blocks later requests on a connection behind a delayed produce', () => {
     const kafka = withTopic();
     command(kafka, 'b2', { type: 'pause' });
     command(kafka, 'b3', { type: 'pause' });
@@ -156,7 +156,7 @@ describe('serving', () => {
     expect(answerTo(kafka, behind, 'Metadata')?.topics.map((topic) => topic.name)).toEqual(['orders']);
   });
 
-  test('a leader killed with SIGKILL is replaced after its session, and comes back into the ISR', () => {
+  test('replaces a killed leader after its session expires and lets it rejoin the ISR', () => {
     const kafka = withTopic();
     const before = send(kafka, 1, 'a');
     run(kafka, 1);
@@ -183,7 +183,7 @@ describe('serving', () => {
 });
 
 describe('connections', () => {
-  test('what arrives before the start is complete waits and is then answered', () => {
+  test('serves requests received during startup once it completes', () => {
     const kafka = newTestKafka(3, [1], CONFIGS);
     run(kafka, 3);
     command(kafka, 'b1', { type: 'start' });
@@ -199,7 +199,7 @@ describe('connections', () => {
     expect(serverOf(kafka, 1)?.phase.name).toBe('running');
   });
 
-  test('acks=0 that fails closes the connection; what waited on it is lost', () => {
+  test('closes the connection and drops queued requests when acks=0 fails', () => {
     const kafka = withTopic();
     ask(kafka, 2, 'Produce', {
       transactionalId: null,
@@ -213,7 +213,7 @@ describe('connections', () => {
     expect(tracesOf(kafka, 'ConnectionClosed').some((record) => record.host === 'client')).toBe(true);
   });
 
-  test('CreateTopics is served by the controller alone, and is answered when the topic has its leaders', () => {
+  test('serves CreateTopics only on the controller and responds once the leaders exist', () => {
     const kafka = startedKafka();
     const topics = [{ name: 'made', numPartitions: 2, replicationFactor: 3, assignments: [], configs: [] }];
     const elsewhere = ask(kafka, 2, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
@@ -229,7 +229,7 @@ describe('connections', () => {
     expect(mapGet(brokerPart(kafka, 1).metadata.topics, 'made')?.partitionCount).toBe(2);
   });
 
-  test('CreateTopics during a failover is judged by the brokers of the metadata cache', () => {
+  test('validates CreateTopics against the metadata cache during a controller failover', () => {
     const kafka = startedKafka();
     for (const id of [2, 3]) ask(kafka, id, 'Metadata', metadataRequest({ topics: null }));
     run(kafka, 1);
@@ -243,7 +243,7 @@ describe('connections', () => {
     expect(answerTo(kafka, tag, 'CreateTopics')?.topics[0]).toMatchObject({ errorCode: 0, errorMessage: null });
   });
 
-  test('CreateTopics is refused at once, ZooKeeper or not, where the controller can tell by itself', () => {
+  test('rejects a locally invalid CreateTopics request without ZooKeeper', () => {
     const kafka = withTopic();
     for (const host of ['zk1', 'zk2', 'zk3']) cut(kafka, 'b1', host, true);
     const topic = { numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
@@ -264,7 +264,7 @@ describe('connections', () => {
   });
 });
 
-describe('stop', () => {
+describe('shutdown', () => {
   test('SIGTERM moves leadership away, writes the files, closes the session and exits', () => {
     const kafka = withTopic();
     run(kafka, 1);
@@ -280,7 +280,7 @@ describe('stop', () => {
     expect(errorOf(kafka, tag)).toBe(0);
   });
 
-  test('a broker frozen past its session learns it on waking, registers anew with a new epoch and follows', () => {
+  test('a broker paused beyond its session re-registers with a new epoch and becomes a follower', () => {
     const kafka = withTopic();
     const epoch = brokerPart(kafka, 1).brokerEpoch;
     command(kafka, 'b1', { type: 'pause' });
@@ -298,7 +298,7 @@ describe('stop', () => {
     });
   });
 
-  test('a leader without any other member of the ISR stops uncontrolled after its retries', () => {
+  test('the last ISR member shuts down uncontrolled after its retries', () => {
     const kafka = withTopic();
     command(kafka, 'b2', { type: 'kill' });
     command(kafka, 'b3', { type: 'kill' });
@@ -316,7 +316,7 @@ describe('stop', () => {
     });
   });
 
-  test('after a power cut of a follower its log is recovered, and what it lost is fetched again', () => {
+  test('a follower recovers its log after a power cut and refetches the lost records', () => {
     const kafka = withTopic();
     for (const value of ['a', 'b', 'c']) send(kafka, 1, value);
     run(kafka, 1);
@@ -335,7 +335,7 @@ describe('stop', () => {
   });
 });
 
-test('a broker names the APIs that it serves, all of them and no other', () => {
+test('ApiVersions lists exactly the APIs that the broker serves', () => {
   const kafka = startedKafka([1]);
   const tag = ask(kafka, 1, 'ApiVersions', apiVersionsRequest());
   run(kafka, 1);

@@ -81,7 +81,9 @@ type Input = SystemInput<WireMessage, never>;
 const ZOOKEEPER_PORT = 2181;
 const CONTROLLER = 'controller';
 
-/** One kafka-server: a broker and a controller that share a process and its ZooKeeper session (kafka.server.KafkaServer). */
+/**
+ * The kafka-server process, in which a broker and a controller share a ZooKeeper session (kafka.server.KafkaServer).
+ */
 export const kafkaServer: Machine<ProcessStart<KafkaServerConfig>, KafkaServerState, Input, KafkaServerEffect> = {
   init(start, context) {
     const { state, failures, problem } = initialState(start, context);
@@ -98,7 +100,7 @@ export const kafkaServer: Machine<ProcessStart<KafkaServerConfig>, KafkaServerSt
   },
 
   step(state, input, context) {
-    // What a flush could not write is a failure of an earlier step; its log dir is gone before the answer is looked at.
+    // A failed flush takes its log dir offline before the completion is handled.
     let failure: DiskFailure | null =
       input.type === 'diskDone' && input.error !== null ? { path: input.path, error: input.error } : null;
     const before: Work = { state, scope: { context, effects: [] }, inbox: [] };
@@ -132,7 +134,7 @@ function runInput(state: KafkaServerState, input: Input, context: StepContext): 
 interface Initial {
   readonly state: KafkaServerState;
   readonly failures: readonly DirFailure[];
-  /** Why the broker cannot start, or null. */
+  /** The reason why the broker cannot start, or null. */
   readonly problem: string | null;
 }
 
@@ -173,7 +175,7 @@ function initialState(start: ProcessStart<KafkaServerConfig>, context: StepConte
   return { state, failures: opened.failures, problem: duplicateLogDir(brokerConfig.logDirs) ?? unusable ?? unreadable };
 }
 
-/** The configs that a server's file would have, beside those that were given: who and where it is. */
+/** Returns the configs plus the identity and address entries that a server.properties file would have. */
 export function serverProperties({
   brokerId,
   rack,
@@ -213,7 +215,7 @@ function onInput(work: Work, input: Input): void {
 
 type OwnedInput = Extract<Input, { readonly owner: string }>;
 
-/** Each input belongs to the part that asked for it. */
+/** Routes an input to the component that owns it. */
 function onOwned(work: Work, input: OwnedInput): void {
   const { owner } = input;
   if (owner === ACCEPTED) return onAcceptedInput(work, input);
@@ -249,7 +251,7 @@ function onZooKeeper(work: Work, input: Input): void {
   for (const each of told) onTold(work, each);
 }
 
-/** Watches and session changes are for both parts, answers for whoever asked. */
+/** Routes a ZooKeeper event. Watches and session changes go to both components, and responses go to the caller. */
 function onTold(work: Work, told: ZkTold): void {
   switch (told.type) {
     case 'zkAnswer':
@@ -273,7 +275,10 @@ function onAnswer(work: Work, answer: ZkAnswer): void {
   if (work.state.phase.name === 'starting') onStartAnswer(work, work.state.phase, answer);
 }
 
-/** An expired session took the registration with it: in the next one the broker registers anew, with a new epoch. */
+/**
+ * Handles a session change. Expiry removes the registration, so the broker registers again with a new epoch in the next
+ * session.
+ */
 function onSession(work: Work, change: ZkSessionChanged): void {
   const { phase, config } = work.state;
   if (phase.name === 'closing') return;
@@ -334,7 +339,7 @@ function performAll(work: Work, effects: readonly PartEffect[]): void {
   for (const effect of effects) perform(work, effect);
 }
 
-/** What the parts ask of the process is done here; the rest goes on to the machine. */
+/** Performs a component's effect within the process, or passes it on to the machine. */
 function perform(work: Work, effect: PartEffect): void {
   switch (effect.type) {
     case 'respond':

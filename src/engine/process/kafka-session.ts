@@ -5,7 +5,10 @@ import type { ZkCall, ZkOperation } from '../control-plane/zookeeper/client/cont
 import { callZooKeeper } from '../control-plane/zookeeper/client/session.ts';
 import { updateState, type Work } from './kafka-server-state.ts';
 
-/** The step's scope as the session sees it: it only adds effects, all of which a kafka-server has too. */
+/**
+ * Narrows the scope for the ZooKeeper session. The cast is safe because the session only adds effects that a
+ * kafka-server also has.
+ */
 export function sessionScope(work: Work): Scope<SystemEffect<WireMessage, never>> {
   return work.scope as Scope<SystemEffect<WireMessage, never>>;
 }
@@ -14,7 +17,7 @@ export function callFromPart(work: Work, call: ZkCall): void {
   updateState(work, { session: callZooKeeper(work.state.session, call, sessionScope(work)) });
 }
 
-/** Tags of the process's own calls. */
+/** The tag prefix of the process's own ZooKeeper calls. */
 export const SERVER_TAG = 'server';
 
 export function askZooKeeper(work: Work, what: string, operations: readonly ZkOperation[]): void {

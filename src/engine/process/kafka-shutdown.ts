@@ -19,14 +19,17 @@ import {
 } from './kafka-server-state.ts';
 import { sessionScope } from './kafka-session.ts';
 
-/** Owner of the connection on which controlled shutdown is asked for. */
+/** The owner of the connection for ControlledShutdown requests. */
 export const CONTROLLED_SHUTDOWN = 'controlled-shutdown';
 export const RETRY_TIMER = 'controlled-shutdown-retry';
 export const CLOSE_TIMER = 'zookeeper-close';
 const SIGTERM_EXIT: ExitFacts = { code: 143, reason: 'SIGTERM' };
 const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 
-/** SIGTERM (KafkaServer.shutdown). A broker that never came up has nobody to tell; a second signal changes nothing. */
+/**
+ * Handles SIGTERM (KafkaServer.shutdown). A broker that has not finished starting skips controlled shutdown, and a
+ * second signal is ignored.
+ */
 export function onTerminate(work: Work): void {
   const { phase, brokerConfig } = work.state;
   switch (phase.name) {
@@ -61,7 +64,7 @@ function startControlledShutdown(work: Work): void {
   attempt(work, { name: 'controlledShutdown', remainingRetries: brokerConfig.controlledShutdownMaxRetries, client });
 }
 
-/** Asks the controller of the metadata cache to move leadership away; without a controller the attempt counts as failed. */
+/** Sends ControlledShutdown to the controller in the metadata cache. The attempt fails if none is known. */
 function attempt(work: Work, phase: ControlledShutdownPhase): void {
   if (phase.remainingRetries <= 0) return stopParts(work, SIGTERM_EXIT);
   const { broker, config } = work.state;
@@ -100,7 +103,10 @@ export function onControlledShutdownInput(work: Work, input: SystemInput<WireMes
   for (const event of events) onAnswer(work, event);
 }
 
-/** Done when nothing is left that this broker leads; else after a pause once more, while retries are left. */
+/**
+ * Continues the shutdown once this broker leads no partitions, and otherwise retries after a backoff while retries
+ * remain.
+ */
 function onAnswer(work: Work, event: NetworkEvent): void {
   const { phase } = work.state;
   if (phase.name !== 'controlledShutdown') return;
@@ -112,21 +118,21 @@ function onAnswer(work: Work, event: NetworkEvent): void {
   stopParts(work, SIGTERM_EXIT);
 }
 
-/** The start cannot go on: what is open is closed in order, and the process ends with an error. */
+/** Aborts the startup by closing what is open and exiting with an error. */
 export function fail(work: Work, reason: string): void {
   const exit: ExitFacts = { code: 1, reason };
   if (work.state.broker === null) closeProcess(work, exit);
   else stopParts(work, exit);
 }
 
-/** No more requests; then the broker part writes its files. */
+/** Stops accepting requests and makes the broker flush its files. */
 function stopParts(work: Work, exit: ExitFacts): void {
   updateState(work, { phase: { name: 'stopping', exit } });
   closeAllAccepted(work);
   tellBroker(work, { type: 'shutdown' });
 }
 
-/** The files are written: the controller resigns, and with the session the ephemerals go. */
+/** Resigns the controller and closes the session, which removes the ephemeral znodes, once the files are durable. */
 export function onBrokerStopped(work: Work): void {
   const { phase, config } = work.state;
   if (phase.name !== 'stopping') return;
@@ -142,7 +148,7 @@ function closeProcess(work: Work, exit: ExitFacts): void {
   work.scope.effects.push({ type: 'setTimer', owner: KAFKA_SERVER, name: CLOSE_TIMER, atUs });
 }
 
-/** Ends the process once ZooKeeper knows, or when it does not answer for a session time-out. */
+/** Exits once ZooKeeper confirms the close or a session timeout has passed. */
 export function maybeExit(work: Work, waitIsOver: boolean): void {
   const { phase, session } = work.state;
   if (phase.name !== 'closing' || (session.status !== 'closed' && !waitIsOver)) return;

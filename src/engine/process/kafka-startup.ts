@@ -51,10 +51,12 @@ import { newAdapter } from '../control-plane/zookeeper/broker-adapter/adapter-st
 export const CONNECTION_TIMER = 'zookeeper-connection';
 export const RECOVERY_TIMER = 'log-recovery';
 const MICROSECONDS_PER_SECOND = 1_000_000;
-/** Reading a log through, CRCs included; a guess at one recovery thread (`num.recovery.threads.per.data.dir`). */
+/**
+ * An estimate of the scan rate, including CRC checks, with one recovery thread (`num.recovery.threads.per.data.dir`).
+ */
 const RECOVERY_BYTES_PER_SECOND = 150_000_000;
 
-/** KafkaServer.startup up to the registration, step by step: each asks ZooKeeper for something and goes on with the answer. */
+/** Sends the ZooKeeper request for the current step of KafkaServer.startup, up to the registration. */
 export function askStep(work: Work, phase: StartingPhase): void {
   updateState(work, { phase });
   switch (phase.step) {
@@ -75,7 +77,7 @@ export function askStep(work: Work, phase: StartingPhase): void {
   }
 }
 
-/** A session is there. The first one begins the start; a later one repeats what its predecessor left unanswered. */
+/** Begins the startup on the first session, and repeats the current step on a later one. */
 export function onSessionWhileStarting(work: Work, phase: StartingPhase): void {
   askStep(work, phase.step === 'connecting' ? { ...phase, step: 'paths' } : phase);
 }
@@ -106,7 +108,10 @@ export function onStartAnswer(work: Work, phase: StartingPhase, answer: ZkAnswer
   }
 }
 
-/** KafkaZkClient.createTopLevelPaths: whoever makes the first path makes the others; who finds it there may still find the next ones missing. */
+/**
+ * Creates the top-level paths (KafkaZkClient.createTopLevelPaths). The broker that creates the first path creates the
+ * rest, but another broker may still find some missing.
+ */
 function onPaths(work: Work, phase: StartingPhase, results: readonly ZkResult[]): void {
   const others = otherPathOperations();
   const lacksParent = results.some((result) => !result.ok && result.error === 'NONODE');
@@ -116,7 +121,7 @@ function onPaths(work: Work, phase: StartingPhase, results: readonly ZkResult[])
   askStep(work, { ...phase, step: 'clusterId' });
 }
 
-/** The id as the cluster has it. Without one this broker proposes its own, and then reads what came of it. */
+/** Handles the cluster id. If there is none, this broker proposes one and reads the result. */
 function onClusterId(work: Work, phase: StartingPhase, results: readonly ZkResult[]): void {
   const read = results[results.length - 1];
   if (read === undefined || !read.ok || read.op !== 'getData')
@@ -134,7 +139,7 @@ function onClusterId(work: Work, phase: StartingPhase, results: readonly ZkResul
   askStep(work, { ...phase, clusterId, step: 'topics' });
 }
 
-/** What was altered while some broker ran is in force from the start, before any log is opened (DynamicBrokerConfig.initialize). */
+/** Applies the stored dynamic configs before any log is opened (DynamicBrokerConfig.initialize). */
 function takeDynamicConfigs(work: Work, dynamic: Omit<BrokerConfigSources, 'staticConfigs'>): void {
   if (Object.keys(dynamic.dynamicDefaultConfigs).length + Object.keys(dynamic.dynamicBrokerConfigs).length === 0)
     return;
@@ -164,7 +169,7 @@ function configsOf(phase: StartingPhase, results: readonly ZkResult[]): TopicCon
   return configs;
 }
 
-/** LogManager.startup. Reading a log through takes time; the files of a clean stop need none. */
+/** Loads the logs (LogManager.startup). Recovery takes time, but loading after a clean shutdown does not. */
 function openLogs(work: Work, phase: StartingPhase, topicConfigs: TopicConfigs): void {
   const { brokerConfig, config } = work.state;
   const { logDirs, files } = phase;
@@ -195,7 +200,7 @@ function openLogs(work: Work, phase: StartingPhase, topicConfigs: TopicConfigs):
   });
 }
 
-/** What a log dir has from the first start on: its lock, and checkpoints without entries (FileLock, CheckpointFile). */
+/** Creates a log dir's lock file and empty checkpoints if they are missing (FileLock, CheckpointFile). */
 function createDirFiles(files: FileTree, prefix: string, scope: Work['scope']): void {
   for (const name of [
     LOCK_FILE,
@@ -214,7 +219,10 @@ interface LoadRefused {
   readonly refused: Extract<LoadOutcome, { ok: false }>;
 }
 
-/** A log dir whose logs cannot be read is offline, and the start goes on with the others; anything else ends it (LogManager.loadLogs). */
+/**
+ * Takes an unreadable log dir offline and continues with the others. Any other load error aborts the startup
+ * (LogManager.loadLogs).
+ */
 function onLoadRefused(work: Work, { phase, topicConfigs, refused }: LoadRefused): void {
   const { failedDir, message } = refused;
   const logDirs = failedDir === null ? phase.logDirs : withoutDir(phase.logDirs, failedDir);
@@ -223,7 +231,7 @@ function onLoadRefused(work: Work, { phase, topicConfigs, refused }: LoadRefused
   openLogs(work, { ...phase, logDirs }, topicConfigs);
 }
 
-/** Every log after an unclean stop; after a clean one those with a segment that had to be read through all the same. */
+/** Traces the recovery of every log after an unclean shutdown, and otherwise of those with a scanned segment. */
 function traceRecoveries(work: Work, loaded: LoadedLogs): void {
   for (const { log, recovered, cleanShutdown } of loaded.recoveries) {
     const { topic, partition, logEndOffset } = log;
@@ -240,7 +248,7 @@ function traceRecoveries(work: Work, loaded: LoadedLogs): void {
   }
 }
 
-/** The broker part begins, the port opens, and the broker shows itself to the cluster. */
+/** Starts the broker component, opens the port and registers in ZooKeeper. */
 export function onLogsRecovered(work: Work): void {
   const { phase, config, brokerConfig } = work.state;
   if (phase.name !== 'recovering') return;
@@ -256,7 +264,7 @@ export function onLogsRecovered(work: Work): void {
   register(work);
 }
 
-/** KafkaZkClient gives up when there is no session in time, and the start fails. */
+/** Fails the startup if no ZooKeeper session was established in time, as KafkaZkClient does. */
 export function onConnectionTimeout(work: Work): void {
   const { phase } = work.state;
   if (phase.name === 'starting' && phase.step === 'connecting')

@@ -33,7 +33,7 @@ import {
 
 type Verdict = readonly [string, string | null];
 
-/** Broker 1 is the controller. */
+/** Starts a cluster with broker 1 as the controller. */
 function startedKafka(
   racks: Readonly<Record<string, string>> = {},
   configs: Readonly<Record<string, string>> = {},
@@ -96,8 +96,8 @@ function replicasOf(kafka: TestKafka, topic: string): unknown {
 
 const FINE: Verdict = ['NONE', null];
 
-describe('more partitions', () => {
-  test('with a broker down are refused, and not made with fewer replicas', () => {
+describe('CreatePartitions', () => {
+  test('rejects the request instead of using fewer replicas when a broker is down', () => {
     const kafka = startedKafka();
     expect(create(kafka, { name: 'orders', replicas: { 0: [1, 2, 3] } })).toEqual([FINE]);
     command(kafka, 'b3', { type: 'kill' });
@@ -108,7 +108,7 @@ describe('more partitions', () => {
     expect(replicasOf(kafka, 'orders')).toEqual({ 0: [1, 2, 3] });
   });
 
-  test('are where the request says, if it says so rightly', () => {
+  test('uses a valid explicit assignment and rejects invalid ones', () => {
     const kafka = startedKafka();
     expect(create(kafka, { name: 'orders', replicas: { 0: [1, 2] } })).toEqual([FINE]);
     const refusal = (count: number, ...replicas: readonly (readonly number[])[]): unknown =>
@@ -136,7 +136,7 @@ describe('more partitions', () => {
     expect(mapGet(brokerPart(kafka, 3).partitions, 'orders-1')?.role.kind).toBe('leader');
   });
 
-  test('of a topic whose znode cannot be read are refused as of one that is not there', () => {
+  test('treats a topic with an unreadable znode as nonexistent', () => {
     const kafka = startedKafka();
     expect(create(kafka, { name: 'orders' })).toEqual([FINE]);
     askZooKeeper(kafka, [{ op: 'setData', path: '/brokers/topics/orders', data: '{', version: -1 }]);
@@ -147,7 +147,7 @@ describe('more partitions', () => {
     expect(znode(kafka, '/brokers/topics/orders')).toBe('{');
   });
 
-  test('asked for twice in a request are refused; another topic of it grows', () => {
+  test('rejects a duplicate topic but extends the others in the request', () => {
     const kafka = startedKafka();
     expect(create(kafka, { name: 'a' }, { name: 'b' })).toEqual([FINE, FINE]);
     expect(grow(kafka, { name: 'a', count: 2 }, { name: 'b', count: 2 }, { name: 'a', count: 3 })).toEqual([
@@ -159,15 +159,15 @@ describe('more partitions', () => {
   });
 });
 
-describe('a new topic', () => {
-  test('named twice in a request is refused; another topic of it is made', () => {
+describe('CreateTopics', () => {
+  test('rejects a duplicate topic but creates the others in the request', () => {
     const kafka = startedKafka();
     const twice: Verdict = ['INVALID_REQUEST', 'Found multiple entries for this topic.'];
     expect(create(kafka, { name: 'a' }, { name: 'b' }, { name: 'a' })).toEqual([twice, FINE, twice]);
     expect(znode(kafka, '/brokers/topics/a')).toBeNull();
   });
 
-  test('may have replicas on a broker that nobody knows: they are offline', () => {
+  test('treats replicas on unknown brokers as offline', () => {
     const kafka = startedKafka();
     expect(create(kafka, { name: 'orders', replicas: { 0: [9, 2] } })).toEqual([FINE]);
     const state = JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? '{}') as object;
@@ -175,7 +175,7 @@ describe('a new topic', () => {
     expect(create(kafka, { name: 'nowhere', replicas: { 0: [9] } })).toEqual([['REQUEST_TIMED_OUT', null]]);
   });
 
-  test('has its replicas judged in the words of Kafka', () => {
+  test("rejects an invalid assignment with Kafka's messages", () => {
     const kafka = startedKafka();
     const refusal = (replicas: Readonly<Record<string, readonly number[]>>): unknown =>
       create(kafka, { name: 'orders', replicas })?.[0];
@@ -194,7 +194,7 @@ describe('a new topic', () => {
   });
 });
 
-test('with a rack for some brokers only, no replicas are placed, and clients are not told why; a topic whose replicas are named is made', () => {
+test('fails automatic placement with mixed rack settings but accepts an explicit assignment', () => {
   const kafka = startedKafka({ b1: 'a', b2: 'b' });
   expect(create(kafka, { name: 'orders' })).toEqual([['UNKNOWN_SERVER_ERROR', null]]);
   expect(create(kafka, { name: 'orders', replicas: { 0: [1, 3] } })).toEqual([FINE]);
@@ -203,7 +203,7 @@ test('with a rack for some brokers only, no replicas are placed, and clients are
   expect(replicasOf(kafka, 'orders')).toEqual({ 0: [1, 3] });
 });
 
-test('a topic that waits for its deletion is neither made anew nor grown', () => {
+test('rejects recreating or extending a topic that is queued for deletion', () => {
   const kafka = startedKafka();
   expect(create(kafka, { name: 'orders', replicas: { 0: [1, 3] } })).toEqual([FINE]);
   command(kafka, 'b3', { type: 'kill' });
@@ -223,7 +223,7 @@ test('a topic that waits for its deletion is neither made anew nor grown', () =>
   ]);
 });
 
-describe('a topic that somebody asks for', () => {
+describe('automatic topic creation', () => {
   function askFor(kafka: TestKafka, broker: number, topic: string): string {
     return ask(
       kafka,
@@ -233,7 +233,7 @@ describe('a topic that somebody asks for', () => {
     );
   }
 
-  test('is created by whichever broker is asked, with its counts, once', () => {
+  test("creates the topic once, on any broker, with that broker's defaults", () => {
     const kafka = startedKafka({}, { 'num.partitions': '2', 'default.replication.factor': '3' });
     const tags = [2, 3].map((broker) => askFor(kafka, broker, 'clicks'));
     run(kafka, 1);
@@ -254,7 +254,7 @@ describe('a topic that somebody asks for', () => {
     });
   });
 
-  test('is refused in the words of Kafka', () => {
+  test("returns Kafka's error when the creation fails", () => {
     const kafka = startedKafka({}, { 'default.replication.factor': '4' });
     const refused = askFor(kafka, 2, 'clicks');
     run(kafka, 1);
@@ -264,7 +264,7 @@ describe('a topic that somebody asks for', () => {
     expect(znode(kafka, '/brokers/topics/clicks')).toBeNull();
   });
 
-  test('without ZooKeeper the request waits until it is back', () => {
+  test('delays the request until ZooKeeper is reachable', () => {
     const kafka = startedKafka();
     cut(kafka, 'b2', 'zk1', true);
     const tag = askFor(kafka, 2, 'clicks');

@@ -16,7 +16,7 @@ import { unreachable } from '../kernel/assert.ts';
 import { updateState, type TopicAdminInput, type Work } from './kafka-server-state.ts';
 import { API_HANDLERS } from '../protocol/api-handlers.ts';
 
-/** Runs the topic administration part; `perform` does what it asks of the process. */
+/** Runs the topic admin component and passes its effects to `perform`. */
 export function runTopicAdmin(work: Work, input: TopicAdminInput, perform: (effect: TopicAdminEffect) => void): void {
   const admin = adminWork(work);
   switch (input.type) {
@@ -44,7 +44,7 @@ function isAdminFrame(frame: RequestFrame): frame is AdminFrame {
   return API_HANDLERS[frame.api] === 'topicAdmin';
 }
 
-/** The metadata cache may have changed: answers what waited for it. */
+/** Completes delayed admin requests after the metadata cache may have changed. */
 export function checkTopicAdmin(work: Work, perform: (effect: TopicAdminEffect) => void): void {
   if (work.state.topicAdmin.pending.length === 0) return;
   const admin = adminWork(work);
@@ -63,7 +63,7 @@ function finish(work: Work, admin: AdminWork, perform: (effect: TopicAdminEffect
 
 function factsOf(work: Work): ClusterFacts {
   const { broker, controller, brokerConfig } = work.state;
-  // Of this broker's cache: a controller that has just taken over does not know the cluster yet.
+  // Use the metadata cache, because a newly elected controller does not know the brokers yet.
   const brokers = broker === null ? [] : broker.metadata.brokers;
   return {
     isController: controller.active !== null,

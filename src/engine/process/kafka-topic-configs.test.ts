@@ -41,8 +41,8 @@ function alter(
 const retentionOf = (kafka: TestKafka, broker: number): number | undefined =>
   mapGet(brokerPart(kafka, broker).partitions, 'orders-0')?.log.config.retentionMs;
 
-describe("a topic's configuration", () => {
-  test('altered at one broker is written, announced, and obeyed by all; taken back, the default is in force again', () => {
+describe('topic configs', () => {
+  test('applies a change on all brokers and restores the default on deletion', () => {
     const kafka = kafkaWithOrders([1, 2]);
     expect(alter(kafka, 2, 'orders', ['retention.ms', SET, '60000'], ['segment.bytes', SET, '2048'])).toEqual({
       error: 'NONE',
@@ -65,7 +65,7 @@ describe("a topic's configuration", () => {
     expect(znode(kafka, '/config/topics/orders')).toBe('{"version":1,"config":{"segment.bytes":"2048"}}');
   });
 
-  test('refused changes nothing', () => {
+  test('changes nothing when the request is rejected', () => {
     const kafka = kafkaWithOrders([1, 2]);
     expect(alter(kafka, 1, 'orders', ['segment.bytes', SET, '2048'], ['retention.ms', SET, 'soon'])).toMatchObject({
       error: 'INVALID_CONFIG',
@@ -78,7 +78,7 @@ describe("a topic's configuration", () => {
     expect(znode(kafka, '/config/changes/config_change_0000000000')).toBeNull();
   });
 
-  test('a broker that was down obeys what was altered meanwhile; announcements older than 15 minutes go', () => {
+  test('applies changes made while a broker was down and deletes notifications after 15 minutes', () => {
     const kafka = kafkaWithOrders([1, 2]);
     command(kafka, 'b2', { type: 'kill' });
     run(kafka, 1);

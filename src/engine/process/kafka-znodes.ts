@@ -11,7 +11,7 @@ import {
 } from '../protocol/znodes.ts';
 import type { ZkOperation } from '../control-plane/zookeeper/client/contract.ts';
 
-/** ZkData.PersistentZkPaths. */
+/** The paths in ZkData.PersistentZkPaths. */
 const PERSISTENT_PATHS: readonly string[] = [
   '/consumers',
   BROKER_IDS_PATH,
@@ -35,19 +35,20 @@ function create(path: string, data = ''): ZkOperation {
   return { op: 'create', path, data, ephemeral: false, sequential: false };
 }
 
-/** What a broker asks first, and from which it sees whether there is a cluster. */
+/** Returns a broker's first operation, whose result shows whether the cluster exists. */
 export function firstPathOperations(): readonly ZkOperation[] {
   return PERSISTENT_PATHS.slice(0, 1).map((path) => create(path));
 }
 
-/** The other paths of a cluster that is there; NODEEXISTS is the usual answer. */
+/** Returns the operations for the other paths of an existing cluster, which usually fail with NODEEXISTS. */
 export function otherPathOperations(): readonly ZkOperation[] {
   return PERSISTENT_PATHS.slice(1).map((path) => create(path));
 }
 
 /**
- * The other paths of a new cluster, in the steps of KafkaZkClient.createRecursive: the path, and where its parent is missing that one, then
- * the path again. Also the attempts in vain are transactions, so the first broker of a fresh ZooKeeper has epoch 25.
+ * Returns the operations for the other paths of a new cluster. As in KafkaZkClient.createRecursive, it tries the path,
+ * creates a missing parent and retries. Failed attempts are transactions too, so the first broker on a fresh ZooKeeper
+ * gets epoch 25.
  */
 export function newPathOperations(): readonly ZkOperation[] {
   const made = new Set<string>();
@@ -59,13 +60,16 @@ export function newPathOperations(): readonly ZkOperation[] {
   });
 }
 
-/** KafkaZkClient.createOrGetClusterId: whoever comes first names the cluster, and all read the name. */
+/**
+ * Returns the operations that create the cluster id if it is missing and then read it
+ * (KafkaZkClient.createOrGetClusterId).
+ */
 export function clusterIdOperations(proposedId: string): readonly ZkOperation[] {
   const id = create(CLUSTER_ID_PATH, `{"version":"1","id":"${proposedId}"}`);
   return [id, create('/cluster'), id, { op: 'getData', path: CLUSTER_ID_PATH, watch: false }];
 }
 
-/** The id in `/cluster/id`, or null for data that is no such JSON (ClusterIdZNode.fromJson). */
+/** Returns the id in `/cluster/id`, or null if the data is malformed (ClusterIdZNode.fromJson). */
 export function decodeClusterId(data: string): string | null {
   try {
     const parsed: unknown = JSON.parse(data);

@@ -24,7 +24,7 @@ import {
 
 const OLDEST: FeatureSwitches = { truncation: 'highWatermark', fencesLeaderEpochs: false };
 
-/** What older versions did between brokers, controller and ZooKeeper, beside what 3.9 does. Broker 1 is the controller. */
+/** Starts a cluster with the given legacy features and broker 1 as the controller. */
 function startedKafka(
   configs: Readonly<Record<string, string>>,
   features: FeatureSwitches,
@@ -62,7 +62,7 @@ function storedIsr(kafka: TestKafka): readonly number[] {
     .isr;
 }
 
-/** What the invariants say of the whole run. */
+/** Returns the losses and invariant violations of the entire run. */
 function verdictOn(
   kafka: TestKafka,
   features: FeatureSwitches,
@@ -75,8 +75,11 @@ function verdictOn(
   };
 }
 
-describe('a cluster that loses its power (KIP-101, scenario 2)', () => {
-  /** Both have m1 and m2, but the disk of 1 has m1 only. It is back first and takes m3 in the place of m2; then 2 follows it. */
+describe('a cluster-wide power cut (KIP-101, scenario 2)', () => {
+  /**
+   * Both brokers have m1 and m2, but broker 1 flushed only m1. It restarts first and writes m3 in place of m2, and then
+   * broker 2 follows it.
+   */
   const leads = (kafka: TestKafka, id: number): boolean => {
     const { broker } = serverOf(kafka, id) ?? {};
     return broker !== undefined && broker !== null && getPartition(broker, 'orders-0')?.role.kind === 'leader';
@@ -111,7 +114,7 @@ describe('a cluster that loses its power (KIP-101, scenario 2)', () => {
   const logOf = (kafka: TestKafka, id: number): readonly string[] =>
     valuesOf(requirePartition(brokerPart(kafka, id), 'orders-0').log);
 
-  test('cut to its high watermark, a log keeps m2 where its leader has m3: they differ for good', () => {
+  test('leaves the logs permanently diverged when truncating to the high watermark', () => {
     const kafka = restarted(OLDEST);
     expect([logOf(kafka, 1), logOf(kafka, 2)]).toEqual([
       ['m1/0', 'm3/2', 'm4/2'],
@@ -120,14 +123,14 @@ describe('a cluster that loses its power (KIP-101, scenario 2)', () => {
     expect(verdictOn(kafka, OLDEST)).toEqual({ losses: ['truncation by an older rule'], breaches: [] });
   });
 
-  test('by epochs it gives m2 up: lost is what no disk in the ISR kept, and no more', () => {
+  test('truncates m2 by leader epoch, so the logs agree', () => {
     const kafka = restarted({});
     expect(logOf(kafka, 2)).toEqual(['m1/0', 'm3/2', 'm4/2']);
     expect(verdictOn(kafka, {})).toEqual({ losses: [], breaches: [] });
   });
 });
 
-describe('who writes the ISR (KIP-497)', () => {
+describe('ISR writes (KIP-497)', () => {
   const shrunk = (features: FeatureSwitches): TestKafka => {
     const kafka = startedKafka({}, features, [2, 1, 3]);
     command(kafka, 'b3', { type: 'pause' });
@@ -141,7 +144,7 @@ describe('who writes the ISR (KIP-497)', () => {
     return partitions === undefined ? undefined : mapGet(partitions, 'orders-0')?.leaderAndIsr?.isr;
   };
 
-  test('a leader wrote it itself, and the controller and all others read of it seconds later', () => {
+  test('before KIP-497 the leader writes the ISR and the controller learns of it seconds later', () => {
     const kafka = shrunk({ isrWriter: 'leader' });
     expect(known(kafka)).toEqual([2, 1, 3]);
     expect(runUntil(kafka, 9, () => known(kafka)?.join() === '2,1')).toBe(true);
@@ -152,12 +155,12 @@ describe('who writes the ISR (KIP-497)', () => {
     expect(runUntil(kafka, 3, () => storedIsr(kafka).join() === '2,1,3')).toBe(true);
   });
 
-  test('since then the controller writes it, and knows it first', () => {
+  test('since KIP-497 the controller writes the ISR and knows it immediately', () => {
     expect(known(shrunk({}))).toEqual([2, 1]);
   });
 });
 
-describe('a broker that is back before the controller looks (KIP-380)', () => {
+describe('a broker that restarts before the controller notices (KIP-380)', () => {
   const bounced = (features: FeatureSwitches): TestKafka => {
     const kafka = startedKafka({ 'controlled.shutdown.enable': 'false' }, features, [2]);
     command(kafka, 'b1', { type: 'pause' });
@@ -170,7 +173,7 @@ describe('a broker that is back before the controller looks (KIP-380)', () => {
     return kafka;
   };
 
-  test('was never away to it, is told nothing, and does not know that it leads', () => {
+  test('never learns that it is the leader without broker epochs', () => {
     const kafka = bounced({ fencesBrokerEpochs: false });
     expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({
       leader: 2,
@@ -181,7 +184,7 @@ describe('a broker that is back before the controller looks (KIP-380)', () => {
     expect(errorOf(kafka, tag)).toBe(errorCode('UNKNOWN_TOPIC_OR_PARTITION'));
   });
 
-  test('since then its new epoch shows that it was', () => {
+  test('is detected by its new broker epoch', () => {
     const kafka = bounced({});
     const tag = send(kafka, 2, 1);
     run(kafka, 1);

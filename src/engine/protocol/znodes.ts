@@ -214,5 +214,5 @@ function parse(data: string): unknown {
   }
 }
 
-/** The znode of what the whole cluster is given while it runs (ZooKeeperInternals.DEFAULT_STRING). */
+/** The znode name for cluster-wide dynamic broker configs (ZooKeeperInternals.DEFAULT_STRING). */
 export const CLUSTER_DEFAULT = '<default>';

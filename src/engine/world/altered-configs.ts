@@ -1,7 +1,7 @@
 import type { ConfigTexts } from '../configs/config-def.ts';
 import { configProblem } from './config-problem.ts';
 
-/** What a client goes by after a change: what is null goes back to the profile's value, or to Kafka's default. */
+/** Returns a client's configs after a change. Null restores the profile's value or Kafka's default. */
 export function alteredConfigs(
   configs: ConfigTexts,
   changes: Readonly<Record<string, string | null>>,
@@ -16,7 +16,10 @@ export function alteredConfigs(
   return altered;
 }
 
-/** Why a client would not start with such configs, in Kafka's words; null when it would. What the profile says counts as a default, not as asked for. */
+/**
+ * Returns Kafka's error if a client would not start with these configs, or null. Profile values count as defaults
+ * rather than explicit settings.
+ */
 export function alteredConfigsProblem(
   program: 'producer' | 'consumer',
   altered: ConfigTexts,

@@ -50,19 +50,19 @@ function partitionsWritten(played: Scenario): {
   return { partitions: [...new Set(written)].sort(), consumerMadeItsTopic: led.includes('views') };
 }
 
-describe('topics that nobody created', () => {
-  test('come to be when a producer or a consumer asks for them, with the counts of the brokers', () => {
+describe('auto-created topics', () => {
+  test('creates a topic with the broker defaults when a producer or consumer requests it', () => {
     expect(partitionsWritten(scenario([]))).toEqual({
       partitions: ['clicks-0', 'clicks-1'],
       consumerMadeItsTopic: true,
     });
   });
 
-  test('not by a consumer that does not allow it', () => {
+  test('creates no topic for a consumer that disallows it', () => {
     expect(partitionsWritten(scenario([], { 'allow.auto.create.topics': 'false' })).consumerMadeItsTopic).toBe(false);
   });
 
-  test('a scenario that lists its topics has these alone, with the partitions that it says', () => {
+  test('creates only the declared topics when a scenario lists them', () => {
     const listed = scenario([{ topic: 'clicks', partitionCount: 3, replicationFactor: 3 }]);
     expect(partitionsWritten(listed)).toEqual({
       partitions: ['clicks-0', 'clicks-1', 'clicks-2'],

@@ -81,7 +81,7 @@ function typesOf(way: readonly CausedStep[]): string[] {
 }
 
 describe('causes', () => {
-  test('each step that a packet, a timer or the disk caused has an earlier one behind it, which made just that', () => {
+  test('traces each packet, timer or disk step back to the earlier step that produced it', () => {
     const step = causes.stepOf((log.at(-1) as TraceRecord).id) as CausedStep;
     for (const one of wayBack(causes, log.at(-1) as TraceRecord).slice(1)) {
       expect(one.id.atUs).toBeLessThanOrEqual(step.id.atUs);
@@ -93,14 +93,14 @@ describe('causes', () => {
     expect(step.origin.sequence).toBeLessThan(cause.endSequence);
   });
 
-  test('a command is the end of a way', () => {
+  test('ends a causal chain at a command', () => {
     const killed = log.find(({ event }) => event.type === 'ProcessKilled') as TraceRecord;
     const step = causes.stepOf(killed.id) as CausedStep;
     expect(step.origin).toEqual({ type: 'command', commandId: 0 });
     expect(causes.causeOf(step, null)).toBeNull();
   });
 
-  test('work that waited for its turn comes from who put it in the queue, not from what freed the turn', () => {
+  test('attributes queued work to the step that enqueued it', () => {
     const elected = log.filter(({ event }) => event.type === 'LeaderElected');
     expect(elected.length).toBeGreaterThan(0);
     for (const record of elected) {
@@ -110,7 +110,7 @@ describe('causes', () => {
     }
   });
 
-  test('an ISR change that waited for another one’s answer comes from its own request', () => {
+  test('attributes a queued ISR change to its own request', () => {
     const back: TraceRecord[] = [];
     issueCommand(world, { type: 'start', machine: victim });
     runUntil(world, BACK_US, { trace: (record) => back.push(record) });
@@ -131,7 +131,7 @@ describe('causes', () => {
     }
   });
 
-  test('a stretch is replayed once somebody asks, and no longer than the way is', () => {
+  test('replays lazily and only as far back as needed', () => {
     expect(replayedUs).toBeGreaterThan(0);
     replayedUs = 0;
     const fresh = causesOf(replay, END_US);

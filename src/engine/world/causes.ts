@@ -5,32 +5,35 @@ import type { WorkQueue } from './waiting-work.ts';
 import type { WorldSink } from './world.ts';
 import { isAskedBy, isZooKeeperAnswer } from './zookeeper-causes.ts';
 
-/** Runs a stretch of the run again just as it was: every event from `fromUs` on, or from an earlier moment, and before `toUs`. */
+/** Deterministically replays all events from `fromUs`, or earlier, until just before `toUs`. */
 export type Replay = (fromUs: InstantUs, toUs: InstantUs, sink: WorldSink) => void;
 
 /**
- * Where an input came from. Each step of a machine has one input, and an input has one origin: a command, or the step that sent the
- * packet, set the timer or began the disk operation.
+ * The origin of a step's input: a command, or the step that sent the packet, set the timer or started the disk
+ * operation.
  */
 export type Origin =
   | { readonly type: 'command'; readonly commandId: number }
-  /** The machine was switched on as the run began. */
+  /** The machine was powered on at the start of the run. */
   | { readonly type: 'start' }
-  /** `sequence` is the number that the machine gave to what it sent or scheduled. */
+  /** `sequence` is the machine's sequence number for the packet or event. */
   | { readonly type: 'step'; readonly machine: MachineRank; readonly sequence: number };
 
 export interface CausedStep {
   readonly id: EventId;
   readonly input: MachineInput;
   readonly origin: Origin;
-  /** What it told, in order. */
+  /** The step's trace records, in order. */
   readonly traces: readonly TraceRecord[];
-  /** Numbers that the machine gave in this step: from the first to below the end. */
+  /** The half-open range of sequence numbers issued in this step. */
   readonly firstSequence: number;
   readonly endSequence: number;
-  /** The queue of a controller from which requests to this machine come. */
+  /** The controller queue that sends requests to this machine. */
   readonly servedFrom: WorkQueue | null;
-  /** Work that had waited for its turn and began in this step, with the step that put it in the queue; null when that lies before the stretch. */
+  /**
+   * The queued work that started in this step, each with the step that enqueued it. That step is null if it precedes
+   * the recording.
+   */
   readonly begun: readonly {
     readonly queue: WorkQueue;
     readonly key: string | null;
@@ -38,46 +41,46 @@ export interface CausedStep {
   }[];
 }
 
-/** The causal graph of a run up to a moment. */
+/** The causal graph of a run up to a given time. */
 export interface Causes {
-  /** The step of an event; null when there is none such. */
+  /** Returns the step of an event, or null if there is none. */
   stepOf(id: EventId): CausedStep | null;
   /**
-   * The step that caused another one; null for what a command or the beginning of the run caused. A step may end one thing and begin the next that had
-   * waited, and each has a cause of its own: `effect`, the step that one came here from, tells which is meant, and `key` the partition where several
-   * began at once. Null: what the step told.
+   * Returns the step that caused `step`, or null for a command or the start of the run. A step may finish one task and
+   * start a queued one with a different cause. `effect`, the later step being explained, selects the task, and `key`
+   * selects the partition. A null `effect` means the step's own trace.
    */
   causeOf(step: CausedStep, effect: CausedStep | null, key?: string | null): CausedStep | null;
-  /** The latest step before an instant that is like this, looking back no further than `withinUs`. */
+  /** Returns the latest matching step before a time, searching at most `withinUs` back. */
   lastStep(
     isIt: (step: CausedStep) => boolean,
     before: { readonly atUs: InstantUs; readonly withinUs: number },
   ): CausedStep | null;
 }
 
-/** What a replay of a stretch gave. */
+/** The steps recorded by replaying a time range. */
 export interface Recording {
   readonly fromUs: InstantUs;
-  /** In the one order of events. */
+  /** The steps in global event order. */
   readonly steps: readonly CausedStep[];
   readonly byMachine: readonly (readonly CausedStep[])[];
 }
 
-/** What is replayed first: most causes lie close by. Each time that this is not enough, twice as much is. */
+/** The length of the first replay. Most causes are recent, and the length doubles whenever it is not enough. */
 const FIRST_STRETCH_US = 4_000_000;
 
-/** No client of ZooKeeper waits longer for an answer. */
+/** The longest time that a ZooKeeper client waits for a response. */
 const ANSWERED_US = 30_000_000;
 
 /**
- * Causes of what happened before `endUs`. Nothing is recorded while a run plays: for whoever asks, the stretch before the event that he asks about is
- * replayed event by event.
+ * Returns the causal graph before `endUs`. Nothing is recorded during a run, so each query replays the range before its
+ * event.
  */
 export function causesOf(replay: Replay, endUs: InstantUs): Causes {
   let known: Recording = { fromUs: endUs, steps: [], byMachine: [] };
-  /** Since when it was recorded in one go: only there is work that waited the same object when it began as when it was put in its queue. */
+  /** The start of the range recorded in a single replay. Queued work can be matched by identity only within it. */
   let wholeFromUs = endUs;
-  /** False once the beginning of the run is known. */
+  /** Extends the recording backwards. Returns false if it already reaches the start of the run. */
   const knowMore = (fromUs: InstantUs): boolean => {
     if (known.fromUs === 0) return false;
     let stretchUs = Math.max(FIRST_STRETCH_US, 2 * (endUs - known.fromUs));
@@ -95,7 +98,7 @@ export function causesOf(replay: Replay, endUs: InstantUs): Causes {
     const steps = known.byMachine[machine];
     return steps?.[step - (steps[0]?.id.step ?? 0)] ?? null;
   };
-  /** Who put the work in the queue that `effect` comes of; null where `step` did not take any up for it. */
+  /** Returns the step that enqueued the work behind `effect`, or null if `step` started no such work. */
   const putBy = (step: CausedStep, effect: CausedStep, key: string | null): CausedStep | null => {
     const queue = queueOf(effect);
     for (;;) {
@@ -114,7 +117,10 @@ export function causesOf(replay: Replay, endUs: InstantUs): Causes {
       if (found !== null || known.fromUs <= limitUs || !knowMore(known.fromUs - 1)) return found;
     }
   };
-  /** The earlier step in which a ZooKeeper server got the request that `step` answers; null where it answers none, or at once. */
+  /**
+   * Returns the earlier step in which a ZooKeeper server received the request that `step` responds to, or null if there
+   * is none.
+   */
   const askedIn = (step: CausedStep, { input: answer }: CausedStep): CausedStep | null => {
     if (answer.type !== 'packet' || answer.packet.from !== step.id.machine || !isZooKeeperAnswer(answer.packet))
       return null;
@@ -161,7 +167,7 @@ function latest(
   return null;
 }
 
-/** The queue of its sender that a packet may have waited in. */
+/** Returns the sender's queue in which a packet may have waited. */
 function queueOf({ input, servedFrom }: CausedStep): WorkQueue | null {
   const message = input.type === 'packet' ? input.packet.message : null;
   if (message?.kind === 'zkRequest') return 'events';
@@ -169,7 +175,7 @@ function queueOf({ input, servedFrom }: CausedStep): WorkQueue | null {
   return message.api === 'AlterPartition' ? 'isrChanges' : servedFrom;
 }
 
-/** The step within which a machine gave this number. */
+/** Returns the step in which a machine issued this sequence number. */
 function madeBy(steps: readonly CausedStep[], sequence: number): CausedStep | null {
   let low = 0;
   let high = steps.length;

@@ -1,7 +1,7 @@
 /**
- * What a scenario says of its own run: a predicate over state and trace. A claim of state is judged with the world standing
- * exactly at `atMs`: everything before that instant has happened, nothing at it. A claim over the trace counts events at or
- * after `sinceMs` (absent: from the start) and before `atMs`.
+ * A predicate over state and trace that a scenario asserts about its run. A state claim is evaluated after all events
+ * before `atMs` and none at it. A trace claim counts events from `sinceMs` (the start by default) until just before
+ * `atMs`.
  */
 export type Claim = PartitionClaim | RecordClaim | ClusterClaim | TraceClaim | SafetyClaim;
 
@@ -18,18 +18,18 @@ interface Span {
   readonly sinceMs?: number;
 }
 
-/** Inclusive; a claim gives at least one of them. */
+/** Inclusive bounds, of which a claim specifies at least one. */
 export interface Bounds {
   readonly atLeast?: number;
   readonly atMost?: number;
 }
 
 export type PartitionClaim =
-  /** As ZooKeeper's committed state znode has it; -1: nobody leads. */
+  /** The leader in ZooKeeper's committed state znode, or -1 for none. */
   | (OnPartition & { readonly type: 'leader'; readonly leader: number; readonly leaderEpoch?: number })
-  /** The same znode. Its order counts (who comes back stands last), unless `anyOrder`. */
+  /** The ISR in the same znode. Order matters unless `anyOrder` is set, and a rejoining replica comes last. */
   | (OnPartition & { readonly type: 'isr'; readonly isr: readonly number[]; readonly anyOrder?: true })
-  /** What one broker itself believes and holds, fresh or stale; a broker that does not run: what its files say. */
+  /** One broker's own, possibly stale, view of its replica. For a stopped broker, this is read from its files. */
   | (OnPartition & {
       readonly type: 'replica';
       readonly brokerId: number;
@@ -39,19 +39,19 @@ export type PartitionClaim =
       readonly highWatermark?: number;
       readonly logEndOffset?: number;
     })
-  /** Of the cluster's leader, or of the broker named. */
+  /** The high watermark of the named broker, or else of the leader. */
   | (OnPartition & Bounds & { readonly type: 'highWatermark'; readonly brokerId?: number })
-  /** The same at `fromMs` and at `atMs`, and never moved between. */
+  /** The high watermark did not move between `fromMs` and `atMs`. */
   | (OnPartition & { readonly type: 'highWatermarkUnchanged'; readonly fromMs: number; readonly brokerId?: number });
 
 export type RecordClaim =
-  /** Values from the log's start to its end: of the broker named, else of every broker that is assigned. */
+  /** The values in the log of the named broker, or else of every assigned broker. */
   | (OnPartition & { readonly type: 'logEquals'; readonly records: readonly string[]; readonly brokerId?: number })
-  /** Every assigned broker runs, has all that is committed, and no two of them differ at an offset that both hold. */
+  /** Every assigned broker is running and has all committed records, and no two differ at a shared offset. */
   | (OnPartition & { readonly type: 'logsAgree' })
-  /** It was acknowledged to its producer, and no assigned broker has it any more. */
+  /** The record was acknowledged, but no assigned broker has it any more. */
   | (OnPartition & { readonly type: 'recordLost'; readonly value: string })
-  /** Records that producers were told are kept. */
+  /** The number of records acknowledged to producers. */
   | (Span &
       Bounds & {
         readonly type: 'acknowledged';
@@ -64,7 +64,7 @@ export type RecordClaim =
   | (OnPartition & Bounds & { readonly type: 'consumed'; readonly client: string });
 
 export type ClusterClaim =
-  /** The content of `/controller` (-1: no such node) and of `/controller_epoch`. */
+  /** The contents of `/controller` (-1 if it is missing) and `/controller_epoch`. */
   | {
       readonly type: 'controller';
       readonly atMs: number;
@@ -73,18 +73,20 @@ export type ClusterClaim =
       readonly epochAtLeast?: number;
     }
   /**
-   * The metric ActiveControllerCount, summed over all brokers: how many take themselves for the controller. More than one while a zombie is among them, which
-   * the others refuse by its epoch.
+   * The sum of ActiveControllerCount over all brokers. It exceeds one while there is a zombie controller, which the
+   * brokers reject by its epoch.
    */
   | {
       readonly type: 'activeControllers';
       readonly atMs: number;
       readonly count: number;
-      /** One of them. */ readonly brokerId?: number;
+      /** A broker that must be among them. */ readonly brokerId?: number;
     }
-  /** The children of `/brokers/ids`, ascending: who has a session, not who runs. */
+  /**
+   * The children of `/brokers/ids` in ascending order. These brokers have a session but are not necessarily running.
+   */
   | { readonly type: 'liveBrokers'; readonly atMs: number; readonly brokerIds: readonly number[] }
-  /** Whether a running server leads and a majority, it included, runs with it. */
+  /** Whether there is a running leader and a majority of servers, including it, is running. */
   | { readonly type: 'zooKeeperQuorum'; readonly atMs: number; readonly holds: boolean; readonly leader?: number }
   | {
       readonly type: 'process';
@@ -93,7 +95,7 @@ export type ClusterClaim =
       readonly is: 'starting' | 'running' | 'paused' | 'stopping' | 'stopped' | 'killed' | 'off';
     };
 
-/** An event by its type and fields. A text or number for a list of them means: it is among them. */
+/** Matches an event by type and fields. A single value matches a list field that contains it. */
 export interface EventPattern {
   readonly event: string;
   readonly where?: Readonly<Record<string, PatternValue>>;
@@ -103,22 +105,22 @@ export type PatternValue = string | number | boolean | readonly string[] | reado
 
 export type TraceClaim =
   | (Span & Bounds & EventPattern & { readonly type: 'traceCount' })
-  /** Each happened, one after the other; what lies between does not matter. */
+  /** The events occurred in this order, possibly with others in between. */
   | (Span & { readonly type: 'inOrder'; readonly events: readonly EventPattern[] })
-  /** A client (or the one named) was given this error by a broker, or gave up with it. */
+  /** The named client, or any client, received this error from a broker or failed with it. */
   | (Span & { readonly type: 'refused'; readonly error: string; readonly client?: string })
-  /** A command of this kind was refused, by Kafka with its error or with a plain sentence that has `because` in it. */
+  /** A command of this type was rejected with an error or message that contains `because`. */
   | (Span & { readonly type: 'commandRefused'; readonly command: string; readonly because?: string });
 
 export type SafetyClaim =
-  /** Every record acknowledged by a leader (acks=1) or by the ISR (acks=all) stands at its offset in the leader's log. */
+  /** Every record acknowledged with acks=1 or acks=all is at its offset in the leader's log. */
   | {
       readonly type: 'noAcknowledgedRecordLost';
       readonly atMs: number;
       readonly topic?: string;
       readonly acks?: -1 | 1;
     }
-  /** Faults voided the promise of acks=all, in this way. */
+  /** Faults of this kind broke the acks=all guarantee. */
   | (OnPartition & {
       readonly type: 'promiseVoided';
       readonly kind:
@@ -128,5 +130,5 @@ export type SafetyClaim =
         | 'corruption on disk'
         | 'truncation by an older rule';
     })
-  /** No invariant was broken so far. */
+  /** No invariant has been violated so far. */
   | { readonly type: 'invariantsHold'; readonly atMs: number };

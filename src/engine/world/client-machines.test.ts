@@ -28,8 +28,8 @@ function clientsOf(player: Player): string[] {
     .map(({ host }) => host);
 }
 
-describe('a client that is removed', () => {
-  test('closes in order, so that its group learns of it at once, and then is gone', () => {
+describe('removing a client', () => {
+  test('closes it gracefully so that its group rebalances immediately', () => {
     const { player, events } = started();
     expect(groupsOf(player.world)).toMatchObject([{ groupId: 'readers', members: [{ clientId: 'consumer-2' }] }]);
     expect(give(player, { type: 'removeClient', client: 'consumer-2' })).toBeNull();
@@ -58,7 +58,7 @@ describe('a client that is removed', () => {
     );
   });
 
-  test('that stands still is killed; a reload of the page does not bring it back', () => {
+  test('kills a paused client and does not restore it on a page reload', () => {
     const { player } = started();
     give(player, { type: 'pauseProcess', machine: 'consumer-2' });
     give(player, { type: 'removeClient', client: 'consumer-2' });
@@ -71,11 +71,11 @@ describe('a client that is removed', () => {
     expect(runner?.state.process.incarnation).toBe(1);
   });
 
-  test('leaves its name to the next one, of any kind, which has whole cables', () => {
+  test('frees its name for a new client of any kind with healthy links', () => {
     const { player } = started();
     give(player, { type: 'cutLink', from: 'consumer-2', to: 'b1' });
     give(player, { type: 'removeClient', client: 'consumer-2' });
-    // It cannot tell b1 that it goes, and waits for close() to give up.
+    // It cannot reach b1 to leave the group, so close() has to time out.
     playUntil(player, 50_000);
     expect(give(player, READER)?.reason).toBe('consumer-2 is still closing.');
     playUntil(player, 75_000);

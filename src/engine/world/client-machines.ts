@@ -9,13 +9,13 @@ import { configProblem } from './config-problem.ts';
 import { runnerOf, type World } from './world-state.ts';
 
 /**
- * Producers and consumers come and go. Whoever is taken away leaves his machine behind, switched off and unseen; the next client of that name moves in there, so that a
- * name stands for one machine in the whole run.
+ * A command that adds a client. A removed client's machine stays powered off and hidden, and the next client with that
+ * name reuses it, so a name identifies one machine for the entire run.
  */
 
 type Addition = Extract<Command, { type: 'addProducer' | 'addConsumer' }>;
 
-/** Nobody sees it any more. */
+/** Returns whether the machine has been removed and powered off. */
 export function isGone({ state }: Runner): boolean {
   return state.isRetired && state.power === 'off';
 }
@@ -36,13 +36,13 @@ export function checkRemoval(world: World, client: string): string | null {
   return runnerOf(world, client)?.state.isRetired === true ? `${client} is closing already.` : null;
 }
 
-/** What a machine runs, or would run at its next start; null where there is none. */
+/** Returns the program that a machine runs or would run on its next start, or null if there is no such machine. */
 export function programAt(world: World, host: string): ProcessSpec | null {
   const runner = runnerOf(world, host);
   return runner === undefined || isGone(runner) ? null : (programToCome(runner) ?? programOf(runner));
 }
 
-/** What the last command of this instant installs, which the machine has not handled yet. */
+/** Returns the program of the latest install command that the machine has not handled yet. */
 function programToCome({ heap }: Runner): ProcessSpec | null {
   let last: { readonly sequence: number; readonly program: ProcessSpec } | null = null;
   for (const { input, sequence } of heap.items) {
@@ -57,7 +57,10 @@ export interface CommandFor {
   readonly command: MachineCommand;
 }
 
-/** A client that takes over the machine of one that is gone: with whole cables and its own program. Nothing where the name is new. */
+/**
+ * Returns the commands that heal a removed client's links and install a new program on its machine. The result is empty
+ * for a new name.
+ */
 export function moveIn(world: World, addition: Addition): readonly CommandFor[] {
   const runner = runnerOf(world, addition.name);
   if (runner === undefined || !isGone(runner)) return [];

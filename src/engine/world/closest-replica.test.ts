@@ -31,8 +31,8 @@ const SCENARIO: Scenario = {
   untilMs: 60_000,
 };
 
-describe('a consumer with a rack, in a whole cluster (KIP-392)', () => {
-  test('reads from the replica in its rack, goes to the leader when that one dies, and misses nothing', () => {
+describe('a consumer with a rack in a full cluster (KIP-392)', () => {
+  test('reads from the replica in its rack and falls back to the leader without missing records', () => {
     const world = newWorld(SCENARIO);
     const traces: TraceRecord[] = [];
     const run = (untilMs: number): void =>
@@ -42,7 +42,7 @@ describe('a consumer with a rack, in a whole cluster (KIP-392)', () => {
     run(20_000);
     expect(chosen()).toEqual([[2, 'closest']]);
     expect(issueCommand(world, { type: 'killProcess', machine: 'b2' }).ok).toBe(true);
-    // The leader goes on sending it to the dead broker until that is out of the ISR, when its session expires.
+    // The leader keeps redirecting to the dead broker until its session expires and it leaves the ISR.
     run(50_000);
     expect(chosen().slice(0, 2)).toEqual([
       [2, 'closest'],

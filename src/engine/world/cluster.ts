@@ -10,14 +10,14 @@ import { runnerOf, type World } from './world-state.ts';
 import { zooKeeperHost, brokerHost } from '../metadata/hosts.ts';
 import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 
-/** The machine from which topics are created and described. */
+/** The host of the admin client. */
 export const ADMIN_HOST = 'admin';
 export const BROKER_PORT = 9092;
 
 export interface BuiltMachine {
   readonly roles: MachineRoles;
   readonly machine: MachineSpec;
-  /** When it is switched on. */
+  /** The time at which it is powered on. */
   readonly startUs: InstantUs;
 }
 
@@ -26,7 +26,9 @@ export interface BuiltCluster {
   readonly machines: readonly BuiltMachine[];
 }
 
-/** The machines of a scenario in order of rank: ensemble, brokers, admin client, producers, consumers. */
+/**
+ * Builds a scenario's machines in rank order: ZooKeeper servers, brokers, the admin client, producers and consumers.
+ */
 export function buildCluster(scenario: Scenario): BuiltCluster {
   const { cluster } = scenario;
   const profile = timingProfile(cluster.timing);
@@ -49,14 +51,14 @@ export function buildCluster(scenario: Scenario): BuiltCluster {
   return { profile, machines };
 }
 
-/** Client programs start at once: there is no JVM to wait for on the learner's side. */
+/** Returns a machine's profile. Processes other than brokers start in a quarter of the time. */
 function profileOf(profile: TimingProfile, role: MachineRole): TimingProfile['machine'] {
   return role === 'broker'
     ? profile.machine
     : { ...profile.machine, processStartUs: Math.floor(profile.machine.processStartUs / 4) };
 }
 
-/** What the machine of an added client runs. */
+/** Returns the program of an added client. */
 export function processOfClient(
   { scenario, profile }: World,
   command: Extract<Command, { type: 'addProducer' | 'addConsumer' }>,
@@ -66,7 +68,10 @@ export function processOfClient(
     : consumerProcess(scenario, profile, command);
 }
 
-/** The machine that a topology command adds; null for other commands, and for a client whose name has a machine already. */
+/**
+ * Returns the machine that a topology command adds. Returns null for other commands and for a client that reuses a
+ * machine.
+ */
 export function machineOfTopologyCommand(world: World, command: Command): BuiltMachine | null {
   const rank: MachineRank = world.runners.length;
   const { scenario, profile } = world;
@@ -132,19 +137,19 @@ function brokerProcess(
 }
 
 /**
- * Clients start while the topics of the scenario are still being made, and would have them created first, with one partition: whoever makes his topics himself
- * forbids it, as in production.
+ * Disables topic auto-creation when a scenario declares topics. Otherwise clients, which start during setup, would
+ * create them first with one partition.
  */
 function makesTopicsItself({ cluster }: Scenario): Readonly<Record<string, string>> {
   return cluster.topics.length > 0 ? { 'auto.create.topics.enable': 'false' } : {};
 }
 
-/** Broker configs whose defaults were others. */
+/** Returns the broker defaults that differed in older Kafka versions. */
 function defaultsOf(features: Features): Readonly<Record<string, string>> {
   return features.uncleanByDefault ? { 'unclean.leader.election.enable': 'true' } : {};
 }
 
-/** Clients are given every broker of the scenario as bootstrap servers. */
+/** Returns all of the scenario's brokers as bootstrap servers. */
 function bootstrapOf(scenario: Scenario): { host: string; port: number }[] {
   return scenario.cluster.brokers.map((broker) => ({ host: brokerHost(broker.brokerId), port: BROKER_PORT }));
 }
@@ -185,7 +190,7 @@ function consumerProcess(
   consumer: { readonly name: string; readonly config: ConsumerSpec },
 ): ProcessSpec {
   const { configs, ...spec } = consumer.config;
-  // Who has partitions assigned by hand takes no part in a group.
+  // A consumer with manually assigned partitions does not join a group.
   const group = spec.partitions === undefined ? (spec.group ?? configs['group.id']) : undefined;
   const own = {
     ...(group === undefined ? {} : { 'group.id': group }),

@@ -64,27 +64,27 @@ export const WORKLOAD_CHANGE: Field<Partial<Workload>> = object({
   ...WORKLOAD_OPTIONS,
 });
 
-/** A producer machine. Kafka config names; the rest is what its application does. */
+/** A producer's Kafka configs and workload. */
 export interface ProducerSpec extends Workload {
   readonly configs: Readonly<Record<string, string>>;
 }
 
-/** A consumer machine and the program around it. */
+/** A consumer's Kafka configs and application behaviour. */
 export interface ConsumerSpec {
-  /** Kafka config names; `group.id` comes from `group`. */
+  /** The Kafka configs. `group.id` comes from `group`. */
   readonly configs: Readonly<Record<string, string>>;
   readonly topic: string;
-  /** Topics that it reads besides. */
+  /** The topics to read in addition to `topic`. */
   readonly moreTopics?: readonly string[];
-  /** The consumer group it subscribes in; absent: it assigns partitions to itself, and commits nothing. */
+  /** The group to join. Without one, the consumer assigns partitions itself and commits nothing. */
   readonly group?: string;
-  /** Without a group; absent: all partitions of its topics. */
+  /** The partitions to read without a group. The default is all partitions of its topics. */
   readonly partitions?: readonly number[];
-  /** How long the application takes for each record, one after another; absent: no time. */
+  /** The processing time per record. The default is zero. */
   readonly processingMs?: number;
-  /** On average one in so many records fails, by chance, and is read again; absent: none. */
+  /** On average one in this many records fails at random and is read again. By default none fails. */
   readonly failEvery?: number;
-  /** The application commits by itself, before or after it processes what a poll returned; absent: as `enable.auto.commit` says. */
+  /** Makes the application commit before or after processing each poll. By default `enable.auto.commit` applies. */
   readonly commit?: 'beforeProcessing' | 'afterProcessing';
 }
 

@@ -119,7 +119,7 @@ function checkLinkCommand(world: World, command: LinkCommand): string | null {
   return null;
 }
 
-/** True when what `from` sends towards `to` does not arrive. */
+/** Returns whether the link from `from` to `to` is cut. */
 export function isCut(from: Runner, to: Runner): boolean {
   const rank = to.environment.spec.rank;
   return arrayGet(from.state.links, rank)?.cut ?? false;
@@ -130,7 +130,7 @@ export interface MachineEventFor {
   readonly event: MachineEvent;
 }
 
-/** The inputs that a command means for single machines, at its time. */
+/** Translates an issued command into events for individual machines. */
 export function machineEventsOf(world: World, issued: IssuedCommand): MachineEventFor[] {
   const events: MachineEventFor[] = [];
   const add = (rank: MachineRank, command: MachineCommand): void => {

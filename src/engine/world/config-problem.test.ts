@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { configProblem } from './config-problem.ts';
 
-describe('configs that a program would not start with', () => {
+describe('startup config validation', () => {
   test.each([
     [
       'broker',
@@ -66,13 +66,13 @@ describe('configs that a program would not start with', () => {
     expect(configProblem(program, { [name]: text })?.reason).toBe(reason);
   });
 
-  test('what tells one broker from another is no config for all', () => {
+  test('rejects a broker identity setting in the shared configs', () => {
     expect(configProblem('broker', { 'broker.id': '9' })?.reason).toBe(
       "broker.id is told by the cluster's machines, not by a config for all brokers",
     );
   });
 
-  test('good values pass, and so do names that Kafka does not know', () => {
+  test('accepts valid values and unknown names', () => {
     expect(
       configProblem('broker', {
         'replica.lag.time.max.ms': '600',
@@ -92,7 +92,7 @@ describe('configs that a program would not start with', () => {
     expect(configProblem('consumer', { 'isolation.level': 'read_uncommitted' })).toBeNull();
   });
 
-  test('a broker config is judged with what is in force below it', () => {
+  test('validates a broker config together with the underlying configs', () => {
     expect(
       configProblem('broker', { 'replica.lag.time.max.ms': '1000' }, { 'replica.fetch.wait.max.ms': '1500' })?.name,
     ).toBe('replica.fetch.wait.max.ms');

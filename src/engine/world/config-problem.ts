@@ -5,10 +5,10 @@ import type { ConfigTexts } from '../configs/config-def.ts';
 import { configNumber, CONSUMER_DEFAULTS } from '../client/shared/client-configs.ts';
 import { CONFIG_TABLES } from '../configs/config-tables.ts';
 
-/** What a program refuses to start with. */
+/** A program whose configs are validated at startup. */
 export type ConfiguredProgram = 'broker' | 'producer' | 'consumer';
 
-/** Each broker has its own, from the cluster's list of brokers: one for all would be dropped in silence. */
+/** These configs come from the cluster's broker list, so a shared value would be silently ignored. */
 const TOLD_ELSEWHERE = [
   'broker.id',
   'node.id',
@@ -19,8 +19,8 @@ const TOLD_ELSEWHERE = [
 ];
 
 /**
- * Why a program would refuse to start with these configs, in the words of Kafka's ConfigException, with the config's name; null when it
- * starts. `base` are configs in force below the given ones. Names that Kafka does not know are taken, as Kafka takes them.
+ * Returns the config name and Kafka's ConfigException message if a program would not start, and otherwise null. `base`
+ * supplies the underlying configs. As in Kafka, unknown names are accepted.
  */
 export function configProblem(
   program: ConfiguredProgram,
@@ -39,7 +39,10 @@ export function configProblem(
   return brokerConflict(texts) ?? logDirConflict(texts);
 }
 
-/** What ConsumerConfig and Heartbeat refuse of configs that are good by themselves. `Simplified:` `enable.auto.commit=true` without a group is taken, and does nothing. */
+/**
+ * Returns the conflicts that ConsumerConfig and Heartbeat reject among individually valid configs. `Simplified:`
+ * `enable.auto.commit=true` without a group is accepted and ignored.
+ */
 function consumerConflict(texts: ConfigTexts): ConfigProblem | null {
   const value = (name: string): number => configNumber(texts, CONSUMER_DEFAULTS, name);
   if (value('heartbeat.interval.ms') >= value('session.timeout.ms'))
@@ -47,7 +50,7 @@ function consumerConflict(texts: ConfigTexts): ConfigProblem | null {
   return null;
 }
 
-/** A directory that stands twice in the list (LogManager.createAndValidateLogDirs). */
+/** Returns the error for a duplicate log dir (LogManager.createAndValidateLogDirs). */
 function logDirConflict(texts: ConfigTexts): ConfigProblem | null {
   const reason = duplicateLogDir(resolveLogDirs(texts));
   return reason === null ? null : { name: 'log.dirs', reason };

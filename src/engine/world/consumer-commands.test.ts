@@ -13,8 +13,8 @@ const READER = {
   config: { configs: {}, topic: 'orders', group: 'readers' },
 } as const satisfies Command;
 
-describe('a consumer that is altered', () => {
-  test('leaves its group in order and comes back with its new configs, which outlive the process', () => {
+describe('altering a consumer', () => {
+  test('leaves its group gracefully and returns with new configs that survive restarts', () => {
     const player = newPlayer({ ...firstLook, commands: [{ atMs: 22_000, command: READER }] });
     const group = () => groupsOf(player.world).find((one) => one.groupId === 'readers');
     playUntil(player, 45_000);
@@ -42,7 +42,7 @@ describe('a consumer that is altered', () => {
     );
   });
 
-  test('an application that commits by itself can leave that to Kafka again', () => {
+  test('switches from manual commits back to auto-commit', () => {
     const commits: Command = { ...READER, config: { ...READER.config, commit: 'afterProcessing' } };
     const player = newPlayer({ ...firstLook, commands: [{ atMs: 22_000, command: commits }] });
     const committed = () =>
@@ -55,7 +55,7 @@ describe('a consumer that is altered', () => {
     expect(Math.max(...committed())).toBeGreaterThan(before);
   });
 
-  test('fails at records from when it is told to, whatever else is changed, until it is told not to', () => {
+  test('keeps failEvery across other changes until it is cleared', () => {
     const failedAtMs: number[] = [];
     const onTrace = ({ id, event }: TraceRecord): void => {
       if (event.type === 'ProcessingFailed') failedAtMs.push(id.atUs / 1000);
@@ -78,7 +78,7 @@ describe('a consumer that is altered', () => {
     ]);
   });
 
-  test('stays down when it is stopped while it closes for its new configs', () => {
+  test('stays down when it is stopped during the restart', () => {
     const player = newPlayer({ ...firstLook, commands: [{ atMs: 22_000, command: READER }] });
     playUntil(player, 40_000);
     expect(give(player, { type: 'alterConsumer', client: 'consumer-2', processingMs: 20 })).toBeNull();

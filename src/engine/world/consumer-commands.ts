@@ -7,14 +7,14 @@ import type { World } from './world-state.ts';
 
 type AlterConsumer = Extract<ConsumerCommand, { type: 'alterConsumer' }>;
 
-/** Why a consumer would not start with what the command changes; null when it would. */
+/** Returns the reason why the altered consumer would not start, or null. */
 export function alterationProblem(world: World, command: AlterConsumer): string | null {
   const altered = alteredConsumer(world, command);
   if (altered === null) return `There is no consumer named ${command.client}.`;
   return alteredConfigsProblem('consumer', altered.configs, world.profile.consumerConfigs);
 }
 
-/** What its machine is told: the program with what the command changes, and to start it anew if it runs. */
+/** Returns the machine commands that install the altered consumer and restart it if it is running. */
 export function consumerAlteration(world: World, command: AlterConsumer): readonly MachineCommand[] {
   const config = alteredConsumer(world, command);
   return config === null ? [] : [{ type: 'install', program: { kind: 'consumer', config } }, { type: 'restart' }];
@@ -27,7 +27,7 @@ function alteredConsumer(
   const program = programAt(world, client);
   if (program?.kind !== 'consumer') return null;
   const { commit: committed, failEvery: failedEvery = 0, ...before } = program.config;
-  // An application that commits by itself turns Kafka's commits off; one that does so no more has them again.
+  // Manual commits disable auto-commit, and switching back to `auto` restores it.
   const committing = commit === undefined ? {} : { 'enable.auto.commit': commit === 'auto' ? null : 'false' };
   const configs = alteredConfigs(before.configs, { ...committing, ...changes }, world.profile.consumerConfigs);
   const commits = commit ?? committed;

@@ -68,7 +68,7 @@ class Cluster {
   }
 }
 
-describe('commands on a disk', () => {
+describe('disk commands', () => {
   test.each<[Command, RegExp]>([
     [{ type: 'fillDisk', machine: 'p' }, /p keeps nothing on a disk/],
     [{ type: 'fillDisk', machine: 'b7' }, /no machine named b7/],
@@ -78,11 +78,11 @@ describe('commands on a disk', () => {
     [{ type: 'corruptPage', machine: 'b1', path: 'orders-9/x.log', page: 0 }, /has no file/],
     [{ type: 'corruptPage', machine: 'b1', path: LOG, page: 400 }, /there is no page 400/],
     [{ type: 'corruptPage', machine: 'b1', path: LOG, page: 0, byte: 4096 }, /there is no byte 4096/],
-  ])('%j is refused with the reason', (command, reason) => {
+  ])('rejects %j with a reason', (command, reason) => {
     expect(new Cluster().give(command)).toMatch(reason);
   });
 
-  test('a page that is dirty cannot rot', () => {
+  test('rejects corrupting a dirty page', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'slowDisk', machine: 'b1', factor: 1000 });
     cluster.run(21_000_000);
@@ -90,7 +90,7 @@ describe('commands on a disk', () => {
     expect(cluster.give({ type: 'corruptPage', machine: 'b1', path: LOG, page })).toMatch(/is dirty/);
   });
 
-  test('a full disk: the broker takes its only log dir offline and halts before it acknowledges; freed and started, it serves again', () => {
+  test('halts a broker on a full disk before it acknowledges, and lets it restart once space is freed', () => {
     const cluster = new Cluster();
     expect(cluster.give({ type: 'fillDisk', machine: 'b1', freeBytes: 1000 })).toBeNull();
     cluster.run(24_000_000);
@@ -108,7 +108,7 @@ describe('commands on a disk', () => {
     expect(cluster.logEnd('b1')).toBe(cluster.logEnd('b2'));
   });
 
-  test('a disk that fails: the broker halts, cannot start again, and can once the disk is healed', () => {
+  test('halts a broker on a failed disk and lets it start only after the disk is healed', () => {
     const cluster = new Cluster();
     expect(cluster.give({ type: 'failDisk', machine: 'b1' })).toBeNull();
     cluster.run(20_000_100);
@@ -125,7 +125,7 @@ describe('commands on a disk', () => {
     expect(cluster.processOf('b1')).toBe('running');
   });
 
-  test('a ZooKeeper server on a full disk ends with ExitCode.UNEXPECTED_ERROR', () => {
+  test('makes a ZooKeeper server on a full disk exit with ExitCode.UNEXPECTED_ERROR', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'fillDisk', machine: 'zk1' });
     cluster.give({ type: 'createTopic', topic: 'more' });
@@ -136,7 +136,7 @@ describe('commands on a disk', () => {
     });
   });
 
-  test('bit rot: who reads the records finds a batch whose CRC does not fit, and nobody crashes', () => {
+  test('reports a CRC mismatch to readers of a corrupt page without crashing', () => {
     const cluster = new Cluster();
     cluster.run(25_000_000);
     expect(cluster.give({ type: 'corruptPage', machine: 'b1', path: LOG, page: 0, byte: 100 })).toBeNull();
@@ -149,7 +149,7 @@ describe('commands on a disk', () => {
     expect(cluster.saw('PageCorrupted', 'b1')).toMatchObject([{ path: LOG, page: 0, position: 100 }]);
     expect(cluster.saw('RecordsConsumed', 'late')).toEqual([]);
     expect(runnerOf(cluster.world, 'b1')?.state.process.status).toBe('running');
-    // After a power cut recovery reads what is on the device.
+    // After a power cut, recovery reads the data on the device.
     cluster.give({ type: 'powerOff', machine: 'b1' });
     cluster.run(36_000_000);
     cluster.give({ type: 'start', machine: 'b1' });
@@ -158,7 +158,7 @@ describe('commands on a disk', () => {
     expect(listPaths(cluster.files('b1'), 'orders-0/')).toContain(LOG);
   });
 
-  test('rot in the header of a batch: its leader answers CORRUPT_MESSAGE there', () => {
+  test('makes the leader return CORRUPT_MESSAGE for a corrupt batch header', () => {
     const cluster = new Cluster();
     cluster.run(25_000_000);
     expect(cluster.give({ type: 'corruptPage', machine: 'b1', path: LOG, page: 0, byte: 8 })).toBeNull();
@@ -175,7 +175,7 @@ describe('commands on a disk', () => {
     expect(cluster.saw('RecordsConsumed', 'late')).toEqual([]);
   });
 
-  test('a restart does not heal rot: what was wrong before is wrong when this broker leads again', () => {
+  test('keeps corruption across a clean restart', () => {
     const cluster = new Cluster();
     cluster.run(25_000_000);
     cluster.give({ type: 'corruptPage', machine: 'b1', path: LOG, page: 0, byte: 100 });
@@ -195,7 +195,7 @@ describe('commands on a disk', () => {
     expect(cluster.saw('RecordsConsumed', 'late')).toEqual([]);
   });
 
-  test('a slow disk makes flushes late and changes nothing else', () => {
+  test('only delays flushes on a slow disk', () => {
     const cluster = new Cluster();
     const before = cluster.logEnd('b1');
     cluster.give({ type: 'slowDisk', machine: 'b1', factor: 10 });
@@ -205,7 +205,7 @@ describe('commands on a disk', () => {
     expect(cluster.processOf('b1')).toBe('running');
   });
 
-  test('a power cut that is to tear pages names the files', () => {
+  test('lists the torn files of a power cut with tornPages', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'slowDisk', machine: 'b1', factor: 1000 });
     cluster.run(23_000_000);

@@ -8,7 +8,7 @@ import { PAGE_BYTES } from '../machine/page-ranges.ts';
 import type { DiskCommand } from './command.ts';
 import { runnerOf, type World } from './world-state.ts';
 
-/** Why a command on a disk makes no sense at this moment, in a plain sentence; null when it does. */
+/** Returns a sentence explaining why a disk command is invalid now, or null if it is valid. */
 export function checkDiskCommand(world: World, command: DiskCommand): string | null {
   const { machine } = command;
   const runner = runnerOf(world, machine);
@@ -50,7 +50,7 @@ function checkFailure(
   return fails ? null : `${diskName(command)} is sound.`;
 }
 
-/** The folder on the machine's disk that a log directory is; all of it without one. */
+/** Returns a log dir's directory on the machine's disk, or an empty string for the entire disk. */
 function folderOf({ dir }: { readonly dir?: string }): string {
   return (dir ?? '').replace(/^\/+|\/+$/g, '');
 }
@@ -75,7 +75,7 @@ function checkPage(disk: DiskState, command: Extract<DiskCommand, { type: 'corru
   return `Page ${page} of ${path} holds ${end - page * PAGE_BYTES} bytes: there is no byte ${byte}.`;
 }
 
-/** What the command means for the machine. */
+/** Translates a disk command into the machine's command. */
 export function diskCommandOf(command: DiskCommand): MachineDiskCommand {
   switch (command.type) {
     case 'fillDisk':

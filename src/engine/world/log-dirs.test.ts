@@ -11,7 +11,10 @@ import { issueCommand, newWorld, runUntil } from './world.ts';
 import { runnerOf, type World } from './world-state.ts';
 import type { PartitionMetadata } from '../metadata/metadata-delta.ts';
 
-/** Two disks a broker: partitions 0 and 2 come to lie on the first, 1 and 3 on the second. Broker 1 leads 0 and 1. */
+/**
+ * Each broker has two disks, with partitions 0 and 2 on the first and 1 and 3 on the second. Broker 1 leads partitions
+ * 0 and 1.
+ */
 const SCENARIO: Scenario = {
   format: 1,
   name: 'log-dirs-test',
@@ -92,7 +95,7 @@ class Cluster {
     return process.state.broker;
   }
 
-  /** What the metadata of broker `by` says of orders. */
+  /** Returns a partition of `orders` from the metadata cache of broker `by`. */
   state(by: number, partition: number): PartitionMetadata | null {
     return findPartition(this.broker(by).metadata, 'orders', partition);
   }
@@ -112,7 +115,7 @@ const folders = (cluster: Cluster, host: string): string[] => [
   ...new Set(listPaths(cluster.files(host)).map((path) => path.slice(0, Math.max(0, path.lastIndexOf('/'))))),
 ];
 
-/** Files directly in a folder. */
+/** Returns the files directly in a directory. */
 function namesIn(cluster: Cluster, host: string, folder: string): string[] {
   return listPaths(cluster.files(host), `${folder}/`).flatMap((path) => {
     const name = path.slice(folder.length + 1);
@@ -120,8 +123,8 @@ function namesIn(cluster: Cluster, host: string, folder: string): string[] {
   });
 }
 
-describe('several log dirs', () => {
-  test('each has its files: properties, checkpoints, and its share of the partitions', () => {
+describe('multiple log dirs', () => {
+  test('gives each dir its own properties, checkpoints and partitions', () => {
     const cluster = new Cluster();
     expect(folders(cluster, 'b1')).toEqual([
       'data-1',
@@ -146,7 +149,7 @@ describe('several log dirs', () => {
     expect(cluster.text('b1', 'data-2/replication-offset-checkpoint')).toMatch(/^0\n2\norders 1 \d+\norders 3 \d+\n$/);
   });
 
-  test('one fails: its replicas are offline, what they led is led by others, and the broker goes on with the rest', () => {
+  test("takes a failed dir's replicas offline, moves their leadership and keeps serving the rest", () => {
     const cluster = new Cluster();
     cluster.give({ type: 'failDisk', machine: 'b1', dir: '/data-2' });
     cluster.run(30_000_000);
@@ -167,14 +170,14 @@ describe('several log dirs', () => {
     expect(cluster.traces.filter((record) => record.event.type === 'RecordsFailed')).toEqual([]);
   });
 
-  test('new partitions come to lie in a log dir that serves; a replica that is not new may lie in the one that failed', () => {
+  test('places new partitions in an online dir and does not recreate existing replicas', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'failDisk', machine: 'b1', dir: 'data-1' });
     cluster.run(35_000_000);
     cluster.give({ type: 'createTopic', topic: 'more', partitionCount: 2, replicationFactor: 3 });
     cluster.run(50_000_000);
     expect(folders(cluster, 'b1').filter((dir) => dir.includes('more'))).toEqual(['data-2/more-0', 'data-2/more-1']);
-    // A restart finds the dir bad at once, and says so of the replicas it is told of.
+    // After a restart, the broker detects the failed dir immediately and reports its assigned replicas as offline.
     cluster.give({ type: 'killProcess', machine: 'b1' });
     cluster.run(55_000_000);
     if (cluster.status('b1') !== 'running') cluster.give({ type: 'start', machine: 'b1' });
@@ -186,7 +189,7 @@ describe('several log dirs', () => {
     expect(cluster.state(2, 1)?.isr).toContain(1);
   });
 
-  test('the controller dies before it hears of it: the next one finds out by itself, and throws the unread event away', () => {
+  test('lets a new controller detect the failure and discard the unread notification', () => {
     const cluster = new Cluster();
     const controller = cluster.broker(2).metadata.controllerId;
     const [victim = 0, witness = 0] = [1, 2, 3].filter((id) => id !== controller);
@@ -203,7 +206,7 @@ describe('several log dirs', () => {
       expect(cluster.state(witness, Number(key.slice('orders-'.length)))?.offlineReplicas).toContain(victim);
   });
 
-  test('healed and started again, its replicas catch up and come back into their ISRs', () => {
+  test('returns the replicas to their ISRs after healing and a restart', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'failDisk', machine: 'b1', dir: '/data-2' });
     cluster.run(40_000_000);
@@ -217,12 +220,12 @@ describe('several log dirs', () => {
     expect(cluster.status('b1')).toBe('running');
     for (const partition of [0, 1, 2, 3])
       expect((cluster.state(2, partition)?.isr ?? []).toSorted((a, b) => a - b)).toEqual([1, 2, 3]);
-    // The dir that was offline has no mark of a clean stop: its logs alone were recovered.
+    // Only the offline dir lacks a clean-shutdown marker, so only its logs were recovered.
     const recovered = cluster.saw('LogRecovered', 'b1').map((event) => `${event.topic}-${event.partition}`);
     expect(recovered).toEqual(['orders-1', 'orders-3']);
   });
 
-  test('one whose files cannot be read at the start is offline like one whose device fails', () => {
+  test('takes a dir with unreadable files offline at startup', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'stopProcess', machine: 'b1' });
     cluster.run(40_000_000);
@@ -243,7 +246,7 @@ describe('several log dirs', () => {
     expect(cluster.state(2, 0)?.isr).toContain(1);
   });
 
-  test('when the last one fails the broker halts', () => {
+  test('halts the broker when its last dir fails', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'failDisk', machine: 'b1', dir: '/data-2' });
     cluster.run(30_000_000);
@@ -255,7 +258,7 @@ describe('several log dirs', () => {
     });
   });
 
-  test('a partition whose only replica lies there has no leader, and a client is told KAFKA_STORAGE_ERROR or finds none', () => {
+  test('leaves a partition leaderless when its only replica is in the failed dir', () => {
     const cluster = new Cluster({
       ...SCENARIO,
       cluster: {
@@ -270,7 +273,7 @@ describe('several log dirs', () => {
     expect(cluster.saw('RequestRefused', 'b1').map((event) => event.error)).toContain('KAFKA_STORAGE_ERROR');
   });
 
-  test('a log dir that is not there is refused by name', () => {
+  test('rejects an unknown log dir by name', () => {
     const cluster = new Cluster();
     expect(cluster.refusalOf({ type: 'failDisk', machine: 'b1', dir: '/data-3' })).toBe(
       'b1 has no log directory /data-3; it has /data-1, /data-2.',
@@ -283,7 +286,7 @@ describe('several log dirs', () => {
     );
   });
 
-  test('a stop leaves the mark of a clean one in each, and takes the locks away', () => {
+  test('writes a clean-shutdown marker in each dir and removes the locks', () => {
     const cluster = new Cluster();
     cluster.give({ type: 'stopProcess', machine: 'b1' });
     cluster.run(40_000_000);

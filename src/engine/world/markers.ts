@@ -3,7 +3,10 @@ import { brokerHost } from '../metadata/hosts.ts';
 
 type EventType = TraceRecord['event']['type'];
 
-/** Events that a timeline marks and a step stops at: elections, ISR changes, sessions, truncations, commands, errors. */
+/**
+ * The events that the timeline marks and stepping stops at, such as elections, ISR changes, session changes,
+ * truncations, commands and errors.
+ */
 const MARKER_TYPES: readonly EventType[] = [
   'ControllerElected',
   'ControllerResigned',
@@ -64,12 +67,15 @@ const MARKER_TYPES: readonly EventType[] = [
 
 const MARKERS = new Set<EventType>(MARKER_TYPES);
 
-/** True for an event that is kept for the whole run. */
+/** Returns whether an event is a marker, which is retained for the entire run. */
 export function isMarker(record: TraceRecord): boolean {
   return MARKERS.has(record.event.type);
 }
 
-/** What the one who watches is told beside: logs that roll, age out and are cleaned, a broker's return to ZooKeeper, and what clients and their coordinators do in good order. A step does not stop there. */
+/**
+ * The other events shown to the user, such as segment rolls, retention, cleaning and routine client activity. Stepping
+ * does not stop at them.
+ */
 const TOLD_TYPES: readonly EventType[] = [
   'SegmentRolled',
   'SegmentsDeleted',
@@ -99,12 +105,12 @@ const TOLD_TYPES: readonly EventType[] = [
 
 const TOLD = new Set<EventType>([...MARKER_TYPES, ...TOLD_TYPES]);
 
-/** True for an event that is told to whoever watches. */
+/** Returns whether an event is shown to the user. */
 export function isTold(record: TraceRecord): boolean {
   return TOLD.has(record.event.type);
 }
 
-/** Whose events are meant: anybody's, those of a machine or about a partition (`orders-0`), or some kinds. */
+/** An event filter: all events, those of a machine, those of a partition such as `orders-0`, or certain types. */
 export type EventsOf =
   | { readonly kind: 'any' }
   | { readonly kind: 'machine'; readonly host: string }
@@ -113,13 +119,13 @@ export type EventsOf =
 
 export const ANY_EVENT: EventsOf = { kind: 'any' };
 
-/** What may be asked about: a trace record, or an event as a view tells it. */
+/** A trace record or a view's event. */
 interface Told {
   readonly host: string;
   readonly event: { readonly type: string };
 }
 
-/** True when `told` is one of those events. A machine is also told about by others: a broker's number in the event, or its name. */
+/** Returns whether an event matches a filter. A machine also matches events that mention its name or broker id. */
 export function isOf({ host, event }: Told, of: EventsOf): boolean {
   switch (of.kind) {
     case 'any':
@@ -137,7 +143,7 @@ export function isOf({ host, event }: Told, of: EventsOf): boolean {
   }
 }
 
-/** Where a step stops: at a marker, or at what stands for several of them. */
+/** Returns whether stepping stops at an event, which is a marker or a merged group of markers. */
 export function isStop({ event }: Told): boolean {
   return MARKERS.has(event.type as EventType) || MELTED.has(event.type);
 }

@@ -4,7 +4,7 @@ import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectProducer } from '../../projection/producer/project-producer.ts';
 import { programAt } from './client-machines.ts';
 
-test('a producer that has long been sending is given lines, twice the same: it sends each as often as it was given, and nothing more', () => {
+test('a running producer sends the same lines again each time they are set, and nothing else', () => {
   const player = newPlayer(firstLook);
   const generated = (): number => projectProducer(player.world, 'producer-1', null)?.state.generated ?? 0;
   playUntil(player, 30_000);
@@ -22,7 +22,7 @@ test('a producer that has long been sending is given lines, twice the same: it s
   expect(generated()).toBeGreaterThan(before + 10);
 });
 
-test('changes of a client that are given at one instant all count', () => {
+test('applies all changes to a client that are issued at the same time', () => {
   const player = newPlayer(firstLook);
   playUntil(player, 30_000);
   for (const configs of [{ 'max.poll.records': '1' }, { 'fetch.min.bytes': '200' }, { 'fetch.max.wait.ms': '100' }])

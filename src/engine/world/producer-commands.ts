@@ -9,7 +9,7 @@ import { runnerOf, type World } from './world-state.ts';
 
 type AlterProducer = Extract<ProducerCommand, { type: 'alterProducer' }>;
 
-/** Why a command for a producer makes no sense at this moment; null when it does. */
+/** Returns the reason why a producer command is invalid now, or null if it is valid. */
 export function checkProducerCommand(
   world: World,
   command: ProducerCommand | Extract<Command, { type: 'produce' }>,
@@ -33,7 +33,7 @@ function memberOf(world: World, host: string): GroupMember | null {
   return process?.kind === 'consumer' ? process.state.group : null;
 }
 
-/** KafkaConsumer.groupMetadata of the member that is named. */
+/** Returns the named consumer's KafkaConsumer.groupMetadata. */
 function groupMetadata(
   world: World,
   { group: groupId, consumer }: Extract<ProducerCommand, { type: 'sendOffsetsToTransaction' }>,
@@ -48,13 +48,13 @@ function groupMetadata(
   };
 }
 
-/** The program that a producer's machine runs, or would run at its next start. */
+/** Returns the config that a producer runs or would run on its next start. */
 function producerOf(world: World, host: string): ProducerConfig | null {
   const program = programAt(world, host);
   return program?.kind === 'producer' ? program.config : null;
 }
 
-/** The same program with what the command changes. */
+/** Returns the producer's config with the command's changes applied. */
 function alteredProducer(world: World, command: AlterProducer): ProducerConfig | null {
   const config = producerOf(world, command.client);
   if (config === null) return null;
@@ -62,7 +62,7 @@ function alteredProducer(world: World, command: AlterProducer): ProducerConfig |
   return { ...config, configs, workload: { ...config.workload, ...command.workload } };
 }
 
-/** What the command means for the producer's machine: a program that was altered is that of its next starts, too. */
+/** Translates a producer command into machine commands. An altered config also applies to later starts. */
 export function producerInputs(world: World, command: ProducerCommand, commandId: number): readonly MachineCommand[] {
   if (command.type === 'sendOffsetsToTransaction') {
     const { type, offsets } = command;

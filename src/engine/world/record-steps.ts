@@ -7,11 +7,11 @@ import { hasSameWork, queueTowards, workerOf, workOf, type WorkOfProcess } from 
 
 const FIRST_COMMAND_SEQUENCE = 1000;
 
-/** Every step of a stretch with where its input came from. */
+/** Replays a time range and records every step with its origin. */
 export function recordSteps(replay: Replay, fromUs: InstantUs, toUs: InstantUs): Recording {
   const steps: CausedStep[] = [];
   const byMachine: CausedStep[][] = [];
-  /** Who put each piece of work in its queue. */
+  /** The step that enqueued each work item. */
   const putBy = new Map<object, CausedStep>();
   let traces: TraceRecord[] = [];
   let before: {
@@ -32,7 +32,7 @@ export function recordSteps(replay: Replay, fromUs: InstantUs, toUs: InstantUs):
       const { state, environment, lastUs } = runner;
       const told = traces;
       traces = [];
-      // The event of a timer that was set anew or cancelled is no step.
+      // The event of a reset or cancelled timer is not a step.
       if (state.stepCount === stepCount) return;
       const { rank } = environment.spec;
       const step: CausedStep = {
@@ -57,7 +57,7 @@ export function recordSteps(replay: Replay, fromUs: InstantUs, toUs: InstantUs):
 
 const NOTHING: CausedStep['begun'] = [];
 
-/** Work that waited before a step and is under way after it. */
+/** Returns the work that was waiting before a step and is in progress after it. */
 function begunBetween(
   before: WorkOfProcess,
   after: WorkOfProcess,

@@ -3,7 +3,7 @@ import type { Claim } from './claim.ts';
 import type { Command } from './command.ts';
 import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 
-/** Scenario format, version 1: data, with claims that a test checks. */
+/** Version 1 of the scenario format, which includes claims that tests verify. */
 export interface Scenario {
   readonly format: 1;
   readonly name: string;
@@ -14,7 +14,7 @@ export interface Scenario {
   /** Lesson text by language, shown with the run. */
   readonly text?: Readonly<Record<'en' | 'ko', string>>;
   readonly claims: readonly Claim[];
-  /** How long `run` plays it when not told otherwise. */
+  /** The default duration for the `run` command. */
   readonly untilMs: number;
 }
 
@@ -29,17 +29,17 @@ export interface ClusterSpec {
   readonly brokers: readonly {
     readonly brokerId: number;
     readonly rack?: string;
-    /** When its machine is switched on; absent: at virtual zero, as all others. Who is first becomes the controller. */
+    /** The time at which the machine is powered on, 0 by default. The first broker to start becomes the controller. */
     readonly startMs?: number;
   }[];
-  /** Kafka broker configs that differ from the timing profile's, for every broker. */
+  /** The broker configs that override the timing profile's on every broker. */
   readonly brokerConfigs: Readonly<Record<string, string>>;
-  /** Behaviours that Kafka had before 3.9; what is not named is as in 3.9. */
+  /** Switches for behaviour from before Kafka 3.9. Omitted ones behave as in 3.9. */
   readonly features?: FeatureSwitches;
   readonly timing: 'classroom' | 'kafka';
-  /** Epoch milliseconds of virtual zero. */
+  /** The epoch milliseconds at simulated time zero. */
   readonly epochMs: number;
-  /** Created by the admin client as soon as the brokers are registered. */
+  /** The topics that the admin client creates once the brokers are registered. */
   readonly topics: readonly {
     readonly topic: string;
     readonly partitionCount: number;

@@ -38,7 +38,7 @@ const SCENARIO: Scenario = {
   untilMs: 200_000,
 };
 
-/** How long broker 3 takes to get into the ISR of a partition of some 300 kB, in virtual seconds; null if 60 are not enough. */
+/** Returns the simulated seconds until broker 3 joins the ISR of a partition of about 300 kB, or null after 60. */
 function secondsToMove(...before: readonly Command[]): number | null {
   const world = newWorld(SCENARIO);
   const traces: TraceRecord[] = [];
@@ -46,7 +46,7 @@ function secondsToMove(...before: readonly Command[]): number | null {
     runUntil(world, untilMs * 1000, { trace: (record) => void traces.push(record) });
   const give = (command: Command): void => expect(issueCommand(world, command)).toMatchObject({ ok: true });
   run(25_000);
-  // What comes later would count as well.
+  // Stop the producer, because later records would add to the transfer.
   give({ type: 'killProcess', machine: 'p' });
   before.forEach(give);
   run(27_000);
@@ -56,8 +56,8 @@ function secondsToMove(...before: readonly Command[]): number | null {
   return joined === undefined ? null : (joined.id.atUs - 27_000_000) / 1_000_000;
 }
 
-describe('a partition that moves to another broker', () => {
-  test('is copied at once, or as fast as kafka-reassign-partitions --throttle allows', () => {
+describe('partition reassignment', () => {
+  test('replicates at full speed or at the rate of kafka-reassign-partitions --throttle', () => {
     const rate = '20000';
     const set = { 'leader.replication.throttled.rate': rate, 'follower.replication.throttled.rate': rate };
     const replicas = {

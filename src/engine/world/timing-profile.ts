@@ -2,16 +2,16 @@ import { assert } from '../kernel/assert.ts';
 import type { LinkTable, MachineProfile } from '../machine/contract.ts';
 
 /**
- * A timing profile: every constant of the run that has to do with time. `kafka` is Kafka's defaults on sub-millisecond links;
- * `classroom` stretches links to hundreds of milliseconds and pulls the long time-outs down to seconds, so that one can watch.
- * A profile lists everything it changes, and is refused when the values do not fit one another.
+ * All timing constants of a run. `kafka` uses Kafka's defaults with sub-millisecond links. `classroom` slows links to
+ * hundreds of milliseconds and shortens long timeouts to seconds, so that a user can follow events. A profile lists
+ * everything that it changes and is rejected if its values are inconsistent.
  */
 export interface TimingProfile {
   readonly name: 'classroom' | 'kafka';
   readonly machine: MachineProfile;
   readonly links: LinkTable;
   readonly zookeeper: ZooKeeperTiming;
-  /** Kafka config names to values, for each kind of process, beside Kafka's defaults. */
+  /** The overrides of Kafka's default configs for each kind of process. */
   readonly brokerConfigs: Readonly<Record<string, string>>;
   readonly producerConfigs: Readonly<Record<string, string>>;
   readonly consumerConfigs: Readonly<Record<string, string>>;
@@ -22,9 +22,9 @@ export interface ZooKeeperTiming {
   readonly tickTime: number;
   readonly initLimit: number;
   readonly syncLimit: number;
-  /** FastLeaderElection.finalizeWait, hard-coded 200 in ZooKeeper. */
+  /** The value of FastLeaderElection.finalizeWait, which ZooKeeper hard-codes as 200. */
   readonly finalizeWaitMs: number;
-  /** FastLeaderElection's first and greatest notification time-out, hard-coded 200 and 60000. */
+  /** FastLeaderElection's minimum and maximum notification timeouts, which ZooKeeper hard-codes as 200 and 60000. */
   readonly minNotificationMs: number;
   readonly maxNotificationMs: number;
 }
@@ -88,7 +88,7 @@ const CLASSROOM: TimingProfile = {
     deviceSeekUs: 80_000,
     dirtyWritebackCentisecs: 200,
     dirtyExpireCentisecs: 600,
-    // Little enough that a busy producer is seen to reach them.
+    // These limits are low enough for a busy producer to visibly reach them.
     dirtyBackgroundBytes: 256 * 1024,
     dirtyBytes: 1024 * 1024,
     readAheadKb: 16,
@@ -153,7 +153,7 @@ const CLASSROOM: TimingProfile = {
   adminConfigs: { 'request.timeout.ms': '8000', 'retry.backoff.ms': '500' },
 };
 
-/** The profile of that name, checked. */
+/** Returns the named profile after validating it. */
 export function timingProfile(name: 'classroom' | 'kafka'): TimingProfile {
   const profile = name === 'kafka' ? KAFKA : CLASSROOM;
   const problems = profileProblems(profile);
@@ -161,7 +161,7 @@ export function timingProfile(name: 'classroom' | 'kafka'): TimingProfile {
   return profile;
 }
 
-/** What does not fit in a profile: time-outs against round trips, ticks and Kafka's own limits. Empty when all fits. */
+/** Returns a profile's inconsistencies between timeouts, round trips, ticks and Kafka's limits. */
 export function profileProblems(profile: TimingProfile): string[] {
   const problems: string[] = [];
   const roundTripMs = (link: { latencyUs: number; jitterUs: number }): number =>

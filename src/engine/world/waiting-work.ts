@@ -3,17 +3,18 @@ import type { Runner } from '../machine/runner.ts';
 import type { KafkaServerState } from '../process/kafka-server-state.ts';
 
 /**
- * Work that a process takes up one after another, so that what frees its turn is not what it is about: the events of a controller, its requests to each
- * broker, and the ISR changes that a leader asks it for. Items are known by identity, as states share what did not change.
+ * An item in a sequential queue, whose cause is the step that enqueued it rather than the one that started it. The
+ * queues hold controller events, controller requests to each broker and ISR changes. Items are compared by identity,
+ * because states share unchanged objects.
  */
 export interface QueuedWork {
   readonly queue: WorkQueue;
   readonly item: object;
-  /** The partition that it is about, where it is about one. */
+  /** The partition that the item concerns, if any. */
   readonly key: string | null;
 }
 
-/** `events`, `isrChanges`, or the broker whose requests they are: `broker 2`. */
+/** A queue name: `events`, `isrChanges`, or a request queue such as `broker 2`. */
 export type WorkQueue = 'events' | 'isrChanges' | `broker ${number}`;
 
 export interface WorkOfProcess {
@@ -23,13 +24,13 @@ export interface WorkOfProcess {
 
 const NONE: WorkOfProcess = { waiting: [], underWay: [] };
 
-/** The process that may have waiting work; null for any other. */
+/** Returns the machine's kafka-server, the only process with work queues, or null. */
 export function workerOf({ state }: Runner): KafkaServerState | null {
   const process = state.process.state;
   return process?.kind === 'kafka' ? process.state : null;
 }
 
-/** Whether nothing can have come or gone between two states: what holds the queues is the same. */
+/** Returns whether two states share the objects that hold the queues, so that no work has changed. */
 export function hasSameWork(a: KafkaServerState | null, b: KafkaServerState | null): boolean {
   return a === b || (a?.controller === b?.controller && a?.broker?.alterPartition === b?.broker?.alterPartition);
 }
@@ -54,7 +55,7 @@ export function workOf(worker: KafkaServerState | null): WorkOfProcess {
   return { waiting, underWay };
 }
 
-/** Whose requests a controller would send to this machine. */
+/** Returns the controller's request queue for this machine. */
 export function queueTowards({ environment }: Runner): WorkQueue | null {
   const { process } = environment.spec;
   return process.kind === 'kafka' ? `broker ${process.config.brokerId}` : null;

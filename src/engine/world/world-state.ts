@@ -7,9 +7,9 @@ import type { Scenario } from './scenario.ts';
 import type { TimingProfile } from './timing-profile.ts';
 
 /**
- * Everything of one run: machines by rank, the order between them, the commands given so far. Mutable at the top, while
- * each machine's state is immutable, so a checkpoint is references and copied heaps. The same value drives Vitest, the
- * history Worker and, machine by machine, the live Workers.
+ * The state of one run: its machines by rank and the commands issued so far. The top level is mutable and each
+ * machine's state is immutable, so a checkpoint needs only references and copied heaps. Tests, the history Worker and
+ * the per-machine live Workers all use it.
  */
 export interface World {
   readonly scenario: Scenario;
@@ -19,7 +19,7 @@ export interface World {
   readonly codecs: Codecs;
   surroundings: Surroundings;
   nowUs: InstantUs;
-  /** Least latency of any link: what one machine does cannot reach another sooner. */
+  /** The minimum latency of any link, before which one machine cannot affect another. */
   lookaheadUs: number;
   readonly commands: IssuedCommand[];
   stepCount: number;
@@ -35,7 +35,7 @@ export function runnerOf(world: World, host: string): Runner | undefined {
   return world.runners.find((runner) => runner.environment.spec.host === host);
 }
 
-/** Commands of one instant keep their order, also when one makes several events. */
+/** Returns a sequence number that keeps simultaneous commands in order, even if one produces several events. */
 export function commandSequence(id: number, part: number): number {
   return 1000 + id * 1000 + part;
 }

@@ -62,14 +62,14 @@ describe('commands', () => {
         config: { configs: { acks: '2' }, topic: 'orders', recordsPerSecond: 1, keyCount: 1, valueBytes: 1 },
       },
     ],
-  ])('%s is refused in a sentence, and changes nothing', (_, command) => {
+  ])('rejects %s with a sentence and changes nothing', (_, command) => {
     const world = worldAt(5_000_000);
     const [hash, count] = [traceHash(world), world.runners.length];
     expect(refusal(world, command)).toMatch(/\w+ .*\w[.]?$/);
     expect([traceHash(world), world.runners.length, world.commands.length]).toEqual([hash, count, 0]);
   });
 
-  test('killing what is dead is refused; starting it again is not', () => {
+  test('rejects killing a dead process but allows starting it', () => {
     const world = worldAt(5_000_000);
     expect(refusal(world, { type: 'killProcess', machine: 'b2' })).toBeNull();
     runUntil(world, 5_100_000, {});
@@ -81,7 +81,7 @@ describe('commands', () => {
 });
 
 describe('order and time', () => {
-  test('windows cut anywhere give the same hash', () => {
+  test('gives the same hash for any window boundaries', () => {
     const whole = worldAt(8_000_000);
     const cut = newWorld(SCENARIO);
     let n = 0;
@@ -90,7 +90,7 @@ describe('order and time', () => {
     expect(n).toBeGreaterThan(100);
   });
 
-  test('what is told comes in order of time, then of rank, then of step', () => {
+  test('emits traces in order of time, rank and step', () => {
     const world = newWorld(SCENARIO);
     const told: { atUs: number; rank: number; step: number }[] = [];
     runUntil(world, 6_000_000, { trace: ({ id }) => told.push({ atUs: id.atUs, rank: id.machine, step: id.step }) });
@@ -99,7 +99,7 @@ describe('order and time', () => {
     expect(told).toEqual(sorted);
   });
 
-  test('checkpoints share what has not changed between them', () => {
+  test('shares unchanged state between checkpoints', () => {
     const objectsIn = (value: unknown, found = new Set<unknown>()): Set<unknown> => {
       if (typeof value !== 'object' || value === null || found.has(value)) return found;
       found.add(value);
@@ -115,7 +115,7 @@ describe('order and time', () => {
     expect(sharedCount).toBeGreaterThan(later.length / 2);
   });
 
-  test('a checkpoint goes on to the very same states as the world that it was taken of, and is not changed by it', () => {
+  test('reaches the same states from a checkpoint without mutating it', () => {
     const world = worldAt(6_000_000);
     const checkpoint = checkpointWorld(world);
     runUntil(world, 7_000_000);
@@ -133,7 +133,7 @@ describe('order and time', () => {
     );
   });
 
-  test('after a reload of the page each machine has what its device held at the flush that is named, and the others what they held last', () => {
+  test('restores each device to the named flush, or its latest state, on a page reload', () => {
     const world = worldAt(6_000_000);
     const device = (host: string): FileTree | undefined => runnerOf(world, host)?.state.disk.device;
     const b1 = { flushSequence: runnerOf(world, 'b1')?.state.disk.flushSequence ?? -1, device: device('b1') };
@@ -143,7 +143,7 @@ describe('order and time', () => {
     expect(issueCommand(world, { type: 'siteReload', flushSequences: { b1: b1.flushSequence } }).ok).toBe(true);
     runUntil(world, 8_000_001);
     expect([device('b1'), device('b2')]).toEqual([b1.device, last]);
-    // Brokers are let in once ZooKeeper has forgotten their sessions.
+    // The brokers can register once their old ZooKeeper sessions have expired.
     runUntil(world, 70_000_000);
     expect(['b1', 'b2', 'zk1', 'p'].map((host) => runnerOf(world, host)?.state.process.status)).toEqual([
       'running',
@@ -153,7 +153,7 @@ describe('order and time', () => {
     ]);
   });
 
-  test('a broker with a later start is off until then, and runs after it', () => {
+  test('keeps a broker off until its start time', () => {
     const brokers = [{ brokerId: 1 }, { brokerId: 2, startMs: 3000 }];
     const world = newWorld({ ...SCENARIO, cluster: { ...SCENARIO.cluster, brokers } });
     const processes = (): unknown[] => ['b1', 'b2'].map((host) => runnerOf(world, host)?.state.process.status);
@@ -163,7 +163,7 @@ describe('order and time', () => {
     expect(processes()).toEqual(['running', 'running']);
   });
 
-  test('both timing profiles fit; one whose session is shorter than its round trips is refused with the reason', () => {
+  test('accepts both timing profiles and rejects a session shorter than its round trips', () => {
     for (const name of ['classroom', 'kafka'] as const) expect(profileProblems(timingProfile(name))).toEqual([]);
     const bad = {
       ...timingProfile('classroom'),

@@ -45,23 +45,23 @@ export interface WorldCheckpoint {
   readonly stepCount: number;
 }
 
-/** What is told while a world runs, in the one order of events. */
+/** Receives a running world's output in global event order. */
 export interface WorldSink {
   trace?(record: TraceRecord): void;
   deviceChanged?(rank: MachineRank, change: DeviceChange): void;
-  /** After each event, when given: costs a call a step. */
+  /** Called after each event, at the cost of one call per step. */
   afterStep?(runner: Runner): void;
-  /** Before each event, where `afterStep` is given. */
+  /** Called before each event, but only if `afterStep` is also set. */
   beforeStep?(runner: Runner, event: MachineEvent): void;
   packets?(packets: readonly Packet[]): void;
 }
 
 export interface WorldOptions {
-  /** Compression; without it nothing can be compressed or opened. */
+  /** The compression codecs. Without them, nothing can be compressed or decompressed. */
   readonly codecs?: Codecs;
 }
 
-/** A world at virtual zero in which every machine is told to start, at once or when the scenario says. */
+/** Creates a world at time zero with each machine's start scheduled. */
 export function newWorld(scenario: Scenario, seed: number = scenario.seed, options: WorldOptions = {}): World {
   const cluster = buildCluster(scenario);
   const world = emptyWorld(scenario, cluster, {
@@ -128,8 +128,8 @@ export type CommandOutcome =
   { readonly ok: true; readonly issued: IssuedCommand } | { readonly ok: false; readonly reason: string };
 
 /**
- * Gives a command at the world's present moment (no event at or after it has been handled). A command that makes no sense
- * now (killing what is dead, an unknown machine) is refused in plain words and changes nothing.
+ * Issues a command at the current time, before any event at that time. An invalid command, such as one for an unknown
+ * machine, is rejected with a reason and changes nothing.
  */
 export function issueCommand(world: World, command: Command): CommandOutcome {
   const reason = checkCommand(world, command);
@@ -139,7 +139,7 @@ export function issueCommand(world: World, command: Command): CommandOutcome {
   return { ok: true, issued };
 }
 
-/** Applies a command whose time and id are settled, as in a replay. */
+/** Applies a command that already has its time and id, as in a replay. */
 export function applyIssued(world: World, issued: IssuedCommand): void {
   assert(issued.atUs === world.nowUs && issued.id === world.commands.length, 'commands in their order at their time');
   world.commands.push(issued);
@@ -161,14 +161,14 @@ export function applyIssued(world: World, issued: IssuedCommand): void {
   }
 }
 
-/** The end of the window that may start now: no machine can affect another before it. */
+/** Returns the end of the next window, within which no machine can affect another. */
 export function windowEnd(world: World, limitUs: InstantUs): InstantUs {
   let first = Infinity;
   for (const runner of world.runners) first = Math.min(first, nextEventUs(runner));
   return Math.min(limitUs, first + world.lookaheadUs);
 }
 
-/** Runs every event before `untilUs` and stands there. */
+/** Runs all events before `untilUs` and advances the clock to it. */
 export function runUntil(
   world: World,
   untilUs: InstantUs,
@@ -198,7 +198,7 @@ export function runOneWindow(world: World, endUs: InstantUs, sink: WorldSink): v
   world.nowUs = endUs;
 }
 
-/** The same in the one total order (time, rank, step), with a look at the world after each event. */
+/** Runs a window in global order of time, rank and step, calling the sink around each event. */
 function runEventByEvent(world: World, endUs: InstantUs, sink: WorldSink): void {
   for (;;) {
     const runner = earliestRunner(world);
@@ -216,7 +216,7 @@ function runEventByEvent(world: World, endUs: InstantUs, sink: WorldSink): void 
   world.nowUs = endUs;
 }
 
-/** The machine with the earliest event; of several at one instant the one of least rank. */
+/** Returns the machine with the earliest event. Ties go to the lowest rank. */
 export function earliestRunner(world: World): Runner | null {
   let earliest: Runner | null = null;
   for (const runner of world.runners)
@@ -234,7 +234,7 @@ function deliverPackets(world: World, packets: readonly Packet[], window: { endU
   if (packets.length > 0) window.sink.packets?.(packets);
 }
 
-/** Traces of several machines in the order (time, rank, step). */
+/** Merges the traces of several machines by time, rank and step. */
 export function mergeTraces(outputs: readonly Output[]): TraceRecord[] {
   const withTraces = outputs.filter((output) => output.traces.length > 0);
   const only = withTraces[0];
@@ -245,7 +245,7 @@ export function mergeTraces(outputs: readonly Output[]): TraceRecord[] {
   return records.sort((a, b) => a.id.atUs - b.id.atUs || a.id.machine - b.id.machine || a.id.step - b.id.step);
 }
 
-/** The run's trace hash: machines' lanes combined by rank. 16 hex digits. */
+/** Returns the run's trace hash as 16 hex digits, combining the machines' hashes by rank. */
 export function traceHash(world: World): string {
   return combinedHash(world.runners.map((runner) => runner.state.lanes));
 }
@@ -261,7 +261,7 @@ export function checkpointWorld(world: World): WorldCheckpoint {
   };
 }
 
-/** A world that goes on from a checkpoint of the same scenario and seed. */
+/** Restores a world from a checkpoint of the same scenario and seed. */
 export function restoreWorld(world: World, checkpoint: WorldCheckpoint): World {
   const { surroundings } = checkpoint;
   const options = {

@@ -1,8 +1,8 @@
 import type { Packet } from '../machine/contract.ts';
 
 /**
- * Whether a packet is what a ZooKeeper server answers with another one. A server flushes and commits the transactions of many clients together, so the
- * step that lets an answer go may have been set off by anybody's.
+ * Returns whether the first packet is the request that the second responds to. A ZooKeeper server commits many clients'
+ * transactions together, so the step that sends a response may have been triggered by another client.
  */
 export function isAskedBy(asked: Packet, answer: Packet): boolean {
   if (asked.from !== answer.to || asked.to !== answer.from || asked.fromSocket !== answer.toSocket) return false;

@@ -1,6 +1,6 @@
 import { expectDone, type Asking } from './tool.ts';
 
-/** Replicas by partition, from a description of the topic. */
+/** Describes a topic and returns the replicas of each partition. */
 export function* assignmentOf(topic: string): Asking<ReadonlyMap<number, readonly number[]>> {
   const text = expectDone(yield { type: 'describeTopics', topics: [topic] });
   const parts = [...text.matchAll(/\tPartition: (\d+)\t.*?Replicas: ([\d,]*)/g)];

@@ -4,7 +4,7 @@ import { completeLine, isCommandLine, withWord } from './complete-line.ts';
 
 const VIEW = fixtureView('failover', 0);
 
-describe('completion', () => {
+describe('command line completion', () => {
   test.each([
     ['kafka-t', ['kafka-topics']],
     ['bin/kafka-topi', ['bin/kafka-topics']],
@@ -26,20 +26,20 @@ describe('completion', () => {
     expect(completeLine(line, VIEW)).toEqual(words);
   });
 
-  test('an option that is there is not offered again, unless it may be', () => {
+  test('does not offer an option twice unless it is repeatable', () => {
     const left = completeLine('kafka-topics --create --topic t --', VIEW);
     expect(left).not.toContain('--create');
     expect(left).toContain('--config');
   });
 
-  test('a word takes the place of its beginning', () => {
+  test('replaces the typed prefix with the completed word', () => {
     expect(withWord('echo a | kafka-top', 'kafka-topics')).toBe('echo a | kafka-topics ');
     expect(withWord('kafka-topics --config min', 'min.insync.replicas=')).toBe(
       'kafka-topics --config min.insync.replicas=',
     );
   });
 
-  test('names of actions are no command lines', () => {
+  test('does not treat action names as command lines', () => {
     expect(['kafka-topics', 'bin/kafka-topics.sh --list', 'echo a | x', 'zookeeper-shell'].every(isCommandLine)).toBe(
       true,
     );

@@ -5,25 +5,25 @@ import { optionsOf, readCommandLine, TOOL_NAMES, type OptionValue, type ToolName
 type Known = Pick<View, 'topics' | 'groups' | 'brokers' | 'partitions' | 'quorum'>;
 
 const SHELL = 'zookeeper-shell';
-/** May stand several times in a line. */
+/** Options that may appear more than once in a command line. */
 const REPEATED: ReadonlySet<string> = new Set(['config', 'topic', 'group', 'property']);
 
-/** Every tool that a line can begin with. */
+/** The tools that a command line can start with. */
 export const LINE_TOOLS: readonly string[] = [...TOOL_NAMES, SHELL];
 
-/** Whether somebody types a command line, and not the name of an action. */
+/** Returns true if the text is a command line rather than the name of an action. */
 export function isCommandLine(text: string): boolean {
   return /^\s*(\S*\/)?(kafka-|zookeeper-shell)/.test(text) || /^\s*echo\s/.test(text);
 }
 
-/** What the last word of a line can become: tools, options that are not there yet, topics, groups, brokers, configs. */
+/** Returns completions for the last word of a line: tools, unused options, topics, groups, brokers or configs. */
 export function completeLine(line: string, view: Known): readonly string[] {
   const [, before = '', part = ''] = /^(.*[\s|])?(\S*)$/s.exec(line) ?? [];
   const words = wordsFor(before.slice(before.lastIndexOf('|') + 1), part, view);
   return words.filter((word) => word.startsWith(part) && word !== part);
 }
 
-/** The line with its last word completed, ready for the next one. */
+/** Returns the line with its last word completed, ready for the next word. */
 export function withWord(line: string, word: string): string {
   return `${line.replace(/[^\s|]*$/, '')}${word}${word.endsWith('=') ? '' : ' '}`;
 }

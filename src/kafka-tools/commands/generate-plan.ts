@@ -22,7 +22,10 @@ const topicsParser = object({
   topics: optional(list(object({ topic: text({ least: 1, most: 249 }) }), 5000)),
 });
 
-/** `kafka-reassign-partitions --generate`: topics placed anew on these brokers, without regard to where they lie. Nothing moves. */
+/**
+ * Implements `kafka-reassign-partitions --generate`. Proposes a new placement on the listed brokers, ignoring the
+ * current one, and moves nothing.
+ */
 export function* generatePlan(options: ToolOptions, site: ToolSite): ToolRun {
   const source = options.one('topics-to-move-json-file') ?? '';
   expectInline(source);
@@ -36,7 +39,7 @@ export function* generatePlan(options: ToolOptions, site: ToolSite): ToolRun {
       return rack === null || options.has('disable-rack-aware') ? { id } : { id, rack };
     });
   if (hasSomeRacks(brokers)) throw new ToolError('AdminOperationException', SOME_RACKS);
-  // Where partitions differ, the replication factor is that of the first which Java's hash map hands out.
+  // If partitions have different replication factors, Kafka uses that of the first one in Java's HashMap order.
   const met = hashOrderBy(current, ({ topic, partition }) => (31 * (31 + partition) + javaHashCode(topic)) | 0);
   const proposed = topics.flatMap((topic) =>
     placedAnew(
@@ -84,7 +87,10 @@ function topicsIn(source: string): readonly string[] {
   return names;
 }
 
-/** Kafka's tool draws the first broker and the shift by chance; here `chance` is made of the time, so that asking again gives another plan too. */
+/**
+ * Proposes a placement for one topic. Kafka's tool picks the first broker and the shift at random. Here the seed is
+ * derived from the time, so running the command again also gives a different plan.
+ */
 function placedAnew(
   present: ReassignmentPlan,
   {

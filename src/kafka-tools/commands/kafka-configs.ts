@@ -3,10 +3,10 @@ import { duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type To
 
 type Entity = { readonly topic: string } | { readonly broker: number | 'default' };
 
-/** The short options, and the type of entity that each stands for. */
+/** Maps each shorthand option to its entity type. */
 const FLAGS = { topic: 'topics', broker: 'brokers', 'broker-defaults': 'brokers' } as const;
 
-/** kafka-configs.sh (ConfigCommand) for topics and brokers. `line` are its words as they were typed. */
+/** Implements kafka-configs.sh (ConfigCommand) for topics and brokers. `line` holds the arguments as typed. */
 export function* kafkaConfigs(options: ToolOptions, site: ToolSite, line: string): ToolRun {
   const action = options.action(['alter', 'describe'], '--describe, --alter');
   options.forbid('describe', ['add-config', 'delete-config']);
@@ -30,7 +30,10 @@ export function* kafkaConfigs(options: ToolOptions, site: ToolSite, line: string
   return lines;
 }
 
-/** Whose configs, by the long options or the short ones (`--topic shop`, `--broker 1`, `--broker-defaults`); null: everybody's of that type. */
+/**
+ * Returns the entity selected by the long or shorthand options (`--topic shop`, `--broker 1`, `--broker-defaults`), or
+ * null for all entities of that type.
+ */
 function entityOf(options: ToolOptions): Entity | null {
   const type = typeOf(options);
   if (
@@ -45,7 +48,7 @@ function entityOf(options: ToolOptions): Entity | null {
       'IllegalArgumentException',
       `The entity name for brokers must be a valid integer broker id, but it is: ${name}`,
     );
-  // Of a name and the default, the one that was typed first counts (entityNames.head).
+  // If both a name and the default are specified, the first one wins (entityNames.head).
   const first = options.names().find((option) => option === 'entity-name' || option === 'entity-default');
   if (first === 'entity-default' || options.has('broker-defaults')) return { broker: 'default' };
   return name === null ? null : { broker: Number(name) };
@@ -77,7 +80,7 @@ function* allEntities(options: ToolOptions, { brokerIds }: ToolSite): Asking<rea
 
 function* describe(entity: Entity, options: ToolOptions, lines: string[]): Asking<void> {
   const answer = yield { type: 'describeConfigs', ...entity, ...(options.has('all') ? { all: true } : {}) };
-  // The tool has begun to print when it hears that there is nothing.
+  // Kafka's tool has already printed the header when the request fails.
   if (!answer.ok)
     lines.push(
       `${options.has('all') ? 'All' : 'Dynamic'} configs for ${'topic' in entity ? `topic ${entity.topic}` : `broker ${entity.broker}`} are:`,
@@ -107,7 +110,7 @@ function* alter(entity: Entity | null, options: ToolOptions): Asking<readonly st
   const invalid = remove.filter((name) => !present.has(name));
   if (invalid.length > 0)
     throw new ToolError('InvalidConfigurationException', `Invalid config(s): ${invalid.join(',')}`);
-  // The tool sends all configs of a broker anew, and cannot know those that are kept from it.
+  // The tool resends all of a broker's configs, but cannot read the values of sensitive ones.
   const hidden = [...present].filter(
     ([name, value]) => 'broker' in entity && value === 'null' && set[name] === undefined && !remove.includes(name),
   );
@@ -121,7 +124,7 @@ function* alter(entity: Entity | null, options: ToolOptions): Asking<readonly st
   return [expectDone(yield { type: 'alterConfig', ...entity, set, remove })];
 }
 
-/** `a=1,b=[x,y]`: values with commas stand in brackets. */
+/** Parses `a=1,b=[x,y]`. Values that contain commas are enclosed in brackets. */
 function configsToAdd(text: string | null): Readonly<Record<string, string>> {
   if (text === null) return {};
   const pairs = text.split(/,(?=[^\]]*(?:\[|$))/).map((pair) => pair.split(/\s*=\s*/));
@@ -133,7 +136,7 @@ function configsToAdd(text: string | null): Readonly<Record<string, string>> {
   return Object.fromEntries(pairs.map(([name = '', value = '']) => [name.trim(), value.replace(/[[\]]/g, '').trim()]));
 }
 
-/** Names and values in a description: `  retention.ms=5 sensitive=false synonyms={...}`. */
+/** Parses names and values from describe output, such as `  retention.ms=5 sensitive=false synonyms={...}`. */
 function dynamicConfigs(description: string): ReadonlyMap<string, string> {
   return new Map(
     [...description.matchAll(/^ {2}([^=\s]+)=(.*?) sensitive=/gm)].map(([, name = '', value = '']) => [name, value]),

@@ -8,7 +8,7 @@ import { runTool } from './run-tool.ts';
 
 const DESCRIBE = '--describe --group readers';
 
-/** What the tool prints right after a fault of these brokers. Broker 1 coordinates the group. */
+/** Returns the tool's output right after a fault on these brokers. Broker 1 is the group coordinator. */
 function printed(words: string, type: 'killProcess' | 'pauseProcess', machines: readonly string[]): string {
   const consumers = [{ name: 'consumer-1', config: { ...consumerOf('orders'), group: 'readers' } }];
   const commands = machines.map((machine) => ({ atMs: 50_000, command: { type, machine } }));
@@ -36,7 +36,7 @@ function printed(words: string, type: 'killProcess' | 'pauseProcess', machines: 
   return step.value.join('\n');
 }
 
-describe('kafka-consumer-groups on a cluster in trouble', () => {
+describe('kafka-consumer-groups with failed brokers', () => {
   test.each([
     [
       '--list',
@@ -45,11 +45,11 @@ describe('kafka-consumer-groups on a cluster in trouble', () => {
     ],
     [DESCRIBE, 'killProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
     [DESCRIBE, 'pauseProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
-  ] as const)('%s times out after %s of every broker', (words, type, expected) => {
+  ] as const)('%s times out after %s on every broker', (words, type, expected) => {
     expect(printed(words, type, ['b1', 'b2', 'b3'])).toMatch(expected);
   });
 
-  test('a coordinator that stands still is not available; another broker that does is no hindrance', () => {
+  test('fails if the coordinator is paused, but not if another broker is', () => {
     expect(printed(DESCRIBE, 'pauseProcess', ['b1'])).toContain('CoordinatorNotAvailableException');
     expect(printed(DESCRIBE, 'pauseProcess', ['b2'])).toContain('CURRENT-OFFSET');
   });

@@ -14,7 +14,7 @@ const FAILED = 'Error: Executing consumer group command failed due to';
 const FAILED_WAITING = `${FAILED} java.util.concurrent.ExecutionException:`;
 const NO_TOPIC = `${FAILED_WAITING} org.apache.kafka.common.errors.UnknownTopicOrPartitionException: This server does not host this topic-partition.`;
 
-/** kafka-consumer-groups.sh (ConsumerGroupCommand). */
+/** Implements kafka-consumer-groups.sh (ConsumerGroupCommand). */
 export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): ToolRun {
   const action = options.action(
     ['list', 'describe', 'reset-offsets'],
@@ -26,7 +26,7 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): Tool
     throw new UsageError(`Option [${action}] takes one of these options: [group], [all-groups]`);
   options.forbid('group', ['all-groups', 'list']);
   options.forbid('topic', ['list', 'describe']);
-  // What is wrong with the words is said before anybody is asked.
+  // Validate the arguments before sending any request.
   if (action === 'list') inStates([], options.one('state') ?? '');
   else if (action === 'describe') reportOf(options);
   else {
@@ -55,8 +55,8 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): Tool
 }
 
 /**
- * What the tool prints when no broker answers its first call; null when one does.
- * Simplified: our admin client has no calls about groups, so it asks for the topics, which any broker can tell too.
+ * Returns the tool's output when no broker responds to its first call, or null if one does. `Simplified:` the admin
+ * client has no group calls, so this lists topics instead, which any broker can also serve.
  */
 function* silenceOf(first: 'list' | 'describe' | 'reset-offsets'): Asking<readonly string[] | null> {
   const answer = yield { type: 'listTopics' };
@@ -71,7 +71,10 @@ function* silenceOf(first: 'list' | 'describe' | 'reset-offsets'): Asking<readon
   ];
 }
 
-/** ConsumerGroupCommand.stateValues: those in a state of a list such as `Stable,empty`; all without a list. */
+/**
+ * Filters groups by a list of states such as `Stable,empty`. An empty list keeps all groups
+ * (ConsumerGroupCommand.stateValues).
+ */
 function inStates(groups: readonly GroupView[], list: string): readonly GroupView[] {
   if (list === '') return groups;
   const names = list.replace(/,+$/, '').split(',');
@@ -112,7 +115,7 @@ function describe(id: string, options: ToolOptions, { view }: ToolSite): readonl
   return report === 'members' && !options.has('verbose') ? withoutAssignments(lines) : lines;
 }
 
-/** Who owns what is told with `--verbose` only; it stands in the last column. */
+/** Removes the last column, the assignments, which only `--verbose` shows. */
 function withoutAssignments(lines: readonly string[]): readonly string[] {
   const end = lines.find((line) => line.startsWith('GROUP '))?.indexOf('ASSIGNMENT') ?? -1;
   return end < 0 ? lines : lines.map((line) => (line.length > end ? line.slice(0, end).trimEnd() : line));
@@ -125,10 +128,13 @@ interface Place {
 
 type Row = readonly string[];
 
-/** What a group's reset has to say at once, and its part of the one table at the end. A topic that is not there ends the tool. */
+/**
+ * The result of resetting one group: messages to print immediately and rows for the final table. An unknown topic
+ * aborts the tool.
+ */
 type ResetOutcome = { readonly remarks: readonly string[]; readonly rows: readonly Row[] } | 'unknownTopic';
 
-/** Plans for all partitions first, and with `--execute` does it, one after the other. */
+/** Computes the new offsets for all partitions first, then commits them one by one if `--execute` is set. */
 function* reset(id: string, options: ToolOptions, site: ToolSite): Asking<ResetOutcome> {
   const group = site.view.groups.find((each) => each.groupId === id) ?? null;
   const targetFor = targetOf(options, group, site);
@@ -165,15 +171,21 @@ function* reset(id: string, options: ToolOptions, site: ToolSite): Asking<ResetO
   return { remarks: warnings, rows };
 }
 
-/** Where a group shall read on. `to`: as the cluster is asked for it; null: there it stands, wherever the log begins. */
+/**
+ * The offset a group should resume from. `to` is the value to request from the cluster, or null to keep the committed
+ * offset regardless of the log start.
+ */
 interface Target {
   readonly offset: number;
   readonly to: number | 'earliest' | 'latest' | null;
-  /** Why it is not the offset that was asked for. */
+  /** Explains why the offset differs from the requested one. */
   readonly warning?: string;
 }
 
-/** ConsumerGroupCommand.prepareOffsetsToReset: an offset that is named, or reached by a shift, is kept within the log. */
+/**
+ * Returns a function that computes each partition's new offset. Explicit and shifted offsets are clamped to the log's
+ * range (ConsumerGroupCommand.prepareOffsetsToReset).
+ */
 function targetOf(options: ToolOptions, group: GroupView | null, { view }: ToolSite): (place: Place) => Target {
   const specs = ['to-earliest', 'to-latest', 'to-current', 'to-offset', 'shift-by'] as const;
   const [spec, another] = specs.filter((name) => options.has(name));
@@ -213,7 +225,7 @@ function targetOf(options: ToolOptions, group: GroupView | null, { view }: ToolS
   };
 }
 
-/** The log of a partition as its leader has it; null while nobody could tell its ends. */
+/** Returns the offsets of the leader's log, or null if the partition has no running leader. */
 export function servedLog(
   view: ToolSite['view'],
   key: string,
@@ -223,7 +235,7 @@ export function servedLog(
   return broker?.replicas.find((replica) => replica.key === key) ?? null;
 }
 
-/** `--topic orders:0,1`, `--topic orders`, or all that the group has read. */
+/** Returns the partitions to reset: `--topic orders:0,1`, `--topic orders`, or all for which the group has offsets. */
 function placesOf(options: ToolOptions, group: GroupView | null, { view }: ToolSite): readonly Place[] {
   if (options.has('all-topics')) return group?.offsets ?? [];
   if (!options.has('topic')) throw new UsageError('One of the reset scopes should be defined: --all-topics, --topic.');

@@ -12,7 +12,10 @@ import type { ToolAnswer } from './tool.ts';
 const TOOL = 'kafka-reassign-partitions';
 const ORDERS = `--topics-to-move-json-file '{"version":1,"topics":[{"topic":"orders"}]}'`;
 
-/** A running cluster whose brokers 1 and 2 have some 300 kB of `orders`, and a terminal beside it. Broker 4 has no rack. */
+/**
+ * Starts a cluster with about 300 kB of `orders` on brokers 1 and 2, and returns a terminal for it. Broker 4 has no
+ * rack.
+ */
 function terminal(): { type(line: string): readonly string[]; wait(ms: number): void } {
   const log: TraceRecord['event'][] = [];
   const cluster = threeBrokers({
@@ -87,7 +90,7 @@ describe('kafka-reassign-partitions on a running cluster', () => {
   const proposed = (words: string): readonly (readonly number[])[] =>
     readMoves(shell.type(`${TOOL} --generate ${ORDERS} ${words}`)[4] ?? '', 1).map(({ replicas }) => replicas);
 
-  test('--generate prints what is, and what could be', () => {
+  test('--generate prints the current and the proposed assignment', () => {
     expect(shell.type(`${TOOL} --generate ${ORDERS} --broker-list 2,3`)).toEqual([
       'Current partition replica assignment',
       '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2],"log_dirs":["any","any"]},{"topic":"orders","partition":1,"replicas":[2,1],"log_dirs":["any","any"]}]}',
@@ -99,7 +102,7 @@ describe('kafka-reassign-partitions on a running cluster', () => {
     ]);
   });
 
-  test('--generate spreads leaders and racks, and passes over a broker that is not there', () => {
+  test('--generate spreads leaders and racks, and ignores an unknown broker', () => {
     for (let i = 0; i < 4; i++) {
       const replicas = proposed('--broker-list 1,2,3,9');
       expect(replicas.map((ids) => ids.includes(3) && !ids.includes(9))).toEqual([true, true]);
@@ -130,11 +133,11 @@ describe('kafka-reassign-partitions on a running cluster', () => {
     ],
     [`--broker-list 1,2 --topics-to-move-json-file '{"version":2}'`, 'Not supported version field value 2'],
     [`--broker-list 1,2 --topics-to-move-json-file '{"topics":'`, 'The input string is not a valid JSON'],
-  ])('--generate %s', (words, message) => {
+  ])('--generate rejects %s', (words, message) => {
     expect(shell.type(`${TOOL} --generate ${words}`)[0]).toBe(`Error: ${message}`);
   });
 
-  test('--throttle slows a move, can be raised while it lasts, and --verify takes it back', () => {
+  test('--throttle slows a reassignment, can be raised while it runs, and is cleared by --verify', () => {
     const plan = `--reassignment-json-file '{"partitions":[{"topic":"orders","partition":0,"replicas":[1,3]},{"topic":"orders","partition":1,"replicas":[2,1]}]}'`;
     const configs = (words: string): string => shell.type(`kafka-configs --describe ${words}`).join('\n');
     const expectThrottled = (rate: number): void => {
@@ -160,11 +163,11 @@ describe('kafka-reassign-partitions on a running cluster', () => {
   });
 });
 
-describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
+describe('kafka-reassign-partitions accepts the same input as Kafka’s tool', () => {
   const shell = terminal();
   const plan = `--reassignment-json-file '{"partitions":[{"topic":"orders","partition":0,"replicas":[1,3]}]}'`;
 
-  test('fields that it does not know are passed over', () => {
+  test('ignores unknown JSON fields', () => {
     const topics = `--topics-to-move-json-file '{"note":1,"topic":"x","topics":[{"topic":"orders","why":"full","version":2}]}'`;
     expect(shell.type(`${TOOL} --generate ${topics} --broker-list 1,2`)[0]).toBe(
       'Current partition replica assignment',
@@ -173,7 +176,7 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
     expect(shell.type(`${TOOL} --verify ${noted} --preserve-throttles`)[0]).toBe('Status of partition reassignment:');
   });
 
-  test('the throttle of every topic is cleared before one that is gone makes it fail', () => {
+  test('clears the throttle of every topic before failing on a deleted one', () => {
     const own = terminal();
     own.type('kafka-configs --alter --topic orders --add-config leader.replication.throttled.replicas=0:1');
     const described = (): string => own.type('kafka-configs --describe --topic orders').join();
@@ -183,13 +186,13 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
     expect(described()).not.toContain('throttled');
   });
 
-  test('of several forbidden options the first that was typed is named', () => {
+  test('reports the first of several forbidden options', () => {
     expect(shell.type(`${TOOL} --list --throttle 1 --broker-list 1`)[0]).toBe(
       `Option "[throttle]" can't be used with action "[list]"`,
     );
   });
 
-  test('a throttle may be the greatest long', () => {
+  test('accepts a throttle of Long.MAX_VALUE', () => {
     expect(shell.type(`${TOOL} --execute ${plan} --throttle 9223372036854775808`)[0]).toContain(
       'Cannot parse argument',
     );
@@ -198,7 +201,7 @@ describe('kafka-reassign-partitions takes what Kafka’s tool takes', () => {
     );
   });
 
-  test('every broker is given the throttle before a dead one makes it fail', () => {
+  test('sends the throttle to every broker before failing on a dead one', () => {
     const row = { topic: 'orders', partition: 0 };
     const run = throttleMoves(
       { plan: [{ ...row, replicas: [2, 3] }], current: [{ ...row, replicas: [1, 2] }], underWay: new Map() },

@@ -37,7 +37,7 @@ const BROKER_THROTTLES = [
 ];
 const TOPIC_THROTTLES = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
 
-/** What the tool works with, and the lines that it has printed so far. */
+/** The tool's inputs and its output so far. */
 interface Work {
   readonly plan: ReassignmentPlan;
   readonly options: ToolOptions;
@@ -45,7 +45,10 @@ interface Work {
   readonly lines: string[];
 }
 
-/** kafka-reassign-partitions.sh (ReassignPartitionsCommand). There are no files here: the plan itself stands in the place of its name. */
+/**
+ * Implements kafka-reassign-partitions.sh (ReassignPartitionsCommand). There is no file system, so the JSON is passed
+ * in place of the file name.
+ */
 export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): ToolRun {
   const action = options.action(
     ['generate', 'execute', 'verify', 'cancel', 'list'],
@@ -86,7 +89,7 @@ function planIn(text: string): ReassignmentPlan {
   }
 }
 
-/** `--execute`: nothing moves unless the whole plan makes sense; what would take it back is printed first. */
+/** Implements `--execute`. Nothing moves unless the entire plan is valid. The rollback plan is printed first. */
 function* execute({ plan, options, site, lines }: Work): Asking<void> {
   const problem = problemOf(plan);
   if (problem !== null) throw new ToolError('AdminCommandFailedException', problem);
@@ -135,7 +138,10 @@ function problemOf(plan: ReassignmentPlan): string | null {
     : `Partition replica lists may not contain duplicate entries: ${entries.join('. ')}`;
 }
 
-/** `--verify`: how far the plan is. When nothing moves in the whole cluster, throttles are taken back, whether there were any or not. */
+/**
+ * Implements `--verify`, which reports the plan's progress. If no reassignment is running anywhere in the cluster, it
+ * clears the throttles, even if none were set.
+ */
 function* verify(work: Work): Asking<void> {
   const { plan, lines } = work;
   const moving = yield* movesUnderWay();
@@ -158,7 +164,10 @@ function* verify(work: Work): Asking<void> {
   if (moving.size === 0) yield* clearThrottles(work, '');
 }
 
-/** `--cancel`: what is under way of the plan is taken back. Kafka 3.9's tool overlooks a move that only adds replicas, and so does this. */
+/**
+ * Implements `--cancel`, which cancels the plan's active reassignments. Like Kafka 3.9's tool, it misses a reassignment
+ * that only adds replicas.
+ */
 function* cancel(work: Work): Asking<void> {
   const { plan, options, lines } = work;
   const moving = yield* movesUnderWay();
@@ -174,12 +183,12 @@ function* cancel(work: Work): Asking<void> {
   if (active.length === 0) lines.push('None of the specified partition reassignments are active.');
   else
     lines.push(`Successfully cancelled partition reassignment${plural(active)} for: ${active.map(nameOf).join(',')}`);
-  // The tool does not end this line, so what comes next stands in it.
+  // Kafka's tool prints no newline here, so the next message continues the same line.
   if (options.has('preserve-throttles')) lines.push(NO_DIR_MOVES);
   yield* clearThrottles(work, NO_DIR_MOVES);
 }
 
-/** `begun` is what stands in the line already. */
+/** Clears the broker and topic throttles. The second argument is the text already printed on the current line. */
 function* clearThrottles({ plan, options, site, lines }: Work, begun: string): Asking<void> {
   if (options.has('preserve-throttles')) return;
   const brokers = [...new Set([...site.brokerIds, ...plan.flatMap(({ replicas }) => replicas)])].sort((a, b) => a - b);
@@ -190,13 +199,13 @@ function* clearThrottles({ plan, options, site, lines }: Work, begun: string): A
   yield* askAll(topics.map((topic) => ({ type: 'alterConfig', topic, remove: TOPIC_THROTTLES })));
 }
 
-/** What `--list` says of each partition that moves, by its name. */
+/** The `--list` output for each partition being reassigned, keyed by partition name. */
 function* movesUnderWay(): Asking<ReadonlyMap<string, string>> {
   const text = expectDone(yield { type: 'listPartitionReassignments' });
   return new Map([...text.matchAll(/^(\S+): (replicas: .*)$/gm)].map(([, name = '', move = '']) => [name, move]));
 }
 
-/** Asks for all of them, and returns a line for each that was refused. */
+/** Requests every reassignment and returns one line for each that was rejected. */
 function* alter(
   moves: readonly { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] | null }[],
 ): ToolRun {

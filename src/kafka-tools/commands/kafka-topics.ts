@@ -13,7 +13,7 @@ const CONFIG_ELSEWHERE =
   'Option combination "[bootstrap-server],[config]" can\'t be used with option "[alter]" (the kafka-configs CLI supports altering topic configs with a --bootstrap-server option)';
 const PLACED_BY_KAFKA =
   'Highwater lets Kafka place new partitions: add them without --replica-assignment, then move them with kafka-reassign-partitions.';
-/** The actions that an option may stand beside. */
+/** The actions that each option can be combined with. */
 const GOES_WITH: Readonly<Record<string, readonly string[]>> = {
   config: ['create'],
   partitions: ['create', 'alter'],
@@ -29,7 +29,7 @@ const GOES_WITH: Readonly<Record<string, readonly string[]>> = {
 };
 const INTERNAL: ReadonlySet<string> = new Set(['__consumer_offsets', '__transaction_state']);
 
-/** kafka-topics.sh (TopicCommand). */
+/** Implements kafka-topics.sh (TopicCommand). */
 export function* kafkaTopics(options: ToolOptions, site: ToolSite): ToolRun {
   const action = options.action(
     ['list', 'describe', 'create', 'alter', 'delete'],
@@ -86,7 +86,7 @@ function* create(options: ToolOptions, lines: string[]): Asking<void> {
   lines.push(expectDone(answer));
 }
 
-/** `1:2,2:3`: brokers of the first partition, then of the second. */
+/** Parses `--replica-assignment`. In `1:2,2:3`, commas separate partitions and colons separate brokers. */
 function assignmentOf(options: ToolOptions): Pick<Create, 'assignment'> {
   const text = options.one('replica-assignment');
   if (text === null) return {};
@@ -113,7 +113,7 @@ function brokerIdOf(text: string): number {
   return Number(text);
 }
 
-/** The tool judges them before it asks anybody (LogConfig.validate). */
+/** Parses the `--config` options and validates them before any request is sent (LogConfig.validate). */
 function configsToAdd(options: ToolOptions): Readonly<Record<string, string>> {
   const pairs = options.all('config').map((text) => text.split(/\s*=\s*/));
   if (pairs.some((pair) => pair.length !== 2))
@@ -132,7 +132,7 @@ function* alter(options: ToolOptions): Asking<void> {
     expectDone(yield { type: 'createPartitions', topic, totalCount: options.number('partitions') ?? -1 });
 }
 
-/** Which partitions a report is about; an option that is not given reports nothing of its kind. */
+/** Maps each option to the partition filter it enables. */
 const REPORTS: readonly (readonly [string, Report])[] = [
   ['under-replicated-partitions', 'underReplicated'],
   ['unavailable-partitions', 'unavailable'],
@@ -150,7 +150,7 @@ function* describe(options: ToolOptions, lines: string[]): Asking<void> {
   lines.push(...(reports.length < 2 ? told : eachOnce(told, topics)));
 }
 
-/** A partition of which several reports tell has one line, in its place. */
+/** Removes duplicate lines for partitions that match several filters, and sorts by topic and partition. */
 function eachOnce(lines: readonly string[], topics: readonly string[]): readonly string[] {
   const rows = lines.map((line) => {
     const [key = '', topic = '', partition] = /Topic: (\S+)\tPartition: (\d+)/.exec(line) ?? [];
@@ -161,7 +161,7 @@ function eachOnce(lines: readonly string[], topics: readonly string[]): readonly
     .map(({ line }) => line);
 }
 
-/** All topics, or those whose names match `--topic`. */
+/** Returns all topics, or those whose names match `--topic`. */
 export function* topicsOf(options: ToolOptions): Asking<readonly string[]> {
   const wanted = options.one('topic');
   const names = expectDone(yield { type: 'listTopics' })
@@ -172,7 +172,10 @@ export function* topicsOf(options: ToolOptions): Asking<readonly string[]> {
   return names.filter((name) => pattern.test(name));
 }
 
-/** TopicFilter.IncludeList: a regular expression, or several with commas between. Spaces, and quotes at either end, are dropped. */
+/**
+ * Compiles a regular expression or a comma-separated list of them, dropping spaces and surrounding quotes
+ * (TopicFilter.IncludeList).
+ */
 function patternOf(wanted: string): RegExp {
   const regex = wanted
     .trim()

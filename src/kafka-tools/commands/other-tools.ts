@@ -4,7 +4,10 @@ import { topicsOf } from './kafka-topics.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { expectDone, ToolError, type ToolRun, type ToolSite } from './tool.ts';
 
-/** kafka-get-offsets.sh (GetOffsetShell): where each partition's committed records end or begin, of the topics that match or of all. */
+/**
+ * Implements kafka-get-offsets.sh (GetOffsetShell). Prints the high watermark or log start offset of each partition of
+ * the matching topics, or of all topics.
+ */
 export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolSite): ToolRun {
   const time = options.one('time') ?? 'latest';
   const isEarliest = time === 'earliest' || time === '-2';
@@ -24,7 +27,7 @@ export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolSite): Tool
   const [skipped, lines]: [string[], string[]] = [[], []];
   for (const { name, topic, partition } of places.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const log = isEarliest ? servedLog(view, name) : null;
-    // Where nobody serves the log, asking tells why.
+    // If no leader serves the log, send the request anyway to get the error.
     const answer =
       log === null
         ? yield { type: 'listOffsets', topic, partition }
@@ -40,7 +43,7 @@ export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolSite): Tool
   return [...skipped, ...lines];
 }
 
-/** kafka-leader-election.sh (LeaderElectionCommand), for one partition or for all there are. */
+/** Implements kafka-leader-election.sh (LeaderElectionCommand) for one partition or for all. */
 export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolSite): ToolRun {
   if (!options.has('election-type')) throw new UsageError('Missing required option(s): election-type');
   if (options.has('topic') === options.has('all-topic-partitions'))
@@ -76,7 +79,7 @@ export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolSite): 
     ...(elected.length === 0
       ? []
       : [`Successfully completed leader election (${typed}) for partitions ${elected.join(', ')}`]),
-    // A broker that is asked for all partitions leaves these out of its answer.
+    // In an election for all partitions, the broker omits these from its response.
     ...(unneeded.length === 0 || options.has('all-topic-partitions')
       ? []
       : [`Valid replica already elected for partitions ${unneeded.join(', ')}`]),
@@ -85,7 +88,7 @@ export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolSite): 
   ];
 }
 
-/** kafka-console-producer.sh, for one record. It prints nothing when the record is sent. `input` is the line that it reads. */
+/** Implements kafka-console-producer.sh for one record, read from `input`. Prints nothing on success. */
 export function* kafkaConsoleProducer(options: ToolOptions, { view }: ToolSite, input: string): ToolRun {
   options.require('topic');
   const topic = options.one('topic') ?? '';

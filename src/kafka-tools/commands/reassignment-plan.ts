@@ -2,20 +2,20 @@ import { assignmentOf } from './assignment-of.ts';
 import { UsageError } from './tool-options.ts';
 import { expectDone, ToolError, type Asking } from './tool.ts';
 
-/** Replicas of partitions as a reassignment file has them. */
+/** The replicas of each partition, in the format of a reassignment file. */
 export type ReassignmentPlan = readonly {
   readonly topic: string;
   readonly partition: number;
   readonly replicas: readonly number[];
 }[];
 
-/** There are no files here: the JSON itself stands in the place of a file's name. */
+/** Throws unless the argument is inline JSON. There is no file system, so the JSON replaces the file name. */
 export function expectInline(text: string): void {
   if (!text.trimStart().startsWith('{'))
     throw new UsageError(`${text} (No such file or directory). Put the JSON itself here, in single quotes.`);
 }
 
-/** By topic and partition, as the tool tells of them. */
+/** Sorts by topic and partition, the order in which the tool prints them. */
 export function inOrder(plan: ReassignmentPlan): ReassignmentPlan {
   return plan.toSorted((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
 }
@@ -27,7 +27,7 @@ export function planAsJson(plan: ReassignmentPlan): string {
   });
 }
 
-/** All partitions of these topics as they are; a topic that is not there has none. */
+/** Returns the current assignment of these topics, skipping topics that do not exist. */
 export function* presentOf(topics: readonly string[]): Asking<ReassignmentPlan> {
   const rows: ReassignmentPlan[number][] = [];
   const known = expectDone(yield { type: 'listTopics' }).split('\n');
@@ -37,7 +37,7 @@ export function* presentOf(topics: readonly string[]): Asking<ReassignmentPlan> 
   return rows;
 }
 
-/** The same, where each of them must be there. */
+/** Returns the current assignment of these topics, and throws if one does not exist. */
 export function* existingOf(topics: readonly string[]): Asking<ReassignmentPlan> {
   const current = yield* presentOf(topics);
   const missing = topics.find((topic) => !current.some((row) => row.topic === topic));
@@ -50,7 +50,10 @@ export function nameOf({ topic, partition }: { readonly topic: string; readonly 
   return `${topic}-${partition}`;
 }
 
-/** Valid JSON with its version and its list of rows, each with these fields alone: Kafka's tool passes over all others. */
+/**
+ * Parses valid JSON and keeps only the version and the listed fields of each row. Kafka's tool ignores all other
+ * fields.
+ */
 export function knownFieldsOf(source: string, list: string, fields: readonly string[]): unknown {
   const known = only(JSON.parse(source), ['version', list]);
   if (!isObject(known)) return known;

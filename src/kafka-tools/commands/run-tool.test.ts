@@ -8,7 +8,7 @@ import type { ToolAnswer, ToolSite } from './tool.ts';
 
 const SITE = { bootstrapServer: 'b1:9092', brokerIds: [1, 2], time: 'now', view: EMPTY_VIEW };
 
-/** How `kafka-consumer-groups` finds out whether a broker answers. */
+/** The request that `kafka-consumer-groups` uses to check that a broker is reachable. */
 const ANYBODY = { type: 'listTopics' };
 
 const READERS: GroupView = {
@@ -26,7 +26,7 @@ const READERS: GroupView = {
   lag: 2,
 };
 
-/** Runs a tool against answers by type of command; what it asked, and what it printed. */
+/** Runs a tool against canned responses by command type. Returns its requests and its output. */
 function typed(
   line: string,
   answers: Partial<Record<Command['type'], ToolAnswer>>,
@@ -52,7 +52,7 @@ function described(topic: string, ...replicas: readonly string[]): ToolAnswer {
   };
 }
 
-/** What the recorded tools printed is held against a whole cluster by `conformance` (R1). */
+/** The conformance suite compares the recorded output of the real tools with a full simulated cluster. */
 describe("Kafka's tools", () => {
   test.each<[string, string]>([
     [
@@ -64,13 +64,13 @@ describe("Kafka's tools", () => {
       'requirement failed: Invalid topic config: all configs to be added must be in the format "key=val".',
     ],
     ['kafka-topics.sh --create --topic a --config no.such=1', 'Unknown topic config name: no.such'],
-  ])('%s is refused by the tool itself', (line, message) => {
+  ])('rejects %s without sending a request', (line, message) => {
     const { asked, printed } = typed(line, {});
     expect(asked).toEqual([]);
     expect(printed[0]).toBe(`Error while executing topic command : ${message}`);
   });
 
-  test('what the cluster refuses is printed with its exception', () => {
+  test('prints a cluster error with its exception', () => {
     const { printed } = typed('kafka-configs.sh --alter --broker 1 --add-config a=b', {
       alterConfig: { ok: false, error: 'InvalidRequestException', message: 'no' },
     });
@@ -81,7 +81,7 @@ describe("Kafka's tools", () => {
     ]);
   });
 
-  test('words in quotes, lists in brackets, several topics', () => {
+  test('parses quoted arguments, bracketed lists and multiple topics', () => {
     expect(
       typed(
         "kafka-configs.sh --alter --broker-defaults --add-config 'log.cleanup.policy=[compact,delete],log.retention.ms=5'",
@@ -229,11 +229,11 @@ describe("Kafka's tools", () => {
       'kafka-leader-election --election-type unclean --topic a --partition 0 --all-topic-partitions',
       'One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file',
     ],
-  ])('%s makes no sense to the tool', (line, message) => {
+  ])('prints a usage error for %s', (line, message) => {
     expect(typed(line, {})).toEqual({ asked: [], printed: [message] });
   });
 
-  test('the tool may stand in its folder, with its ending, and name a server; values may follow an equals sign', () => {
+  test('accepts a directory, a file extension, a bootstrap server and --option=value', () => {
     const created = typed(
       'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic=t --partitions 3 --replication-factor 3',
       {},
@@ -241,7 +241,7 @@ describe("Kafka's tools", () => {
     expect(created.asked).toEqual([{ type: 'createTopic', topic: 't', partitionCount: 3, replicationFactor: 3 }]);
   });
 
-  test('groups: what is described, and a reset that is only planned or done', () => {
+  test('describes a group, and resets its offsets as a dry run or for real', () => {
     const view = { ...fixtureView('failover', 0), groups: [{ ...READERS, coordinator: 2 }] };
     expect(typed('kafka-consumer-groups --describe --group readers', {}, view).printed.join('\n')).toMatch(
       /GROUP +TOPIC +PARTITION +CURRENT-OFFSET/,
@@ -259,7 +259,7 @@ describe("Kafka's tools", () => {
     ]);
   });
 
-  test('a reset asks the cluster for an end of a log by name, keeps what is committed as it is, and does nothing where nobody can tell', () => {
+  test('a reset requests log ends by name, keeps committed offsets as they are, and does nothing if offsets are unavailable', () => {
     const group: GroupView = { ...READERS, groupId: 'idle', state: 'Empty', members: [] };
     const view = { ...fixtureView('failover', 0), groups: [group] };
     const reset = (target: string, topic = 'orders:0', on = view): ReturnType<typeof typed> =>
@@ -282,7 +282,7 @@ describe("Kafka's tools", () => {
     });
   });
 
-  test('a plan stands in the place of its file; a record comes from echo', () => {
+  test('accepts inline JSON in place of a file, and a record piped from echo', () => {
     const plan = `'{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[2,1]}]}'`;
     const moved = typed(`kafka-reassign-partitions --execute --reassignment-json-file ${plan}`, {
       listTopics: { ok: true, text: 'a' },
@@ -304,13 +304,13 @@ describe("Kafka's tools", () => {
     expect(sent.printed).toEqual([]);
   });
 
-  test('quotes may begin in the middle of a word, and a line may be continued', () => {
+  test('accepts quotes inside a word and line continuations', () => {
     expect(typed(`kafka-topics --create \\\n --topic="t" --config cleanup.policy='compact,delete'`, {}).asked).toEqual([
       { type: 'createTopic', topic: 't', configs: { 'cleanup.policy': 'compact,delete' } },
     ]);
   });
 
-  test('topics: an assignment is judged by the tool, and several reports are one', () => {
+  test('kafka-topics validates an assignment locally and merges several reports', () => {
     const refusal = (assignment: string): string | undefined =>
       typed(`kafka-topics --create --topic t --replica-assignment ${assignment}`, {}).printed[0];
     expect(refusal('1:1')).toMatch(/: Partition replica lists may not contain duplicate entries: 1$/);
@@ -325,7 +325,7 @@ describe("Kafka's tools", () => {
     expect(printed).toHaveLength(2);
   });
 
-  test('offsets: topics by a pattern, some partitions, either end; a partition that cannot tell is skipped', () => {
+  test('kafka-get-offsets filters by pattern and partition, reads either end, and skips unavailable partitions', () => {
     const view = fixtureView('failover', 0);
     const answers = {
       listTopics: { ok: true, text: 'orders\nb' },
@@ -350,7 +350,7 @@ describe("Kafka's tools", () => {
     );
   });
 
-  test('an election for all says nothing of those that need none, and counts those that fail', () => {
+  test('an election for all partitions omits unneeded elections and counts failures', () => {
     const elect = (which: string, error: string): readonly string[] =>
       typed(
         `kafka-leader-election --election-type preferred ${which}`,
@@ -389,7 +389,7 @@ describe("Kafka's tools", () => {
       ['New offset (-5) is lower than earliest offset for topic partition orders-0. Value will be set to 0'],
     ],
     ['to-offset 16', []],
-  ])('a reset --%s warns if it has to be kept within the log', (target, warnings) => {
+  ])('a reset with --%s warns if the offset is clamped to the log', (target, warnings) => {
     const view = { ...fixtureView('failover', 0), groups: [READERS] };
     const { printed } = typed(
       `kafka-consumer-groups --reset-offsets --${target} --topic orders:0 --group readers --dry-run`,
@@ -401,7 +401,7 @@ describe("Kafka's tools", () => {
     );
   });
 
-  test('groups are listed with their states; a reset of a topic that is not there fails', () => {
+  test('lists groups with their states, and fails to reset an unknown topic', () => {
     const view = { ...fixtureView('failover', 0), groups: [READERS] };
     expect(
       typed('kafka-consumer-groups --list --state', {}, view).printed.map((line) => line.trim().split(/ +/)),
@@ -421,14 +421,14 @@ describe("Kafka's tools", () => {
   test.each([
     ['--entity-name 1 --entity-default', 1],
     ['--entity-default --entity-name 1', 'default'],
-  ])('kafka-configs --describe %s describes the one that was typed first', (words, broker) => {
+  ])('kafka-configs --describe %s describes the entity specified first', (words, broker) => {
     expect(typed(`kafka-configs --describe --entity-type brokers ${words}`, {}).asked).toEqual([
       { type: 'describeConfigs', broker },
     ]);
   });
 
   test.each([`"a, orders"`, `" 'a , orders' "`])(
-    'spaces, and quotes at either end, are no part of the topics %s',
+    'strips spaces and surrounding quotes from the topics %s',
     (topics) => {
       const { asked } = typed(`kafka-topics --delete --topic ${topics}`, {
         listTopics: { ok: true, text: 'a\nb\norders' },
@@ -437,7 +437,7 @@ describe("Kafka's tools", () => {
     },
   );
 
-  test('a reset of several groups has one table, below what is said of single groups; of no group, none', () => {
+  test('a reset of several groups prints one table after the per-group messages, and no table without groups', () => {
     const groups: readonly GroupView[] = [
       READERS,
       { ...READERS, groupId: 'busy', state: 'Stable' },
@@ -461,14 +461,14 @@ describe("Kafka's tools", () => {
     expect(reset('orders:0', [])).toEqual([]);
   });
 
-  test('a tool that is not known is not run', () => {
+  test('does not run an unknown tool', () => {
     expect(runTool('kafka-acls.sh --list', SITE)).toBeNull();
   });
 });
 
 describe('kafka-reassign-partitions', () => {
   const CLEARED = ['Clearing broker-level throttles on brokers 1,2', 'Clearing topic-level throttles on topic a'];
-  /** Topic `a` has two partitions on brokers 1 and 2; `moving` is what `--list` says. */
+  /** Runs the tool for topic `a`, which has two partitions on brokers 1 and 2. `moving` is the output of `--list`. */
   function reassign(
     words: string,
     plan: Readonly<Record<number, readonly number[]>>,
@@ -497,7 +497,7 @@ describe('kafka-reassign-partitions', () => {
     asked.filter(({ type }) => type.startsWith('alter'));
   const ANOTHER = 'data-0: replicas: 2,1. adding: 2. removing: 1.';
 
-  test('--verify holds the replicas against the plan', () => {
+  test('--verify compares the replicas with the plan', () => {
     expect(reassign('--verify', { 0: [1, 2], 1: [2, 1] }).printed).toEqual([
       'Status of partition reassignment:',
       'Reassignment of partition a-0 is completed.',
@@ -517,14 +517,14 @@ describe('kafka-reassign-partitions', () => {
     );
   });
 
-  test('--verify leaves throttles alone while anything moves, or when it is told to', () => {
+  test('--verify keeps throttles during any reassignment or with --preserve-throttles', () => {
     const beside = reassign('--verify', { 0: [1, 2] }, ANOTHER);
     expect([beside.printed[1], changes(beside)]).toEqual(['Reassignment of partition a-0 is completed.', []]);
     const told = reassign('--verify --preserve-throttles', { 0: [1, 2] });
     expect([told.printed[1], changes(told)]).toEqual(['Reassignment of partition a-0 is completed.', []]);
   });
 
-  test('--execute during another move needs --additional', () => {
+  test('--execute requires --additional during another reassignment', () => {
     const refused = reassign('--execute', { 0: [2] }, ANOTHER);
     expect([refused.printed, changes(refused)]).toEqual([
       [expect.stringMatching(/^Cannot execute because there is an existing partition assignment/)],
@@ -544,12 +544,12 @@ describe('kafka-reassign-partitions', () => {
       { 0: [2], 7: [2] },
       'org.apache.kafka.common.errors.UnknownTopicOrPartitionException: Unable to find partition: a-7',
     ],
-  ])('--execute of %j moves nothing', (plan, message) => {
+  ])('--execute with %j moves nothing', (plan, message) => {
     const run = reassign('--execute', plan);
     expect([run.printed[0], changes(run)]).toEqual([`Error: ${message}`, []]);
   });
 
-  test('what the cluster refuses is told for each partition, after the way back', () => {
+  test('prints cluster errors per partition after the rollback plan', () => {
     const { printed } = reassign('--execute', { 0: [2], 1: [2] }, '', {
       alterPartitionReassignments: { ok: false, error: 'X', message: 'no' },
     });
@@ -561,7 +561,7 @@ describe('kafka-reassign-partitions', () => {
     ]);
   });
 
-  test('--cancel says what it took back, and clears the throttles', () => {
+  test('--cancel reports what it cancelled and clears the throttles', () => {
     const rest = [`None of the specified partition moves are active.${CLEARED[0]}`, CLEARED[1]];
     expect(reassign('--cancel', { 0: [2] }, ANOTHER).printed).toEqual([
       'None of the specified partition reassignments are active.',

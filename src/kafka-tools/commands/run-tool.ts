@@ -14,7 +14,10 @@ import {
 } from './tool-options.ts';
 import { ToolError, type ToolRun, type ToolSite } from './tool.ts';
 
-/** Begins what a command line asks for, such as `kafka-topics.sh --list`; null for a tool that is not known here. `typed` is what it gets to read, unless the line says. */
+/**
+ * Starts a command line such as `kafka-topics.sh --list`, or returns null for an unknown tool. The last argument is the
+ * tool's standard input, unless the line pipes in its own.
+ */
 export function runTool(line: string, site: ToolSite, typed: string | null = null): ToolRun | null {
   const read = readCommandLine(line);
   const command = { ...read, input: read.input ?? typed };
@@ -22,7 +25,7 @@ export function runTool(line: string, site: ToolSite, typed: string | null = nul
   return tool === undefined ? null : run(tool, command, site);
 }
 
-/** What a tool refuses by itself, and what nothing in it caught, is printed as its last words. */
+/** Runs a tool, and turns usage errors and uncaught tool errors into its output. */
 function* run(tool: ToolName, { words, input }: CommandLine, site: ToolSite): ToolRun {
   if (words.length === 0 || words.includes('--help')) return usage(tool);
   try {
@@ -53,7 +56,7 @@ function start(options: ToolOptions, site: ToolSite, words: readonly string[], i
   }
 }
 
-/** As `--help`: each option, and what it takes. */
+/** Returns the `--help` output: each option and its argument. */
 function usage(tool: ToolName): readonly string[] {
   return Object.entries(optionsOf(tool)).map(([name, value]) => {
     const taken = typeof value === 'string' ? value.replace('topicConfig', 'name=value') : value.join('|');

@@ -2,7 +2,7 @@ import type { Command } from '../../engine/world/command.ts';
 import { nameOf, type ReassignmentPlan } from './reassignment-plan.ts';
 import { askAll, type Asking } from './tool.ts';
 
-/** Who has a partition, and who is to copy it. */
+/** The brokers that have a partition and the brokers that will copy it. */
 interface Copying {
   readonly topic: string;
   readonly partition: number;
@@ -13,13 +13,13 @@ interface Copying {
 export interface Moves {
   readonly plan: ReassignmentPlan;
   readonly current: ReassignmentPlan;
-  /** What `--list` says of each partition that moves, by its name. */
+  /** The `--list` output for each partition being reassigned, keyed by partition name. */
   readonly underWay: ReadonlyMap<string, string>;
 }
 
 /**
- * `--throttle` (KIP-73): of the plan and of all that moves already, the replicas that have a partition are throttled as leaders and those that get it
- * as followers, and each of their brokers is given the rate.
+ * Implements `--throttle` (KIP-73) for the plan and for all running reassignments. Source replicas are throttled as
+ * leaders, destination replicas as followers, and the rate is set on each of their brokers.
  */
 export function* throttleMoves(moves: Moves, bytesPerSecond: bigint): Asking<void> {
   const all = copyingOf(moves);

@@ -1,6 +1,9 @@
 import { wordsOf } from './words-of.ts';
 
-/** What an option takes: nothing, a text or nothing, a number, a text of some kind (which tells how to complete it), or one of a few words. */
+/**
+ * The argument of an option: none, optional text, a number, a kind of text (which determines completion), or one of a
+ * list of values.
+ */
 export type OptionValue =
   | 'nothing'
   | 'optionalText'
@@ -18,7 +21,7 @@ export type OptionValue =
 
 const EVERYWHERE = { 'bootstrap-server': 'server', help: 'nothing' } as const;
 
-/** The options of each tool that do something here, in the order in which they are offered. */
+/** The supported options of each tool, in the order in which completion offers them. */
 export const TOOL_OPTIONS = {
   'kafka-topics': {
     create: 'nothing',
@@ -103,7 +106,10 @@ export const TOOL_OPTIONS = {
 
 export type ToolName = keyof typeof TOOL_OPTIONS;
 
-/** Options of Kafka's tools that operators reach for and that do nothing here: to call them unknown would not be true. */
+/**
+ * Common options of Kafka's tools that are not supported here. They get their own error, since calling them unknown
+ * would be wrong.
+ */
 const LEFT_OUT: Readonly<Record<ToolName, readonly string[]>> = {
   'kafka-topics': ['topic-id', 'topics-with-overrides', 'delete-config', 'command-config'],
   'kafka-consumer-groups': [
@@ -143,7 +149,7 @@ const LEFT_OUT: Readonly<Record<ToolName, readonly string[]>> = {
   ],
 };
 
-/** Every tool has these (CommandDefaultOptions). */
+/** Unsupported options that every Kafka tool has (CommandDefaultOptions). */
 const LEFT_OUT_EVERYWHERE = ['version'];
 
 export const TOOL_NAMES = Object.keys(TOOL_OPTIONS) as readonly ToolName[];
@@ -152,21 +158,24 @@ export function optionsOf(tool: ToolName): Readonly<Record<string, OptionValue>>
   return TOOL_OPTIONS[tool];
 }
 
-/** Words that make no sense to a tool: it prints the message and does nothing (CommandLineUtils, jopt-simple). */
+/** Invalid arguments. The tool prints the message and does nothing else (CommandLineUtils, jopt-simple). */
 export class UsageError extends Error {}
 
-/** A rate may be any of Java's longs, for it is handed on as a text; other numbers are reckoned with. */
+/**
+ * Validates a numeric argument. A throttle may be any Java long because it is passed on as a string. Other numbers are
+ * used in arithmetic and must be smaller.
+ */
 function isNumberFor(name: string, text: string): boolean {
   if (name !== 'throttle') return /^[+-]?\d{1,15}$/.test(text);
   return /^[+-]?\d+$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text);
 }
 
-/** Options of a command line: `--topic shop --if-exists`; one that stands twice has several values. */
+/** The parsed options of a command line, such as `--topic shop --if-exists`. A repeated option has several values. */
 export class ToolOptions {
   readonly tool: ToolName;
   private readonly values = new Map<string, string[]>();
 
-  /** Throws `UsageError` for what the tool does not know. Words that belong to no option are passed over, as Kafka's tools do. */
+  /** Throws `UsageError` for an unknown option. Positional arguments are ignored, as in Kafka's tools. */
   constructor(tool: ToolName, words: readonly string[]) {
     this.tool = tool;
     const known = optionsOf(tool);
@@ -194,7 +203,7 @@ export class ToolOptions {
     return this.values.has(name);
   }
 
-  /** In the order in which they were typed. */
+  /** Returns the option names in the order they were typed. */
   names(): readonly string[] {
     return [...this.values.keys()];
   }
@@ -203,7 +212,7 @@ export class ToolOptions {
     return this.values.get(name) ?? [];
   }
 
-  /** `UsageError` when it was given twice. */
+  /** Returns an option's only value, or null. Throws `UsageError` if the option is repeated. */
   one(name: string): string | null {
     const [value = null, another] = this.all(name);
     if (another !== undefined)
@@ -216,36 +225,39 @@ export class ToolOptions {
     return text === null ? null : Number(text);
   }
 
-  /** The one of these that was given; `UsageError` for none and for several. `listed` is how the tool names its actions then. */
+  /**
+   * Returns the one action that was specified. Throws `UsageError` for none or several, with `listed` as the list of
+   * actions in the message.
+   */
   action<Action extends string>(actions: readonly Action[], listed: string): Action {
     const [action, another] = actions.filter((name) => this.has(name));
     if (action !== undefined && another === undefined) return action;
     throw new UsageError(`Command must include exactly one action: ${listed}`);
   }
 
-  /** `UsageError` when the option was given together with one of the others (CommandLineUtils.checkInvalidArgs). */
+  /** Throws `UsageError` if the option is combined with one of the others (CommandLineUtils.checkInvalidArgs). */
   forbid(name: string, others: readonly string[]): void {
     const other = others.find((one) => this.has(one));
     if (this.has(name) && other !== undefined)
       throw new UsageError(`Option "[${name}]" can't be used with option "[${other}]"`);
   }
 
-  /** `UsageError` unless all of these were given. */
+  /** Throws `UsageError` unless all of these options are present. */
   require(...names: readonly string[]): void {
     for (const name of names) if (!this.has(name)) throw new UsageError(`Missing required argument "[${name}]"`);
   }
 }
 
-/** A command line taken apart. */
+/** A parsed command line. */
 export interface CommandLine {
-  /** As it was typed, without folder and ending: `kafka-topics`. */
+  /** The tool name without directory or extension, such as `kafka-topics`. */
   readonly tool: string;
   readonly words: readonly string[];
-  /** What `echo` gives the tool to read; null: nothing. */
+  /** The text piped in with `echo`, or null. */
   readonly input: string | null;
 }
 
-/** `bin/kafka-topics.sh --list`, or `echo hello | kafka-console-producer --topic orders`. */
+/** Parses a line such as `bin/kafka-topics.sh --list` or `echo hello | kafka-console-producer --topic orders`. */
 export function readCommandLine(line: string): CommandLine {
   const [, echoed, rest] = /^\s*echo\s+((?:'[^']*'|"[^"]*"|[^|'"])*)\|(.*)$/s.exec(line) ?? [];
   const [typed = '', ...words] = wordsOf(rest ?? line);

@@ -1,39 +1,45 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { BrokerView, ReplicaView, View } from '../../projection/view.ts';
 
-/** What a tool's request came to, in the words of the admin client. */
+/** The admin client's result for one request from a tool. */
 export type ToolAnswer =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly error: string; readonly message: string };
 
-/** A part of a tool's run, with what it finds out. */
+/** A step of a tool that yields requests, receives their responses and returns a result. */
 export type Asking<Found> = Generator<Command, Found, ToolAnswer>;
 
-/** One run of a tool: it asks the cluster one thing after another, and returns the lines that it prints. Whoever runs it gives the commands and hands back the answers. */
+/**
+ * One run of a tool. It yields one request at a time and returns its output lines. The caller issues the commands and
+ * passes back the responses.
+ */
 export type ToolRun = Asking<readonly string[]>;
 
-/** Where a tool runs. */
+/** The environment in which a tool runs. */
 export interface ToolSite {
-  /** As the tool's `--bootstrap-server` names it. */
+  /** The value of `--bootstrap-server`. */
   readonly bootstrapServer: string;
-  /** Those that are registered, as DescribeCluster tells. */
+  /** The registered brokers, as DescribeCluster reports them. */
   readonly brokerIds: readonly number[];
-  /** How the tool's logger writes the present time. */
+  /** The current time in the format of the tool's logger. */
   readonly time: string;
-  /** What tools read that ask more than our admin client does: groups and their offsets, the ends of logs, running producers. */
+  /**
+   * State that the admin client cannot request, so tools read it directly: groups and their offsets, log offsets and
+   * running producers.
+   */
   readonly view: Pick<View, 'groups' | 'partitions' | 'producers'> & { readonly brokers: readonly ToolBroker[] };
 }
 
-/** What tools read of a broker. */
+/** The broker fields that tools read. */
 interface ToolBroker extends Pick<BrokerView, 'brokerId' | 'host' | 'rack' | 'process'> {
   readonly replicas: readonly Pick<ReplicaView, 'key' | 'logStartOffset' | 'highWatermark'>[];
 }
 
-/** A failure inside a tool: an exception of Java with its message. */
+/** A tool failure, represented as a Java exception with its message. */
 export class ToolError extends Error {
-  /** Without its package. */
+  /** The exception class name without its package. */
   readonly exception: string;
-  /** Who raised it: the tool before it asked, or the cluster by its answer. */
+  /** Whether the tool raised the error itself or received it from the cluster. */
   readonly origin: 'tool' | 'cluster';
 
   constructor(exception: string, message: string, origin: 'tool' | 'cluster' = 'tool') {
@@ -43,7 +49,7 @@ export class ToolError extends Error {
     this.origin = origin;
   }
 
-  /** As a stack trace begins. */
+  /** The first line of the stack trace. */
   get text(): string {
     return `${packageOf(this.exception)}${this.exception}: ${this.message}`;
   }
@@ -61,20 +67,20 @@ function packageOf(exception: string): string {
   return exception === 'ConfigException' ? 'org.apache.kafka.common.config.' : 'org.apache.kafka.common.errors.';
 }
 
-/** The text of an answer; a refusal is thrown. */
+/** Returns the text of a successful response, and throws for an error. */
 export function expectDone(answer: ToolAnswer): string {
   if (!answer.ok) throw new ToolError(answer.error, answer.message, 'cluster');
   return answer.text;
 }
 
-/** Asks for all of them, and only then fails with the first that was refused, as an admin client's `all()` does. */
+/** Sends every request and only then throws the first error, like `all()` on an admin client result. */
 export function* askAll(commands: readonly Command[]): Asking<void> {
   const answers: ToolAnswer[] = [];
   for (const command of commands) answers.push(yield command);
   for (const answer of answers) expectDone(answer);
 }
 
-/** What stands in a list more than once. */
+/** Returns the items that appear more than once. */
 export function duplicatesOf<Item>(items: readonly Item[]): readonly Item[] {
   return [...new Set(items.filter((item, i) => items.indexOf(item) < i))];
 }

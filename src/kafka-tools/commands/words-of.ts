@@ -1,4 +1,4 @@
-/** The words of a command line as a shell takes them apart. JSON that stands without quotes keeps its own. */
+/** Splits a command line into words as a shell does. Unquoted JSON keeps its inner quotes. */
 export function wordsOf(line: string): readonly string[] {
   const words = [...line.replaceAll(/\\(?=\s)/g, '').matchAll(/(?:'[^']*'|"[^"]*"|\S)+/g)].map(([word]) => word);
   return words.map((word) =>

@@ -35,7 +35,7 @@ const PATHS = [
   '/brokers/ids/10',
 ];
 
-/** What the shell prints once it is connected. */
+/** Returns the shell's output after the connection banner. */
 function printed(line: string): readonly string[] {
   const rows = PATHS.map((path): ZnodeRow => ({
     path,
@@ -53,7 +53,7 @@ function printed(line: string): readonly string[] {
 
 describe('zookeeper-shell', () => {
   test.each(['delete', 'deleteall', 'set', 'create', 'getAcl'])(
-    "%s is ZooKeeper's, and is said to be left out",
+    'reports the ZooKeeper command %s as unsupported',
     (command) => {
       expect(printed(`${command} /controller`)).toEqual([
         `ZooKeeper's shell has ${command}, but Highwater's has not; it has get, ls, stat.`,
@@ -61,11 +61,11 @@ describe('zookeeper-shell', () => {
     },
   );
 
-  test('a command that ZooKeeper has not either is not found', () => {
+  test('reports a command that ZooKeeper does not have as not found', () => {
     expect(printed('rmr /controller')).toEqual(['Command not found: Command not found rmr']);
   });
 
-  test('ls -R names all children of a znode before it descends', () => {
+  test('ls -R lists all children of a znode before descending', () => {
     expect(printed('ls -R /')).toEqual([
       '/',
       '/brokers',
@@ -78,7 +78,7 @@ describe('zookeeper-shell', () => {
     ]);
   });
 
-  test('stat writes dates as Java does', () => {
+  test('stat formats dates as Java does', () => {
     expect(printed('stat /controller').filter((line) => line.includes('time'))).toEqual([
       'ctime = Fri Jan 05 09:03:07 UTC 2024',
       'mtime = Thu Feb 29 23:00:00 UTC 2024',

@@ -4,7 +4,7 @@ import type { ZnodeRow } from '../../projection/znodes/znodes-view.ts';
 import { rowAt, type ZnodesView } from '../../projection/znodes/znodes-state.ts';
 
 const COMMANDS = ['get', 'ls', 'stat'] as const;
-/** The other commands of ZooKeeper 3.8's shell: to call them not found would not be true. */
+/** The unsupported commands of ZooKeeper 3.8's shell. They get their own error, since "not found" would be wrong. */
 const LEFT_OUT: readonly string[] = [
   'create',
   'set',
@@ -33,7 +33,10 @@ const LEFT_OUT: readonly string[] = [
   'quit',
 ];
 
-/** zookeeper-shell.sh with one command (ZooKeeperMain): `zk1:2181 get /controller`. `znodes` is the tree of the server that the words name. */
+/**
+ * Implements zookeeper-shell.sh (ZooKeeperMain) for one command, such as `zk1:2181 get /controller`. `znodes` is the
+ * tree of the named server.
+ */
 export function zookeeperShell(words: readonly string[], znodes: ZnodesView): readonly string[] {
   const [server = '', typed = '', ...rest] = words;
   const head = [`Connecting to ${server}`, ''];
@@ -65,7 +68,7 @@ function under(parent: string, name: string): string {
   return parent === '/' ? `/${name}` : `${parent}/${name}`;
 }
 
-/** ZKUtil.visitSubTreeDFSHelper: all children of a znode, then what is below each. */
+/** Lists all children of a znode, then the descendants of each (ZKUtil.visitSubTreeDFSHelper). */
 function allBelow(path: string, children: (of: string) => readonly string[]): readonly string[] {
   const paths = children(path).map((name) => under(path, name));
   return [...paths, ...paths.flatMap((child) => allBelow(child, children))];

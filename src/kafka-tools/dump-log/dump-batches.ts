@@ -16,7 +16,7 @@ import {
 import { recordsOf, textOf, type DumpRecord } from './read-records.ts';
 import { fileName, startOffsetOf, type DumpReport } from './report.ts';
 
-/** DumpLogSegments.dumpLog: each batch on a line, and with deep iteration each record on one. */
+/** Prints one line per batch and, with deep iteration, one per record (DumpLogSegments.dumpLog). */
 export function dumpLog(
   log: LogFile,
   options: DumpOptions,
@@ -86,7 +86,7 @@ const CONTROL_TYPES = [
   'KRAFT_VOTERS',
 ];
 
-/** ControlRecordType.parseTypeId and EndTransactionMarker.deserialize. */
+/** Formats a control record (ControlRecordType.parseTypeId, EndTransactionMarker.deserialize). */
 function controlText({ key, value }: DumpRecord): string {
   if (key === null) throw new JavaProblem('java.lang.NullPointerException', null);
   if (key.length < 4)

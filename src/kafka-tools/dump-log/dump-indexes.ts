@@ -9,7 +9,7 @@ import type { DumpReport } from './report.ts';
 
 const NO_TIMESTAMP = -1n;
 
-/** DumpLogSegments.dumpIndex: each entry, held against the batch that it points at. */
+/** Prints each offset index entry and verifies it against the batch it points to (DumpLogSegments.dumpIndex). */
 export function dumpIndex(
   index: IndexFile,
   log: LogFile,
@@ -36,7 +36,10 @@ export function dumpIndex(
   }
 }
 
-/** DumpLogSegments.dumpTimeIndex: each entry, held against the records of the batch that ends at its offset. */
+/**
+ * Prints each time index entry and verifies it against the records of the batch that ends at its offset
+ * (DumpLogSegments.dumpTimeIndex).
+ */
 export function dumpTimeIndex(
   timeIndex: IndexFile,
   files: { readonly log: LogFile; readonly index: IndexFile },
@@ -67,7 +70,7 @@ export function dumpTimeIndex(
   }
 }
 
-/** The first batch from a position on that reaches an offset. */
+/** Returns the first batch at or after `position` whose last offset is at least `offset`. */
 function findBatch(log: LogFile, position: number, offset: bigint): BatchHeader | null {
   const end = sliceEnd(log, position, Number.MAX_SAFE_INTEGER);
   let at = position;
@@ -78,7 +81,7 @@ function findBatch(log: LogFile, position: number, offset: bigint): BatchHeader 
   }
 }
 
-/** FileRecords.slice: where a slice from `position` ends. */
+/** Returns the end of a slice that starts at `position` (FileRecords.slice). */
 function sliceEnd(log: LogFile, position: number, sizeBytes: number): number {
   const records = `FileRecords(size=${log.bytes.length}, file=${log.path}, start=0, end=2147483647)`;
   if (position < 0)
@@ -94,7 +97,7 @@ function sliceEnd(log: LogFile, position: number, sizeBytes: number): number {
   return Math.min(log.bytes.length, position + sizeBytes);
 }
 
-/** OffsetIndex.sanityCheck. */
+/** Validates an offset index (OffsetIndex.sanityCheck). */
 function checkOffsetIndex(index: IndexFile): void {
   const path = resolve(index.path);
   const lastOffset = index.entries === 0 ? index.baseOffset : offsetEntry(index, index.entries - 1).offset;
@@ -108,7 +111,7 @@ function checkOffsetIndex(index: IndexFile): void {
     );
 }
 
-/** TimeIndex.sanityCheck. */
+/** Validates a time index (TimeIndex.sanityCheck). */
 function checkTimeIndex(index: IndexFile): void {
   const path = resolve(index.path);
   if (index.entries > 0) {

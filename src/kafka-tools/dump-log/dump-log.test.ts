@@ -37,24 +37,24 @@ function dump(...words: readonly string[]): Printed {
   return { status, out, err };
 }
 
-/** `g-none-0/00000000000000000000.log` for the dump of that file. */
+/** Returns the path of the log that a recorded dump was made from, such as `g-none-0/00000000000000000000.log`. */
 function sourceOf(dumpName: string): string {
   return dumpName.replace('.dump.txt', '.log').replace('.', '/');
 }
 
-/** A copy of a segment's files in a folder of its own, and the path of one of them. */
+/** Copies a segment's files to a new directory and returns the path of the named one. */
 function copyOf(topic: string, name: string): string {
   const to = mkdtempSync(join(folder, 'segment-'));
   for (const one of readdirSync(join(SEGMENTS, topic))) copyFileSync(join(SEGMENTS, topic, one), join(to, one));
   return join(to, name);
 }
 
-describe("what Kafka's tool printed", () => {
-  test('there is a recorded text of each log', () => {
+describe("recorded output of Kafka's tool", () => {
+  test('has a recorded dump for each log', () => {
     expect(DUMPS.length).toBe(14);
   });
 
-  test.each(DUMPS)('%s, character for character', (dumpName) => {
+  test.each(DUMPS)('reproduces %s exactly', (dumpName) => {
     const path = join(SEGMENTS, sourceOf(dumpName));
     const { status, out, err } = dump(path, '--print-data-log');
     const text = `${out.join('\n')}\n`.replace(`Dumping ${path}`, `Dumping ${path.slice(path.lastIndexOf('/') + 1)}`);
@@ -63,7 +63,7 @@ describe("what Kafka's tool printed", () => {
     expect(err.filter((line) => !/^Non-consecutive offsets in \/|^ {2}\d+ is followed by \d+$/.test(line))).toEqual([]);
   });
 
-  test('a compacted log tells its gaps, the last one first', () => {
+  test('reports the gaps of a compacted log, last one first', () => {
     const { err } = dump(join(SEGMENTS, 'g-compact-0-after/00000000000000000076.log'), '--deep-iteration');
     expect(err.slice(0, 2)).toEqual([
       expect.stringMatching(/^Non-consecutive offsets in .*00000000000000000076\.log$/),
@@ -73,16 +73,16 @@ describe("what Kafka's tool printed", () => {
   });
 });
 
-describe('the options', () => {
+describe('options', () => {
   const log = join(SEGMENTS, 'g-none-0/00000000000000000120.log');
 
-  test('shallow: a line a batch', () => {
+  test('prints one line per batch by default', () => {
     const { out } = dump(log);
     expect(out.slice(0, 2)).toEqual([`Dumping ${log}`, 'Log starting offset: 120']);
     expect(out.slice(2).every((line) => line.startsWith('baseOffset: '))).toBe(true);
   });
 
-  test('--deep-iteration without data, and data without metadata', () => {
+  test('prints records without data for --deep-iteration, and without metadata for --skip-record-metadata', () => {
     expect(dump(log, '--deep-iteration').out[3]).toBe(
       '| offset: 120 CreateTime: 1700000039213 keySize: 6 valueSize: 42 sequence: 120 headerKeys: []',
     );
@@ -91,21 +91,21 @@ describe('the options', () => {
     );
   });
 
-  test('--max-bytes ends before the batch that does not fit, without a word on what is left', () => {
+  test('--max-bytes stops silently before the batch that does not fit', () => {
     expect(dump(log, '--max-bytes', '1498').out).toHaveLength(2);
     expect(dump(log, '--max-bytes', '1499').out).toHaveLength(3);
   });
 
-  test('several files, one after the other', () => {
+  test('dumps several files in order', () => {
     const both = `${log},${join(SEGMENTS, 'g-txn-0/00000000000000000004.txnindex')}`;
     expect(dump('--files', both).out.filter((line) => line.startsWith('Dumping '))).toHaveLength(2);
   });
 });
 
-describe('the other files of a segment', () => {
+describe('other segment files', () => {
   const dir = join(SEGMENTS, 'g-none-0');
 
-  test('.index', () => {
+  test('dumps and verifies an .index file', () => {
     const { out, err, status } = dump(join(dir, '00000000000000000120.index'));
     expect(out.slice(1)).toEqual(['offset: 159 position: 1499', 'offset: 199 position: 3809']);
     expect({ err, status }).toEqual({ err: [], status: 0 });
@@ -116,7 +116,7 @@ describe('the other files of a segment', () => {
     expect(dump(join(SEGMENTS, 'g-txn-0/00000000000000000004.index')).out[1]).toMatch(/\.index is empty\.$/);
   });
 
-  test('.timeindex', () => {
+  test('dumps and verifies a .timeindex file', () => {
     const { out, err, status } = dump(join(dir, '00000000000000000120.timeindex'));
     expect(out[1]).toMatch(/^timestamp: 17\d{11} offset: \d+$/);
     expect({ err, status }).toEqual({ err: [], status: 0 });
@@ -125,7 +125,7 @@ describe('the other files of a segment', () => {
     );
   });
 
-  test('.txnindex and .snapshot', () => {
+  test('dumps .txnindex and .snapshot files', () => {
     expect(dump(join(SEGMENTS, 'g-txn-0/00000000000000000004.txnindex')).out.slice(1)).toEqual([
       'version: 0 producerId: 4002 firstOffset: 1 lastOffset: 4 lastStableOffset: 0',
       'version: 0 producerId: 6000 firstOffset: 6 lastOffset: 7 lastStableOffset: 8',
@@ -136,7 +136,7 @@ describe('the other files of a segment', () => {
     ]);
   });
 
-  test('an index that disagrees with its log: which entry, status 1', () => {
+  test('reports an index entry that does not match the log and exits with 1', () => {
     const path = copyOf('g-none-0', '00000000000000000120.index');
     const bytes = readFileSync(path);
     bytes.writeInt32BE(50, 0);
@@ -147,7 +147,7 @@ describe('the other files of a segment', () => {
     expect(status).toBe(1);
   });
 
-  test('a time index whose times are wrong', () => {
+  test('reports wrong timestamps in a time index', () => {
     const path = copyOf('g-none-0', '00000000000000000120.timeindex');
     const bytes = readFileSync(path);
     bytes.writeUInt8(bytes.readUInt8(7) ^ 1, 7);
@@ -162,7 +162,7 @@ describe('the other files of a segment', () => {
 });
 
 describe('bad input', () => {
-  test('what is no log, in the words of Kafka', () => {
+  test("reports an invalid log with Kafka's messages", () => {
     const cut = copyOf('g-none-0', '00000000000000000120.log');
     truncateSync(cut, 1600);
     expect(dump(cut).out.at(-1)).toBe('Found 101 invalid bytes at the end of 00000000000000000120.log');
@@ -193,13 +193,13 @@ describe('bad input', () => {
     [['a.log', '--offsets-decoder'], /--offsets-decoder is not offered here/],
     [['a.log', '--max-bytes', 'many'], /--max-bytes is a number of bytes/],
     [['a.log', '--quick'], /no option "--quick" here/],
-  ])('%j: one sentence, status 2', (words, sentence) => {
+  ])('rejects %j with a one-line error and exits with 2', (words, sentence) => {
     const { status, out, err } = dump(...words);
     expect({ status, out }).toEqual({ status: 2, out: [] });
     expect(err).toEqual([expect.stringMatching(sentence)]);
   });
 
-  test('an index without its log; a file over 100 MB', () => {
+  test('rejects an index without its log and a file over 100 MB', () => {
     const lonely = join(folder, '00000000000000000009.index');
     writeFileSync(lonely, new Uint8Array(8));
     expect(dump(lonely)).toMatchObject({
@@ -215,7 +215,7 @@ describe('bad input', () => {
     });
   });
 
-  test('any byte of any file changed, any file cut anywhere: an answer, never a crash or a hang', () => {
+  test('never crashes or hangs on a corrupted or truncated file', () => {
     const files = readdirSync(SEGMENTS)
       .filter((name) => statSync(join(SEGMENTS, name)).isDirectory())
       .flatMap((topic) => readdirSync(join(SEGMENTS, topic)).map((name) => join(SEGMENTS, topic, name)))

@@ -13,8 +13,8 @@ import { DumpReport, fileName, startOffsetOf } from './report.ts';
 const MOST_FILE_BYTES = 100 * 1024 * 1024;
 
 /**
- * Prints files of a partition's folder as Kafka's DumpLogSegments does. 0 when nothing was found wrong; 1 when an index disagrees with its
- * log, a snapshot is corrupt, a file is none of Kafka's, or where Kafka's tool would end with an exception.
+ * Dumps the files of a partition directory like Kafka's DumpLogSegments. Returns 0 if nothing is wrong. Returns 1 if an
+ * index does not match its log, a snapshot is corrupt, a file type is unknown, or Kafka's tool would throw.
  */
 export function runDumpLog(options: DumpOptions, io: Io, codecs: Codecs): ExitStatus {
   for (const path of options.files) checkFile(path);
@@ -67,7 +67,7 @@ function dumpFile(path: string, dump: Dump): boolean {
   }
 }
 
-/** The file of the same segment with another ending. */
+/** Returns the path of the same segment's file with another extension. */
 function sibling(path: string, suffix: string): string {
   const folder = path.slice(0, path.length - fileName(path).length);
   const other = `${folder}${fileName(path).split('.')[0] ?? ''}${suffix}`;

@@ -1,6 +1,6 @@
 import { UsageProblem, splitWords } from '../output.ts';
 
-/** What kafka-dump-log.sh can be asked for, as far as it makes sense here. */
+/** The supported options of kafka-dump-log.sh. */
 export interface DumpOptions {
   readonly files: readonly string[];
   readonly printDataLog: boolean;
@@ -21,10 +21,13 @@ const DECODERS = [
   '--remote-log-metadata-decoder',
 ];
 const DECODER_CLASSES = ['--key-decoder-class', '--value-decoder-class'];
-/** What Kafka uses when no class is named. */
+/** Kafka's default decoder class. */
 const STRING_DECODER = 'org.apache.kafka.tools.api.StringDecoder';
 
-/** Reads `dump-log`'s arguments: files as plain words or after `--files`, separated by commas, and the options of Kafka's tool. */
+/**
+ * Parses the arguments of `dump-log`: files (positional, or comma-separated after `--files`) and the options of Kafka's
+ * tool.
+ */
 export function parseDumpOptions(words: readonly string[]): DumpOptions {
   const { plain, options } = splitWords(words, {
     withValue: ['--files', '--max-bytes', '--max-message-size', ...DECODER_CLASSES],

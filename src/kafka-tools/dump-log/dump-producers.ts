@@ -11,7 +11,7 @@ const VERSION_AT = 0;
 const CRC_AT = 2;
 const COUNT_AT = 6;
 
-/** DumpLogSegments.dumpTxnIndex. */
+/** Prints a transaction index (DumpLogSegments.dumpTxnIndex). */
 export function dumpTxnIndex(path: string, bytes: Uint8Array, report: DumpReport): void {
   const view = viewOf(bytes);
   const lines: string[] = [];
@@ -29,7 +29,7 @@ export function dumpTxnIndex(path: string, bytes: Uint8Array, report: DumpReport
   for (const line of lines) report.out(line);
 }
 
-/** DumpLogSegments.dumpProducerIdSnapshot. False for a snapshot that Kafka calls corrupt. */
+/** Prints a producer snapshot, or returns false if it is corrupt (DumpLogSegments.dumpProducerIdSnapshot). */
 export function dumpProducerSnapshot(bytes: Uint8Array, report: DumpReport): boolean {
   const problem = snapshotProblem(bytes);
   if (problem !== null) {
@@ -58,7 +58,7 @@ function producerLine(view: DataView, at: number): string {
   );
 }
 
-/** What ProducerStateManager.readSnapshot says of a snapshot that it refuses, or null. */
+/** Returns the error that ProducerStateManager.readSnapshot raises for this snapshot, or null if it is valid. */
 function snapshotProblem(bytes: Uint8Array): string | null {
   const schema = schemaProblem(bytes);
   if (schema !== null) return `Snapshot failed schema validation: ${schema}`;
@@ -83,7 +83,7 @@ const ENTRY_FIELDS: readonly (readonly [string, number])[] = [
   ['current_txn_first_offset', 46],
 ];
 
-/** As Kafka's Schema tells of bytes that end too soon. */
+/** Returns the error that Kafka's Schema raises for truncated input, or null. */
 function schemaProblem(bytes: Uint8Array): string | null {
   if (bytes.length < CRC_AT) return underflow('version');
   if (bytes.length < COUNT_AT) return underflow('crc');

@@ -1,4 +1,7 @@
-/** An offset or time index as Kafka maps it (AbstractIndex): whole entries, of which those from its first hole on are zeros. */
+/**
+ * An offset or time index as Kafka maps it (AbstractIndex). Only complete entries count, and the unused ones at the end
+ * are zeros.
+ */
 export interface IndexFile {
   readonly path: string;
   readonly view: DataView;
@@ -30,7 +33,10 @@ export function timeEntry(index: IndexFile, n: number): { readonly timestamp: bi
   return { timestamp: index.view.getBigInt64(at), offset: index.baseOffset + BigInt(index.view.getInt32(at + 8)) };
 }
 
-/** OffsetIndex.lookup: the position of the greatest entry at or below an offset, found the way Kafka looks, also among entries out of order. */
+/**
+ * Returns the position of the last entry at or below an offset. Uses Kafka's exact search, so the result also matches
+ * for unsorted entries (OffsetIndex.lookup).
+ */
 export function lookUp(index: IndexFile, offset: bigint): number {
   if (index.entries === 0) return 0;
   const firstWarm = Math.max(0, index.entries - 1 - WARM_BYTES / OFFSET_ENTRY_BYTES);

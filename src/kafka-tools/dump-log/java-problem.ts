@@ -1,4 +1,4 @@
-/** What ends a dump where Kafka's tool ends with an exception: the class's full name and its message. */
+/** Aborts a dump where Kafka's tool would throw. Carries the exception's full class name and message. */
 export class JavaProblem extends Error {
   readonly className: string;
 
@@ -7,7 +7,7 @@ export class JavaProblem extends Error {
     this.className = className;
   }
 
-  /** As the Java launcher says it, without the stack. */
+  /** The line that the Java launcher prints, without the stack trace. */
   get line(): string {
     return `Exception in thread "main" ${this.className}${this.message === '' ? '' : `: ${this.message}`}`;
   }

@@ -1,7 +1,7 @@
 import { crc32c } from '../../engine/protocol/crc32c.ts';
 import { corruptRecord, JavaProblem } from './java-problem.ts';
 
-/** A batch's header field by field (DefaultRecordBatch), all 64 bits of each number, whatever the bytes say. */
+/** The raw, unvalidated fields of a batch header, with full 64-bit numbers (DefaultRecordBatch). */
 export interface BatchHeader {
   readonly position: number;
   readonly sizeBytes: number;
@@ -20,7 +20,7 @@ export interface BatchHeader {
   readonly count: number;
 }
 
-/** A `.log` that was read, under the name it was asked for. */
+/** The contents of a `.log` file and its path as the user specified it. */
 export interface LogFile {
   readonly path: string;
   readonly bytes: Uint8Array;
@@ -40,7 +40,10 @@ export function logFile(path: string, bytes: Uint8Array): LogFile {
   return { path, bytes, view: new DataView(bytes.buffer, bytes.byteOffset, bytes.length) };
 }
 
-/** FileLogInputStream.nextBatch: the batch at `position` of a log that ends at `end`, or null where reading ends. */
+/**
+ * Returns the batch at `position` in a log that ends at `end`, or null if there is no complete batch
+ * (FileLogInputStream.nextBatch).
+ */
 export function batchAt(log: LogFile, position: number, end: number): BatchHeader | null {
   if (position >= end - HEADER_SIZE_UP_TO_MAGIC) return null;
   const { view } = log;
@@ -82,7 +85,7 @@ export function batchAt(log: LogFile, position: number, end: number): BatchHeade
   };
 }
 
-/** DefaultRecordBatch.isValid. */
+/** Checks a batch's size and CRC (DefaultRecordBatch.isValid). */
 export function isValid(log: LogFile, batch: BatchHeader): boolean {
   return (
     batch.sizeBytes >= HEADER_BYTES &&
@@ -90,7 +93,7 @@ export function isValid(log: LogFile, batch: BatchHeader): boolean {
   );
 }
 
-/** CompressionType.forId. */
+/** Returns a batch's compression codec (CompressionType.forId). */
 export function codecOf(batch: BatchHeader): DumpCodec {
   const id = batch.attributes & 7;
   const codec = CODEC_NAMES[id];
@@ -104,7 +107,7 @@ export const isTransactional = (batch: BatchHeader): boolean => (batch.attribute
 export const isControlBatch = (batch: BatchHeader): boolean => (batch.attributes & 0x20) !== 0;
 export const hasDeleteHorizon = (batch: BatchHeader): boolean => (batch.attributes & 0x40) !== 0;
 
-/** Sequences run to 2^31 - 1 and begin again at 0. */
+/** Increments a sequence number, wrapping to 0 after 2^31 - 1. */
 export function incrementSequence(sequence: number, increment: number): number {
   return sequence > MAX_INT - increment ? (increment - (MAX_INT - sequence) - 1) | 0 : (sequence + increment) | 0;
 }

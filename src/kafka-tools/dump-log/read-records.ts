@@ -9,7 +9,7 @@ import {
   type LogFile,
 } from './log-file.ts';
 
-/** A record as Kafka's tool sees it (DefaultRecord). */
+/** A record as Kafka's tool reads it (DefaultRecord). */
 export interface DumpRecord {
   readonly offset: bigint;
   readonly timestamp: bigint;
@@ -19,7 +19,7 @@ export interface DumpRecord {
   readonly headerKeys: readonly string[];
 }
 
-/** A batch of records may open to this much; more is taken for corrupt. */
+/** A batch that decompresses to more than this is treated as corrupt. */
 const MOST_DECOMPRESSED_BYTES = 256 * 1024 * 1024;
 const PREMATURE_END = 'Incorrect declared batch size, premature EOF reached';
 const BROKEN = 'Found invalid record structure';
@@ -27,13 +27,14 @@ const BROKEN = 'Found invalid record structure';
 interface Cursor {
   readonly bytes: Uint8Array;
   at: number;
-  /** Where reading must stop. */
+  /** The position where reading must stop. */
   end: number;
 }
 
 /**
- * The records of a batch, one after the other, as its checksum is nobody's business here (DefaultRecordBatch.iterator). A compressed
- * batch is read whole before its first record is given, one without compression is not: what comes before a bad record is given.
+ * Yields the records of a batch without checking its CRC (DefaultRecordBatch.iterator). A compressed batch is fully
+ * parsed before its first record is yielded. An uncompressed one is parsed lazily, so records before a corrupt one are
+ * still yielded.
  */
 export function* recordsOf(log: LogFile, batch: BatchHeader, codecs: Codecs): Generator<DumpRecord> {
   if (batch.sizeBytes < HEADER_BYTES) throw new JavaProblem('java.lang.IndexOutOfBoundsException', null);
@@ -112,7 +113,7 @@ function readBody(body: Cursor, batch: BatchHeader): DumpRecord {
   };
 }
 
-/** Any negative length is null (Utils.readBytes). */
+/** Reads a length-prefixed field. Any negative length means null (Utils.readBytes). */
 function readField(cursor: Cursor): Uint8Array | null {
   const size = Number(readVarint(cursor, 5, BROKEN));
   if (size < 0) return null;
@@ -121,7 +122,7 @@ function readField(cursor: Cursor): Uint8Array | null {
   return cursor.bytes.subarray(cursor.at - size, cursor.at);
 }
 
-/** A zig-zag varint (at most 5 bytes, 32 bits) or varlong (10 bytes, 64 bits), all of its bits. */
+/** Reads a zig-zag varint (up to 5 bytes, 32 bits) or varlong (up to 10 bytes, 64 bits) at full precision. */
 function readVarint(cursor: Cursor, mostBytes: 5 | 10, problem: string): bigint {
   const start = cursor.at;
   let raw = 0n;
@@ -136,7 +137,7 @@ function readVarint(cursor: Cursor, mostBytes: 5 | 10, problem: string): bigint 
   return (raw >> 1n) ^ -(raw & 1n);
 }
 
-/** As Java's `new String(bytes, UTF_8)`: what is no UTF-8 becomes U+FFFD, a byte order mark stays. */
+/** Decodes like Java's `new String(bytes, UTF_8)`: invalid bytes become U+FFFD and a byte order mark is preserved. */
 export function textOf(bytes: Uint8Array): string {
   return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
 }

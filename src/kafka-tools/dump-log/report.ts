@@ -8,7 +8,7 @@ export function fileName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** The number that a segment's file is named after. */
+/** Parses the base offset from a segment file's name. */
 export function startOffsetOf(path: string): bigint {
   const digits = fileName(path).split('.')[0] ?? '';
   if (!/^[+-]?\d{1,20}$/.test(digits))
@@ -16,7 +16,7 @@ export function startOffsetOf(path: string): bigint {
   return BigInt(digits);
 }
 
-/** Where a dump writes, and what it keeps to say at its end. */
+/** Writes a dump's output and collects the errors to print at the end. */
 export class DumpReport {
   private readonly io: Io;
   private readonly mismatches = new Map<string, Pair[]>();
@@ -37,12 +37,14 @@ export class DumpReport {
     this.io.err(printable(line));
   }
 
-  /** An entry of an offset index that points at a batch of another last offset. The latest is told first. */
+  /**
+   * Records an offset index entry that points to a batch with a different last offset. These are printed newest first.
+   */
   mismatch(path: string, indexOffset: bigint, logOffset: bigint): void {
     listOf(this.mismatches, path).unshift([indexOffset, logOffset]);
   }
 
-  /** An offset that does not follow the one before, as after compaction. The latest is told first. */
+  /** Records a gap between offsets, as compaction leaves them. These are printed newest first. */
   nonConsecutive(path: string, first: bigint, second: bigint): void {
     listOf(this.gaps, path).unshift([first, second]);
   }
@@ -59,7 +61,7 @@ export class DumpReport {
     listOf(this.notFound, path).push([indexOffset, logOffset]);
   }
 
-  /** What was found wrong, in the order in which Kafka's tool tells it. True if there was anything. */
+  /** Prints the collected errors in the same order as Kafka's tool. Returns true if there were any. */
   printErrors(): boolean {
     this.print(this.mismatches, 'Mismatches in :', ([index, log]) => `  Index offset: ${index}, log offset: ${log}`);
     this.print(

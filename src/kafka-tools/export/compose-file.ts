@@ -7,9 +7,9 @@ const KAFKA_IMAGE = 'apache/kafka:3.9.1';
 const ZOOKEEPER_IMAGE = 'zookeeper:3.8.4';
 const BIN = '/opt/kafka/bin';
 const DATA = '/var/lib/kafka/data';
-/** Brokers are reached from outside at this port and their id. */
+/** A broker's port on the host is this number plus its id. */
 const FIRST_HOST_PORT = 29_000;
-/** What a machine's own broker needs, and what the containers decide. */
+/** Configs that are specific to one broker or determined by the container setup, so they are not copied. */
 const DECIDED_HERE = new Set([
   'broker.id',
   'broker.rack',
@@ -21,8 +21,9 @@ const DECIDED_HERE = new Set([
 ]);
 
 /**
- * The cluster as a file for `docker compose up`: the same ZooKeeper ensemble, brokers with the same ids, racks and configs, a service that sets the
- * dynamic configs and makes the topics with the same replicas, and one for each client, with Kafka's own command-line tools.
+ * Exports the cluster as a Docker Compose file. It has the same ZooKeeper ensemble and the same broker ids, racks and
+ * configs. One service applies the dynamic configs and creates the topics with the same replicas, and each client
+ * becomes a service that runs one of Kafka's command-line tools.
  */
 export function composeFile(cluster: RealCluster): string {
   const { brokers } = cluster;
@@ -86,11 +87,11 @@ interface BrokerService {
   readonly rack: string | null;
   readonly servers: readonly string[];
   readonly configs: Readonly<Record<string, string>>;
-  /** The file makes the topics, so clients that are early must not. */
+  /** True if the file creates topics, in which case clients that start early must not auto-create them. */
   readonly hasTopics: boolean;
 }
 
-/** What a broker's `server.properties` has otherwise than the one that comes with Kafka. */
+/** Returns a broker's overrides of the `server.properties` that ships with Kafka. */
 export function brokerProperties({
   brokerId,
   rack,
@@ -108,7 +109,7 @@ export function brokerProperties({
     'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,HOST:PLAINTEXT',
     'inter.broker.listener.name': 'PLAINTEXT',
     'log.dirs': logDirs(configs),
-    // The file that comes with Kafka is for a single broker; these are Kafka's defaults again.
+    // The file that ships with Kafka is tuned for a single broker, so restore Kafka's defaults.
     'offsets.topic.replication.factor': '3',
     'transaction.state.log.replication.factor': '3',
     'transaction.state.log.min.isr': '2',
@@ -178,7 +179,7 @@ function client(name: string, command: ToolCommand, afterTopics: boolean): Servi
   ];
 }
 
-/** Services have plain names in small letters. */
+/** Returns a unique service name made of lower-case letters, digits, `_` and `-`. */
 function freeName(wanted: string, taken: Set<string>): string {
   const base = wanted.toLowerCase().replace(/[^a-z0-9_-]/g, '-');
   let name = base;
@@ -195,7 +196,7 @@ function script(lines: readonly string[], notes: readonly string[]): readonly un
   return ['bash', '-c', text];
 }
 
-/** A command for the shell, the tool with its path. */
+/** Formats a tool command as a shell line, with the tool's full path. */
 export function lineOf({ before, tool, words }: ToolCommand): string {
   return `${before}${BIN}/${tool} ${words.map(shellWord).join(' ')}`;
 }

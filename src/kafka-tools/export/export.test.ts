@@ -42,15 +42,15 @@ const RUN: SharedRun = {
   look: {},
 };
 
-/** The run as its history plays it: every command at its microsecond. */
+/** Replays the run with every command at its exact microsecond and returns the trace lines. */
 function traced(run: SharedRun): string[] {
   const lines: string[] = [];
   traceRun(run, codecs, { line: (text) => lines.push(text), progress: () => undefined });
   return lines;
 }
 
-describe('a run as a scenario', () => {
-  test('its file plays to the same events, one by one, as a trace has them', () => {
+describe('exporting a run as a scenario', () => {
+  test('replays to exactly the same trace events', () => {
     const parsed = parseScenarioText(scenarioText(scenarioOfRun(RUN)));
     if (!parsed.ok) throw new Error(`${parsed.path} ${parsed.reason}`);
     expect(parsed.value).toMatchObject({ name: 'first-look-run', seed: 7, claims: [], untilMs: 37_001 });
@@ -65,7 +65,7 @@ describe('a run as a scenario', () => {
     expect(hashOf(again)).toBe(hashOf(player));
   });
 
-  test('a scenario that nobody touched stays what it is, with its claims', () => {
+  test('keeps an unmodified scenario and its claims unchanged', () => {
     const untouched: SharedRun = {
       ...RUN,
       scenario: killTheLeader,
@@ -78,8 +78,8 @@ describe('a run as a scenario', () => {
   });
 });
 
-describe('a cluster for docker compose', () => {
-  test('has the brokers, replicas and clients as they are now', () => {
+describe('exporting a cluster for Docker Compose', () => {
+  test('contains the current brokers, replicas and clients', () => {
     const player = newPlayer(scenarioOfRun(RUN));
     playUntil(player, 27_000);
     const text = composeFile(
@@ -98,7 +98,7 @@ describe('a cluster for docker compose', () => {
     );
   });
 
-  test('sets what was set for brokers while they ran, before it makes the topics', () => {
+  test('applies dynamic broker configs before creating the topics', () => {
     const commands: SharedRun['commands'] = [
       {
         atUs: 22_000_000,
@@ -133,7 +133,7 @@ describe('a cluster for docker compose', () => {
     expect(moved).toContain('# Left out, as the containers decide it: advertised.listeners of broker 2.');
   });
 
-  test('what comes from outside cannot leave its place in the file', () => {
+  test('escapes user input so that it cannot inject YAML or shell code', () => {
     const evil = "x'; rm -rf $HOME\n  evil:";
     const text = composeFile({
       title: `a\nb: c`,

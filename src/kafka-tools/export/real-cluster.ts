@@ -4,13 +4,13 @@ import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
 import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fields.ts';
 
-/** What somebody needs to know to build a cluster elsewhere. */
+/** Everything needed to recreate a cluster with real Kafka. */
 export interface RealCluster {
   readonly title: string;
   readonly zookeeperServers: number;
   readonly brokers: readonly { readonly brokerId: number; readonly rack: string | null }[];
   readonly brokerConfigs: Readonly<Record<string, string>>;
-  /** What was set while the cluster ran, for all brokers and then for single ones. */
+  /** Configs set at runtime: the cluster-wide defaults first, then those of each broker. */
   readonly dynamicConfigs: readonly DynamicConfigs[];
   readonly topics: readonly RealTopic[];
   readonly producers: ClusterSpec['producers'];
@@ -25,11 +25,14 @@ export interface DynamicConfigs {
 export interface RealTopic {
   readonly topic: string;
   readonly configs: Readonly<Record<string, string>>;
-  /** Replicas of each partition, by its number. */
+  /** The replicas of each partition, indexed by partition number. */
   readonly assignment: readonly (readonly number[])[];
 }
 
-/** The cluster as it stands: brokers, topics and replicas as the page shows them, clients as they were last told to be. */
+/**
+ * Returns the current cluster: brokers, topics and replicas as the page shows them, and clients with their latest
+ * settings.
+ */
 export function realClusterOf(run: SharedRun, view: View): RealCluster {
   const { cluster, title } = run.scenario;
   const { producers, consumers } = clientsNow(run);
@@ -47,7 +50,10 @@ export function realClusterOf(run: SharedRun, view: View): RealCluster {
   };
 }
 
-/** The cluster's defaults are taken from a broker in session, as one that is paused or cut off may have missed a change. */
+/**
+ * Returns the dynamic configs. Cluster-wide defaults come from a broker with a live session, since a paused or isolated
+ * one may have missed a change.
+ */
 function dynamicConfigsOf({ configs: { brokers }, metadata }: View): readonly DynamicConfigs[] {
   const informed = brokers.find(({ brokerId }) => metadata.liveBrokers.includes(brokerId)) ?? brokers[0];
   return [
@@ -56,7 +62,7 @@ function dynamicConfigsOf({ configs: { brokers }, metadata }: View): readonly Dy
   ];
 }
 
-/** While replicas move, those that will stay. */
+/** Returns each partition's replicas. During a reassignment, these are the target replicas. */
 function assignmentOf(view: View, topic: string): readonly (readonly number[])[] {
   const rows = view.partitions.filter((row) => row.topic === topic).sort((a, b) => a.partition - b.partition);
   return rows.map(({ replicas, removing }) => replicas.filter((id) => !removing.includes(id)));
@@ -84,7 +90,7 @@ function clientsNow(run: SharedRun): Pick<RealCluster, 'producers' | 'consumers'
   return { producers: listed(producers), consumers: listed(consumers) };
 }
 
-/** A config that is null goes back to its default. */
+/** Applies a config change. A null value resets the config to its default. */
 function changed(
   { configs }: ProducerSpec | ConsumerSpec,
   change: Readonly<Record<string, string | null>> = {},

@@ -1,14 +1,14 @@
 import type { DynamicConfigs, RealTopic } from './real-cluster.ts';
 import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fields.ts';
 
-/** A call of one of Kafka's command-line tools. */
+/** An invocation of one of Kafka's command-line tools. */
 export interface ToolCommand {
-  /** What feeds it, for the shell; empty for most. */
+  /** The shell pipeline that feeds the tool, usually empty. */
   readonly before: string;
-  /** As in Kafka's `bin`. */
+  /** The script's name in Kafka's `bin` directory. */
   readonly tool: string;
   readonly words: readonly string[];
-  /** What the tool does otherwise than the client here. */
+  /** How the tool's behaviour differs from the simulated client's. */
   readonly notes: readonly string[];
 }
 
@@ -29,7 +29,7 @@ export function topicCommand({ topic, configs, assignment }: RealTopic, bootstra
   return { before: '', tool: 'kafka-topics.sh', words, notes: [] };
 }
 
-/** A value with commas stands in brackets. */
+/** Builds the kafka-configs.sh command. Values that contain commas are enclosed in brackets. */
 export function configsCommand({ broker, configs }: DynamicConfigs, bootstrap: string): ToolCommand {
   const entity = broker === 'default' ? ['--entity-default'] : ['--entity-name', String(broker)];
   const settings = Object.entries(configs).map(([name, value]) =>
@@ -48,10 +48,13 @@ export function configsCommand({ broker, configs }: DynamicConfigs, bootstrap: s
   return { before: '', tool: 'kafka-configs.sh', words, notes: [] };
 }
 
-/** Records a second that a loop of the shell can make one by one. */
+/** The highest rate, in records per second, that a shell loop can produce. */
 const MOST_BY_HAND = 20;
 
-/** Keyed records come from a loop of the shell; a producer with much to do, or with transactions, is Kafka's own performance tool. */
+/**
+ * Builds the command for a producer. Keyed records come from a shell loop, while high-rate and transactional producers
+ * use Kafka's performance test tool.
+ */
 export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCommand {
   const { topic, recordsPerSecond, keyCount, valueBytes, configs } = config;
   const { 'transactional.id': transactionalId, ...others } = configs;

@@ -1,14 +1,17 @@
 import type { DescribedPartition, DescribedTopic } from './described-cluster.ts';
 
-/** What must have happened to the brokers for the leaders and ISRs that were described. */
+/** The broker failures that would explain the described leaders and ISRs. */
 export interface BrokerFates {
-  /** They host replicas, lead nothing and are in the ISR of nothing that is led. */
+  /** Brokers that host replicas but lead nothing and are in no ISR of a partition with a leader. */
   readonly dead: readonly number[];
-  /** They live, and host replicas of partitions without a leader from whose ISR they are missing: they must be away when its last leader goes. */
+  /**
+   * Live brokers that host a replica of an offline partition but are not in its ISR. They must be down when its last
+   * leader fails.
+   */
   readonly awayMeanwhile: readonly number[];
-  /** `from` does not reach `to`, and so is in the ISR of nothing that `to` leads. */
+  /** Network cuts. `from` cannot reach `to`, so it is in no ISR of the partitions that `to` leads. */
   readonly cuts: readonly { readonly from: number; readonly to: number }[];
-  /** Partitions, as `orders-0`, whose ISR comes out otherwise. */
+  /** Partitions, such as `orders-0`, whose ISR will differ from the described one. */
   readonly otherwise: readonly { readonly partition: string; readonly isr: readonly number[] }[];
 }
 
@@ -38,7 +41,10 @@ export function fatesOf(topics: readonly DescribedTopic[]): BrokerFates {
   };
 }
 
-/** A cable explains a replica that is missing when it explains all that runs over it. */
+/**
+ * Infers network cuts. A cut explains a missing replica only if that follower is out of sync for every partition with
+ * the same leader.
+ */
 function cutsOf(led: readonly Row[], alive: ReadonlySet<number>): { from: number; to: number }[] {
   const pairs = new Map<string, { from: number; to: number }>();
   for (const { leader, replicas, isr } of led)

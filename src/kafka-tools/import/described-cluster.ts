@@ -1,53 +1,53 @@
-/** What Kafka's tools said of a cluster, before anything is made of it. */
+/** A cluster as parsed from the output of Kafka's tools, before conversion to a scenario. */
 export interface DescribedCluster {
   readonly topics: readonly DescribedTopic[];
   readonly groups: readonly DescribedGroup[];
-  /** Replicas that a plan for kafka-reassign-partitions wants for partitions of these topics. */
+  /** The target replicas that a kafka-reassign-partitions plan specifies for partitions of these topics. */
   readonly moves: readonly Move[];
-  /** Lines that belong to none of the tools' outputs. */
+  /** Lines that were not recognized as the output of any tool. */
   readonly unread: readonly { readonly line: number; readonly text: string }[];
 }
 
 export interface DescribedTopic {
   readonly topic: string;
   readonly configs: Readonly<Record<string, string>>;
-  /** In order of their numbers; a plan may leave some out. */
+  /** Sorted by partition number. A plan may omit some partitions. */
   readonly partitions: readonly DescribedPartition[];
 }
 
 export interface DescribedPartition {
   readonly partition: number;
-  /** The first is the preferred leader. */
+  /** The first replica is the preferred leader. */
   readonly replicas: readonly number[];
-  /** Null: nobody leads. A plan says neither leader nor ISR: the first leads and all are in sync. */
+  /** Null if there is no leader. A plan has neither leader nor ISR, so the first replica leads and all are in sync. */
   readonly leader: number | null;
   readonly isr: readonly number[];
-  /** Where it is being moved to; `replicas` are then those that it had before. */
+  /** The target replicas of a running reassignment. `replicas` then holds the original ones. */
   readonly target?: readonly number[];
 }
 
 export interface DescribedGroup {
   readonly group: string;
-  /** As `--state` names it: range, cooperative-sticky. */
+  /** The assignor as `--state` prints it, such as range or cooperative-sticky. */
   readonly assignor: string | null;
   readonly members: readonly DescribedMember[];
-  /** It was said to have members, be they named or not. */
+  /** True if the output says that the group has members, even if it does not list them. */
   readonly isActive: boolean;
   readonly topics: readonly GroupTopic[];
-  /** Whether anything was committed. */
+  /** True if the group has committed offsets. */
   readonly hasOffsets: boolean;
 }
 
 export interface DescribedMember {
   readonly consumerId: string;
   readonly clientId: string;
-  /** Static membership (KIP-345). */
+  /** The instance id of a static member (KIP-345). */
   readonly instanceId: string | null;
 }
 
 export interface GroupTopic {
   readonly topic: string;
-  /** One more than the greatest partition that was seen. */
+  /** One more than the highest partition number seen. */
   readonly partitionCount: number;
 }
 
@@ -57,7 +57,7 @@ export interface Move {
   readonly replicas: readonly number[];
 }
 
-/** Why a text cannot be taken, at a line of it (from 1). */
+/** An error in the imported text, with its 1-based line number. */
 export class DescriptionProblem extends Error {
   readonly line: number;
 

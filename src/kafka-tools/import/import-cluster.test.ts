@@ -25,7 +25,7 @@ function imported(text: string, withProducers = false): Extract<Imported, { ok: 
   return made;
 }
 
-/** The partitions as ZooKeeper has them when the scenario opens. */
+/** Returns the partitions as stored in ZooKeeper when the scenario opens. */
 function played({
   scenario,
   openAtMs,
@@ -48,8 +48,8 @@ function typesOf(notes: readonly ImportNote[]): string[] {
   return notes.map((note) => note.type);
 }
 
-describe('what kafka-topics.sh --describe printed', () => {
-  test('a recorded terminal, commands and errors included, gives the cluster as it was described last', () => {
+describe('importing kafka-topics.sh --describe output', () => {
+  test('imports the last description from a terminal transcript with commands and errors', () => {
     const cluster = imported(golden('topics.txt'));
     expect(cluster.scenario.cluster.brokers).toEqual([{ brokerId: 1 }, { brokerId: 2 }, { brokerId: 3 }]);
     expect(cluster.scenario.cluster.topics).toMatchObject([
@@ -64,7 +64,7 @@ describe('what kafka-topics.sh --describe printed', () => {
     expect(cluster.notes).toContainEqual({ type: 'unread', line: 2, text: 'Created topic shop.' });
   });
 
-  test('leaders that are not preferred, a partition without a leader and ISRs with gaps come out as described; spaces do for tabs', () => {
+  test('reproduces non-preferred leaders, offline partitions and shrunken ISRs, and accepts spaces for tabs', () => {
     const cluster = imported(`
 Topic: pay TopicId: x1 PartitionCount: 3 ReplicationFactor: 2 Configs: cleanup.policy=compact,delete,no.such.config=1
    Topic: pay  Partition: 0  Leader: 2  Replicas: 1,2,3  Isr: 2,1
@@ -83,7 +83,7 @@ Topic: pay TopicId: x1 PartitionCount: 3 ReplicationFactor: 2 Configs: cleanup.p
     expect(cluster.scenario.text?.en).toMatch(/dead: 3/);
   });
 
-  test('a live replica out of one leader’s ISRs has a cut cable to it; one that keeps up elsewhere with the same leader is said', () => {
+  test('cuts the link of a live replica missing from all of a leader’s ISRs, and adds a note if it is missing from only some', () => {
     const one = imported(`Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,3
 Topic: a Partition: 1 Leader: 3 Replicas: 3,2 Isr: 3,2`);
     expect(one.notes).toEqual([
@@ -103,14 +103,14 @@ Topic: a Partition: 1 Leader: 3 Replicas: 3,2 Isr: 3,2`);
     ]);
   });
 
-  test('a report on some partitions may follow the whole description, and is the later word', () => {
+  test('lets a later report on some partitions override the full description', () => {
     const { notes } = imported(`Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3
 $ kafka-topics.sh --describe --under-replicated-partitions
 Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2`);
     expect(notes).toEqual([{ type: 'dead', brokerIds: [3] }]);
   });
 
-  test('a move that is under way is made again; the broker that it adds is not taken for dead', () => {
+  test('replays a running reassignment without treating the added broker as dead', () => {
     const { scenario, notes } = imported(
       'Topic: a Partition: 0 Leader: 1 Replicas: 3,2,1 Isr: 1,2 Adding Replicas: 3 Removing Replicas: 1',
     );
@@ -124,7 +124,7 @@ Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2`);
     });
   });
 
-  test('ids above 1000 are counted from 1, and internal topics are left to Kafka', () => {
+  test('renumbers broker ids above 1000 from 1 and leaves internal topics to Kafka', () => {
     const { scenario, notes } = imported(`Topic: a Partition: 0 Leader: 1002 Replicas: 1001,1002 Isr: 1002,1001
 Topic: __consumer_offsets Partition: 0 Leader: 1003 Replicas: 1003 Isr: 1003`);
     expect(scenario.cluster.brokers.map((broker) => broker.brokerId)).toEqual([1, 2, 3]);
@@ -146,13 +146,13 @@ Topic: __consumer_offsets Partition: 0 Leader: 1003 Replicas: 1003 Isr: 1003`);
     ['{"version":1,\n"partitions":[}', 2, /column 15: this is no JSON/],
     ['{"version":1,"topics":[{"topic":"a"}]}', 1, /topics is not a known field/],
     ['{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[]}]}', 1, /the replicas of a-0 are none/],
-  ])('%j is refused at line %i', (text, line, reason) => {
+  ])('rejects %j at line %i', (text, line, reason) => {
     expect(readToolOutput(text)).toEqual({ ok: false, line, reason: expect.stringMatching(reason) });
   });
 });
 
-describe('what kafka-consumer-groups.sh --describe printed', () => {
-  test('each member is a consumer of the group, with its assignor', () => {
+describe('importing kafka-consumer-groups.sh --describe output', () => {
+  test("creates a consumer with the group's assignor for each member", () => {
     const { scenario, notes } = imported(
       golden('groups.txt').split('$ kafka-consumer-groups.sh --describe --group nobody')[0] ?? '',
     );
@@ -172,7 +172,7 @@ describe('what kafka-consumer-groups.sh --describe printed', () => {
     expect(typesOf(notes)).toEqual(['brokersUnknown', 'placedByKafka', 'recordsNotTaken']);
   });
 
-  test('a group without members is said; with the topics described beside it, it reads those', () => {
+  test('adds a note for an empty group and uses the topics described with it', () => {
     const text = `Topic: shop Partition: 0 Leader: 5 Replicas: 5 Isr: 5
 Consumer group 'audit' has no active members.`;
     const { scenario, notes } = imported(text, true);
@@ -182,7 +182,7 @@ Consumer group 'audit' has no active members.`;
   });
 
   test.each(['5', '5,4'])(
-    'on brokers %s alone a group forms, and the cluster for docker compose has the same numbers',
+    'forms a group with only brokers %s, and exports the same settings for Docker Compose',
     (replicas) => {
       const { scenario, notes } = imported(
         `Topic: a Partition: 0 Leader: 5 Replicas: ${replicas} Isr: ${replicas}\n${OFFSETS}\ng a 0 1 1 0 c-1 /10.0.0.1 c`,
@@ -204,7 +204,7 @@ Consumer group 'audit' has no active members.`;
     },
   );
 
-  test('members alone lack their topics; a group that rebalances, or of which only the state is told, lacks its members’ names', () => {
+  test('notes missing topics for a members-only listing, and missing members for a rebalancing or state-only group', () => {
     const { notes } = imported(`${MEMBERS}
 a c-1 /10.0.0.1 c 2
 
@@ -224,7 +224,7 @@ d b1:9092 (1) Empty 0`);
     ]);
   });
 
-  test('a blank cell moves no other: a member without an instance id, or without a client id', () => {
+  test('keeps columns aligned when a member has no instance id or client id', () => {
     const { scenario } = imported(`GROUP CONSUMER-ID GROUP-INSTANCE-ID HOST CLIENT-ID #PARTITIONS ASSIGNMENT
 g one-1 one /10.0.0.1 c 1 (0)
 g c-2       /10.0.0.2 c 1 (1)
@@ -238,7 +238,7 @@ g shop 2 1 1 0 -3 /10.0.0.3`);
   });
 
   test.each([OFFSETS, MEMBERS, 'GROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS'])(
-    'after %s, nothing else that the tools print becomes a group',
+    'does not parse other tool output after %s as a group',
     (head) => {
       const others = ['topics.txt', 'configs.txt'].map(golden).join('\n');
       const read = readToolOutput(
@@ -249,10 +249,10 @@ g shop 2 1 1 0 -3 /10.0.0.3`);
   );
 });
 
-describe('a plan of kafka-reassign-partitions.sh', () => {
+describe('importing a kafka-reassign-partitions.sh plan', () => {
   const plan = '{"version":1,"partitions":[{"topic":"shop","partition":1,"replicas":[2,3],"log_dirs":["any","any"]}]}';
 
-  test('alone, it says how the cluster is', () => {
+  test('treats a plan on its own as the current assignment', () => {
     const { scenario, notes } = imported(plan);
     expect(scenario.cluster.topics).toEqual([
       { topic: 'shop', partitionCount: 2, replicationFactor: 2, assignment: { 0: [2, 3], 1: [2, 3] } },
@@ -263,7 +263,7 @@ describe('a plan of kafka-reassign-partitions.sh', () => {
     ]);
   });
 
-  test('beside other topics, it says how its own are; its version may be left out', () => {
+  test('treats a plan for undescribed topics as their current assignment, with an optional version', () => {
     const { scenario } = imported(
       `Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n${plan.replace('"version":1,', '')}`,
     );
@@ -271,7 +271,7 @@ describe('a plan of kafka-reassign-partitions.sh', () => {
     expect(scenario.commands).toEqual([]);
   });
 
-  test('beside what --generate says of the present, or topics, it is carried out', () => {
+  test('executes a plan that follows the current assignment or a topic description', () => {
     const current = plan.replace('[2,3]', '[1,2]');
     const generated = `Current partition replica assignment\n${current}\n\nProposed partition reassignment configuration\n${plan}`;
     for (const text of [generated, `Topic: shop Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2\n${plan}`]) {
@@ -287,7 +287,7 @@ describe('a plan of kafka-reassign-partitions.sh', () => {
   });
 });
 
-test('any text is read or refused with a line of it, and nothing throws', () => {
+test('parses any text or rejects it with a line number, and never throws', () => {
   const lines = `${golden('topics.txt')}\n${golden('groups.txt')}`.split('\n');
   const piece = fc.oneof(
     fc.constantFrom(...lines),

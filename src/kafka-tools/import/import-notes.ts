@@ -1,6 +1,6 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 
-/** What of a described cluster could not be taken over as it was, or was added. */
+/** A part of a described cluster that could not be imported unchanged, or that was added. */
 export type ImportNote =
   | { readonly type: 'brokersRenumbered'; readonly from: readonly number[]; readonly to: readonly number[] }
   | { readonly type: 'brokersUnknown'; readonly brokerIds: readonly number[] }
@@ -19,7 +19,9 @@ export type ImportNote =
   | { readonly type: 'planAsCommands'; readonly count: number; readonly atMs: number }
   | { readonly type: 'unread'; readonly line: number; readonly text: string };
 
-/** A note in both languages: they are shown before the cluster is opened, and go with its scenario. */
+/**
+ * Returns a note's text in both languages. Notes are shown before the cluster opens and are included in its scenario.
+ */
 export function noteWords(note: ImportNote): Readonly<Record<'en' | 'ko', string>> {
   switch (note.type) {
     case 'brokersRenumbered':

@@ -5,7 +5,7 @@ import type { ImportNote } from './import-notes.ts';
 
 const MOST_PRODUCERS = 4;
 
-/** By the names that `--state` prints. */
+/** Assignor classes, keyed by the names that `--state` prints. */
 const ASSIGNORS: Readonly<Record<string, string>> = {
   range: 'org.apache.kafka.clients.consumer.RangeAssignor',
   roundrobin: 'org.apache.kafka.clients.consumer.RoundRobinAssignor',
@@ -13,14 +13,14 @@ const ASSIGNORS: Readonly<Record<string, string>> = {
   'cooperative-sticky': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
 };
 
-/** One for each of the first topics. */
+/** Creates one producer for each of the first few topics. */
 export function producersFor(topics: readonly string[]): ClusterSpec['producers'] {
   return topics
     .slice(0, MOST_PRODUCERS)
     .map((topic, i) => ({ name: `producer-${i + 1}`, config: { ...steadyProducer(2), topic } }));
 }
 
-/** A machine for each member of each group, which reads what its group reads. */
+/** Creates a consumer for each member of each group, subscribed to the group's topics. */
 export function consumersOf(
   groups: readonly DescribedGroup[],
   note: (one: ImportNote) => void,
@@ -53,7 +53,10 @@ export function consumersOf(
   });
 }
 
-/** Members of one program share their client id; a machine's name is its own, and not that of a server. */
+/**
+ * Returns a unique machine name that does not clash with a server's. Members of one application often share a client
+ * id.
+ */
 function freeName(wanted: string, taken: Set<string>): string {
   const plain = wanted.replace(/[^\w.-]/g, '-').slice(0, 50);
   const base = plain === '' || plain === 'admin' || /^(b|zk)\d+$/.test(plain) ? `consumer-${plain}` : plain;

@@ -10,18 +10,20 @@ import { noteWords, type ImportNote } from './import-notes.ts';
 import { withKnownBrokers } from './renumber.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 
-/** Scenarios open here, and the topics stand by then, in classroom timing. */
+/** The time at which the scenario opens. With classroom timing, the topics exist by then. */
 const OPENING_MS = 22_000;
-/** From one thing that is done to the next, so that it has had its effect. */
+/** The delay between setup steps, long enough for each to take effect. */
 const SETTLED_MS = 14_000;
-/** The last of those must show its effect, too: a new replica joins the ISR, or a follower that cannot fetch leaves it. */
+/**
+ * The time for the last step to take effect: a new replica joins the ISR, or a follower that cannot fetch leaves it.
+ */
 const SHOWN_MS = 18_000;
 
 export type Imported =
   | { readonly ok: true; readonly scenario: Scenario; readonly notes: readonly ImportNote[]; readonly openAtMs: number }
   | { readonly ok: false; readonly reason: string };
 
-/** The cluster that was described, as a scenario in which it comes to be so. */
+/** Converts a described cluster to a scenario that leads to the described state. */
 export function importCluster(described: DescribedCluster, options: { readonly withProducers: boolean }): Imported {
   const notes: ImportNote[] = [];
   const note = (one: ImportNote): void => void notes.push(one);
@@ -40,7 +42,7 @@ export function importCluster(described: DescribedCluster, options: { readonly w
     atMs: movedMs,
     command: { type: 'alterPartitionReassignments', topic, partition, replicas },
   }));
-  // A follower that is cut off stays in the ISR until there is a record that it lacks.
+  // An isolated follower stays in the ISR until it misses a record, so these topics need a producer.
   const cutOff = own.filter((topic) =>
     topic.partitions.some((row) => fates.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from))),
   );
@@ -92,7 +94,10 @@ function isInternal(topic: string): boolean {
   return topic === '__consumer_offsets' || topic === '__transaction_state';
 }
 
-/** Kafka makes its internal topics only when there are as many brokers as they are to have replicas: three, unless it is told otherwise. */
+/**
+ * Lowers the replication settings of the internal topics for small clusters. Kafka only creates them once there are
+ * enough brokers, three by default.
+ */
 function configsFor(count: number, note: (one: ImportNote) => void): ClusterSpec['brokerConfigs'] {
   if (count >= 3) return {};
   note({ type: 'fewBrokers', count });
@@ -104,7 +109,7 @@ function configsFor(count: number, note: (one: ImportNote) => void): ClusterSpec
   return Object.fromEntries(names.map((name) => [name, String(count)]));
 }
 
-/** Whoever was named; three when nobody was. */
+/** Returns the broker ids mentioned in the description, or 1, 2 and 3 if there are none. */
 function brokersOf({ topics, moves }: DescribedCluster): readonly number[] {
   const named = new Set([
     ...topics.flatMap((topic) => topic.partitions.flatMap((row) => row.replicas)),
@@ -114,8 +119,9 @@ function brokersOf({ topics, moves }: DescribedCluster): readonly number[] {
 }
 
 /**
- * Every topic is made with its leader as the first replica, so that it leads, and with as many replicas for each partition as the one with the fewest has, as
- * Kafka wants it. Then the others come, brokers go, and at last the replicas get the order in which they were described, which leaves their leader where it is.
+ * Returns the commands that lead to the described state. Each topic is created with its leader as the first replica and
+ * with the smallest replica count of its partitions, since Kafka requires equal counts. The commands then add the other
+ * replicas, fail the brokers, and finally restore the described replica order, which does not change the leader.
  */
 function commandsOf(topics: readonly DescribedTopic[], fates: BrokerFates): TimedCommand[] {
   const rows = topics.flatMap(({ topic, partitions }) =>

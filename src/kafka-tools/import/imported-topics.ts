@@ -11,7 +11,9 @@ interface TopicChoice {
   readonly note: (one: ImportNote) => void;
 }
 
-/** Topics as they were described, each partition with its leader first; those that only groups speak of are placed by Kafka. */
+/**
+ * Returns the described topics with each partition's leader first. Topics that only groups mention are placed by Kafka.
+ */
 export function topicsFor(
   topics: readonly DescribedTopic[],
   groups: readonly DescribedGroup[],
@@ -60,12 +62,12 @@ function described({ topic, configs, partitions }: DescribedTopic, note: (one: I
   };
 }
 
-/** A new topic has the same number of replicas for every partition. */
+/** Returns the smallest replica count, since a new topic needs the same count for every partition. */
 export function fewestReplicas(partitions: readonly DescribedPartition[]): number {
   return Math.min(...partitions.map((row) => row.replicas.length));
 }
 
-/** Who leads, or led last, is first: Kafka lets the first replica of a new partition lead. */
+/** Moves the current or last leader to the front, since Kafka makes the first replica of a new partition its leader. */
 export function leaderFirst(row: DescribedPartition): readonly number[] {
   const first = row.leader ?? row.isr[0];
   return first === undefined ? row.replicas : [first, ...row.replicas.filter((id) => id !== first)];

@@ -18,8 +18,8 @@ const RUN: SharedRun = {
 };
 const read = (text: string): ReturnType<typeof readGiven> => readGiven(text, { withProducers: true });
 
-describe('what is given to the page', () => {
-  test('a scenario as a file has it, a whole address with a link, a link alone, and what a tool printed', () => {
+describe('importing text into the page', () => {
+  test('accepts a scenario file, a full URL, a bare link and tool output', () => {
     const link = encodeLink(RUN);
     if (!link.ok) throw new Error(link.reason);
     expect(read(scenarioText(scenarioOfRun(RUN)))).toEqual({
@@ -46,7 +46,7 @@ describe('what is given to the page', () => {
     });
   });
 
-  test('is refused with its place: a field, a character or a line', () => {
+  test('reports the field, character or line of an error', () => {
     expect(read(scenarioText({ ...killTheLeader, seed: -1 }))).toMatchObject({
       ok: false,
       place: { kind: 'field', path: 'seed' },
@@ -59,7 +59,7 @@ describe('what is given to the page', () => {
     expect(read('\nTopic: a Partition: 0')).toMatchObject({ ok: false, place: { kind: 'line', line: 2 } });
   });
 
-  test('a file is read when it is text', async () => {
+  test('reads a file only if it is text', async () => {
     const file = (bytes: Uint8Array<ArrayBuffer>, size = bytes.length) => ({
       name: 'x',
       size,

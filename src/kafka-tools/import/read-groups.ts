@@ -1,11 +1,13 @@
 import type { DescribedGroup, DescribedMember } from './described-cluster.ts';
 import { wholeNumber } from './read-topics.ts';
 
-/** Which table of `kafka-consumer-groups.sh --describe` is being read: it prints its heads again for every group. */
+/**
+ * The kind of `kafka-consumer-groups.sh --describe` table being parsed. The tool repeats the header for every group.
+ */
 type Table = 'offsets' | 'members' | 'state';
 
 export interface GroupLines {
-  /** True when the line was one of this tool's. */
+  /** Consumes a line. Returns true if it belongs to this tool's output. */
   take(line: string): boolean;
   groups(): readonly DescribedGroup[];
 }
@@ -18,13 +20,16 @@ interface Seen {
   readonly partitionCounts: Map<string, number>;
 }
 
-/** False for cells that are no row of the table: a table has no end, and anything may be printed after it. */
+/**
+ * Parses a table row, or returns false if the cells are not one. Tables have no end marker, so anything may follow
+ * them.
+ */
 type RowReader = (cells: readonly string[], seenOf: SeenOf) => boolean;
 type SeenOf = (group: string) => Seen;
 
 const ROW_READERS: Readonly<Record<Table, RowReader>> = { offsets: takeOffsets, members: takeMember, state: takeState };
 
-/** Collects what `kafka-consumer-groups.sh --describe` prints, also with `--members` and `--state`. */
+/** Creates a parser for the output of `kafka-consumer-groups.sh --describe`, including `--members` and `--state`. */
 export function newGroupLines(): GroupLines {
   const seen = new Map<string, Seen>();
   let table: Table | null = null;
@@ -71,7 +76,7 @@ function tableOf(line: string): Table | null {
   return /\sCONSUMER-ID\s/.test(line) ? 'members' : null;
 }
 
-/** A member without partitions has no topic; a client id may be blank. */
+/** Parses a row of the offsets table. A member without partitions has no topic, and the client id may be blank. */
 function takeOffsets(cells: readonly string[], seenOf: SeenOf): boolean {
   const [name = '', topic = '', number = '', committed = '', , , consumerId = '-', , ...client] = cells;
   if (cells.length < 8 || !cells.slice(2, 6).every((cell) => /^-?\d*$/.test(cell))) return false;
@@ -84,7 +89,10 @@ function takeOffsets(cells: readonly string[], seenOf: SeenOf): boolean {
   return true;
 }
 
-/** Instance id and client id may be blank, so cells are counted from the host. */
+/**
+ * Parses a row of the members table. The instance id and client id may be blank, so cells are located relative to the
+ * host.
+ */
 function takeMember(cells: readonly string[], seenOf: SeenOf): boolean {
   const [name = '', consumerId = '', third = ''] = cells;
   const host = [2, 3].find((i) => /\/[\w.:%[\]-]+$/.test(cells[i] ?? ''));
@@ -98,7 +106,7 @@ function takeMember(cells: readonly string[], seenOf: SeenOf): boolean {
   return true;
 }
 
-/** A group that is not stable has no strategy: then the column is blank. */
+/** Parses a row of the state table. The strategy column is blank unless the group is stable. */
 function takeState(cells: readonly string[], seenOf: SeenOf): boolean {
   const [name = '', , id = '', ...rest] = cells;
   const memberCount = wholeNumber(rest.at(-1) ?? '');

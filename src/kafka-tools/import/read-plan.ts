@@ -15,7 +15,10 @@ const planParser = object({
   ),
 });
 
-/** The JSON that kafka-reassign-partitions.sh takes and `--generate` prints; `line` is where it begins in the text. Throws `DescriptionProblem`. */
+/**
+ * Parses and validates the JSON that kafka-reassign-partitions.sh accepts and `--generate` prints. `line` is where it
+ * starts in the text. Throws an error with the line number if it is invalid.
+ */
 export function readPlan(source: string, line: number): readonly Move[] {
   const moves = readMoves(source, line);
   const seen = new Set<string>();
@@ -29,7 +32,7 @@ export function readPlan(source: string, line: number): readonly Move[] {
   return moves;
 }
 
-/** What a plan says, whether it makes sense or not. */
+/** Parses a plan's moves without checking for duplicates or empty replica lists. */
 export function readMoves(source: string, line: number): readonly Move[] {
   const problem = jsonProblem(source);
   if (problem !== null)

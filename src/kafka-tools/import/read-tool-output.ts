@@ -16,8 +16,9 @@ export type ReadDescription =
   | { readonly ok: false; readonly line: number; readonly reason: string };
 
 /**
- * Reads what `kafka-topics.sh --describe` and `kafka-consumer-groups.sh --describe` print, and plans of `kafka-reassign-partitions.sh`, in any
- * number and order, with the commands between them. A plan beside the topics that it is for is a plan; one alone says how the cluster is.
+ * Parses the output of `kafka-topics.sh --describe` and `kafka-consumer-groups.sh --describe`, and
+ * `kafka-reassign-partitions.sh` plans, in any number and order and mixed with the command lines. A plan for described
+ * topics becomes a reassignment. A plan on its own is treated as the current assignment.
  */
 export function readToolOutput(source: string): ReadDescription {
   try {
@@ -72,7 +73,7 @@ function read(source: string): DescribedCluster {
   const moves = new Map(
     [...underWay, ...proposed].filter((move) => keys.has(keyOf(move))).map((move) => [keyOf(move), move]),
   );
-  // Without a partition that it could change, a plan is all that is known of it.
+  // For a partition that is not described elsewhere, the plan is its current assignment.
   return { topics: withPartitions(present, proposed), groups: groupLines.groups(), moves: [...moves.values()], unread };
 }
 
@@ -80,7 +81,10 @@ function keyOf({ topic, partition }: Pick<Move, 'topic' | 'partition'>): string 
   return `${topic}-${partition}`;
 }
 
-/** One past the last line of a plan: a plan stands on one line as Kafka prints it, or goes on until its braces are closed. */
+/**
+ * Returns the index after a plan's last line. Kafka prints a plan on one line, but it may span lines until its braces
+ * close.
+ */
 function endOfPlan(lines: readonly string[], from: number): number {
   let depth = 0;
   for (let i = from; i < lines.length; i++) {
@@ -90,7 +94,7 @@ function endOfPlan(lines: readonly string[], from: number): number {
   return lines.length;
 }
 
-/** The topics, and those partitions of a plan that they lack. */
+/** Adds the plan's partitions that the topics do not have yet. */
 function withPartitions(topics: readonly DescribedTopic[], plan: readonly Move[]): readonly DescribedTopic[] {
   const known = new Map(
     topics.map(({ topic, configs, partitions }) => [

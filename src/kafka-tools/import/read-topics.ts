@@ -1,11 +1,14 @@
 import { DescriptionProblem, type DescribedPartition, type DescribedTopic } from './described-cluster.ts';
 
-/** Fields of `kafka-topics.sh --describe`, in old and new versions; between them stand tabs, or spaces once a terminal has printed them. */
+/**
+ * Matches the fields of `kafka-topics.sh --describe` in old and new versions. They are separated by tabs, or by spaces
+ * when copied from a terminal.
+ */
 const FIELD =
   /(?:^|\s)(Topic|TopicId|PartitionCount|ReplicationFactor|Configs|Partition|Leader|Replicas|Isr|Elr|LastKnownElr|Adding Replicas|Removing Replicas|Offline|MarkedForDeletion):[ \t]*/g;
 
 export interface TopicLines {
-  /** True when the line was one of this tool's. */
+  /** Consumes a line. Returns true if it belongs to this tool's output. */
   take(line: string, number: number): boolean;
   topics(): readonly DescribedTopic[];
 }
@@ -15,7 +18,10 @@ interface Seen {
   readonly partitions: Map<number, DescribedPartition>;
 }
 
-/** Collects what `kafka-topics.sh --describe` prints, line by line. Throws `DescriptionProblem`. */
+/**
+ * Creates a line-by-line parser for the output of `kafka-topics.sh --describe`. It throws an error with the line number
+ * for invalid input.
+ */
 export function newTopicLines(): TopicLines {
   const seen = new Map<string, Seen>();
   const seenOf = (topic: string): Seen => {
@@ -23,7 +29,7 @@ export function newTopicLines(): TopicLines {
     seen.set(topic, known);
     return known;
   };
-  // A topic that is described again is as the last description says.
+  // If a topic is described twice, the last description wins.
   const beginTopic = (topic: string, configs: Seen['configs']): void =>
     void seen.set(topic, { configs, partitions: new Map() });
   let last = { topic: '', partition: -1, line: -1 };
@@ -37,7 +43,8 @@ export function newTopicLines(): TopicLines {
       if (partition === undefined) beginTopic(topic, configsOf(fields.get('Configs') ?? ''));
       else {
         const read = partitionOf(fields, number);
-        // Further on it is another report, such as --under-replicated-partitions prints without a line for the topic.
+        // Only an immediate repeat is an error. A later one comes from another report, such as
+        // --under-replicated-partitions, which prints no topic line.
         if (last.topic === topic && last.partition === read.partition && last.line === number - 1)
           throw new DescriptionProblem(number, `partition ${read.partition} of ${topic} is described twice`);
         last = { topic, partition: read.partition, line: number };
@@ -104,7 +111,7 @@ function idsOf(text: string | undefined, field: string, line: number): number[] 
   return ids.filter((id) => id !== null);
 }
 
-/** `a=1,b=x,y` has two configs: a comma parts them only before the next name. */
+/** Parses a config list. `a=1,b=x,y` has two configs, since a comma only separates them before the next name. */
 function configsOf(text: string): Readonly<Record<string, string>> {
   const entries = text.split(/,(?=[a-z][a-z0-9.]*=)/).flatMap((one): [string, string][] => {
     const equals = one.indexOf('=');

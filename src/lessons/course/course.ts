@@ -8,10 +8,10 @@ import { partitions } from './partitions/chapter.ts';
 import { thePieces } from './pieces/chapter.ts';
 import { replicas } from './replicas/chapter.ts';
 
-/** Ideas, in the order in which one leads to the next. */
+/** The chapters in teaching order. */
 export const COURSE: readonly Chapter[] = [thePieces, partitions, replicas, commits, crashes, deciders, atWork];
 
-/** What an engineer sees first, each of them a lesson as all others are. */
+/** Lessons that start from the symptom that an engineer sees. */
 export const INCIDENTS: Chapter = incidents;
 
 export const ALL_LESSONS: readonly Lesson[] = [...COURSE, INCIDENTS].flatMap(({ lessons }) => lessons);

@@ -21,7 +21,7 @@ import { oneReplica } from './replicas/one-replica.ts';
 import { threeReplicas } from './replicas/three-replicas.ts';
 import { servers } from '../../testing/servers.ts';
 
-/** The lesson as somebody ends it who makes these moves. */
+/** Plays a lesson with the given moves and returns its outcome. */
 function played(lesson: Lesson, solution: readonly Move[], lateS = 0) {
   const player = LessonPlayer.open(lesson, lesson.run.seed);
   const isSolved = isAllReached(solve({ ...lesson, solution }, player, lateS));
@@ -46,7 +46,7 @@ const move = (type: 'start' | 'stopProcess' | 'killProcess' | 'powerOff', machin
   command: { type, machine },
 });
 
-test('acks: what the old leader acknowledged does not count for the new one', () => {
+test('acks: acknowledgments by the old leader do not count for the new one', () => {
   const { end, read } = played(acks, acks.solution, 10);
   expect(end).toEqual(solvedWith(1));
   expect(read('since("RecordsAcknowledged client=producer-all")')).toBeLessThan(
@@ -57,13 +57,13 @@ test('acks: what the old leader acknowledged does not count for the new one', ()
 test.each([
   [45, /after 120 seconds.* to 0 records/],
   [125, /after 120 seconds.* to [1-9]\d* records/],
-])('not-enough-replicas: repaired after %i seconds, it tells what the timeout cost', (lateS, cost) => {
+])('not-enough-replicas: reports the cost of the timeout when repaired after %i seconds', (lateS, cost) => {
   const { end, told } = played(notEnoughReplicas, notEnoughReplicas.solution, lateS);
   expect(end).toEqual(solvedWith(2));
   expect(told).toMatch(cost);
 });
 
-test('rebalance-storm is not won by reading nothing', () => {
+test('rebalance-storm is not solved by consuming nothing', () => {
   const { end } = played(rebalanceStorm, [
     move('stopProcess', 'consumer-2'),
     { command: { type: 'pauseConsumer', client: 'consumer-1' } },
@@ -74,7 +74,7 @@ test('rebalance-storm is not won by reading nothing', () => {
 test.each([
   ['max.poll.records', '5', '5 seconds, and 8 are allowed'],
   ['max.poll.interval.ms', '15000', '10 seconds, and 15 are allowed'],
-])('rebalance-storm is won by %s', (name, value, outcome) => {
+])('rebalance-storm is solved by changing %s', (name, value, outcome) => {
   const moves = [1, 2].map((i): Move => ({
     command: { type: 'alterConsumer', client: `consumer-${i}`, configs: { [name]: value } },
   }));
@@ -83,13 +83,13 @@ test.each([
   expect(told).toContain(outcome);
 });
 
-test('one-replica: what a power cut took is told', () => {
+test('one-replica: reports the records lost in a power cut', () => {
   const { end, told } = played(oneReplica, [move('powerOff', 'b1'), move('start', 'b1', 10_000)]);
   expect(end).toEqual(solvedWith(1));
   expect(told).toMatch(/ [1-9]\d* acknowledged records are lost/);
 });
 
-test('lost-with-acks-1: an orderly stop is not told as a crash, nor laid beside the recorded one', () => {
+test('lost-with-acks-1: a graceful shutdown is not described as a crash or aligned with the recording', () => {
   const { end, told, clock } = played(lostWithAcks1, [
     ...lostWithAcks1.solution.slice(0, 1),
     move('stopProcess', 'b2', 6000),
@@ -100,7 +100,7 @@ test('lost-with-acks-1: an orderly stop is not told as a crash, nor laid beside 
 });
 
 test.each([1, 3])(
-  'controller-failover: a small topic with %i replicas does not stand in the way of the first goal',
+  'controller-failover: a small topic with %i replicas does not block the first goal',
   (replicationFactor) => {
     const { task } = controllerFailover;
     const moves: Move[] = [
@@ -113,8 +113,8 @@ test.each([1, 3])(
   },
 );
 
-test('controller-failover: the big topic may come first', () => {
-  // The order is what is tested, and 2,000 partitions take long.
+test('controller-failover: the large topic may be created first', () => {
+  // Use fewer partitions for speed, since only the order matters here.
   const smaller = JSON.parse(JSON.stringify(controllerFailover).replaceAll(/\b2000\b/g, '150')) as Lesson;
   const { end, told } = played(smaller, [
     { command: { type: 'createTopic', topic: 'clicks', partitionCount: 140, replicationFactor: 2 } },
@@ -130,13 +130,13 @@ test('controller-failover: the big topic may come first', () => {
 test.each([
   ['killProcess', 0],
   ['stopProcess', 2000],
-] as const)('pull-not-push: a consumer falls behind by %s, too', (type, afterMs) => {
+] as const)('pull-not-push: %s also makes a consumer fall behind', (type, afterMs) => {
   expect(played(pullNotPush, [move(type, 'consumer-2', afterMs), move('start', 'consumer-2', 6000)]).end).toEqual(
     solvedWith(2),
   );
 });
 
-test('three-replicas: both may go at once, and come back one by one', () => {
+test('three-replicas: both brokers may fail at once and return one by one', () => {
   const moves = [
     move('powerOff', 'b2'),
     move('powerOff', 'b3'),
@@ -146,7 +146,7 @@ test('three-replicas: both may go at once, and come back one by one', () => {
   expect(played(threeReplicas, moves).end).toEqual(solvedWith(1));
 });
 
-test('zookeeper-majority: two may go at once, and the leader may be cut off', () => {
+test('zookeeper-majority: two servers may fail at once, and the leader may be isolated', () => {
   const cuts = ['zk1', 'zk2', 'zk3', 'b2', 'b3', 'producer-1'].map((to, i): Move => ({
     afterMs: i === 0 ? 12_000 : 0,
     command: { type: 'cutLink', from: 'b1', to },
@@ -155,7 +155,7 @@ test('zookeeper-majority: two may go at once, and the leader may be cut off', ()
   expect(played(zookeeperMajority, moves).end).toEqual(solvedWith(1));
 });
 
-test('page-cache: the power may go first, and the kill adds nothing to the loss', () => {
+test('page-cache: the power cut may come first, and the kill then loses nothing more', () => {
   const powerCut = [move('powerOff', 'b1'), move('start', 'b1', 1000)];
   const alone = played(pageCache, powerCut);
   const both = played(pageCache, [...powerCut, move('killProcess', 'b1', 15_000), move('start', 'b1', 1000)]);
@@ -167,7 +167,7 @@ test('page-cache: the power may go first, and the kill adds nothing to the loss'
 test.each([
   { lesson: whatABrokerRemembers, deed: /start/ },
   { lesson: newBroker, deed: /mov/ },
-])('$lesson.id: both clocks stand at zero at the same deed', ({ lesson, deed }) => {
+])('$lesson.id: aligns both timelines at the same action', ({ lesson, deed }) => {
   const atZero = played(lesson, lesson.solution, 3)
     .clock()
     .filter(({ seconds, isDeed }) => seconds === 0 && isDeed);

@@ -4,7 +4,7 @@ import { checkLesson, seedsOf } from '../check-lesson.ts';
 import { parseLesson } from '../parse-lesson.ts';
 import { sampleOfTier } from '../../testing/tiers.ts';
 
-/** Every lesson of a chapter, held against its own run. */
+/** Defines tests that verify each lesson of a chapter against its run. */
 export function playChapter({ id, lessons }: Chapter): void {
   describe(`chapter ${id}`, () => {
     test('every lesson is one by the format that lessons from outside must have', () => {
@@ -18,7 +18,7 @@ export function playChapter({ id, lessons }: Chapter): void {
         (seed) => {
           expect(checkLesson(lesson, seed).problems).toEqual([]);
         },
-        // On its own seed a lesson is played twice, and one has 2,000 partitions.
+        // A lesson is played twice on its own seed, and one has 2,000 partitions.
         180_000,
       );
     }

@@ -10,13 +10,13 @@ const MOST_WORDS = 30;
 const sentencesOf = (text: string): readonly string[] =>
   fillIn(text, 'en', () => 0).split(/(?<=[.?])\s+|(?<=”) (?=[A-Z])/);
 
-test('every recorded timeline is shown by a lesson', () => {
+test('every recorded timeline is used by a lesson', () => {
   const shown = ALL_LESSONS.flatMap(({ recorded, alsoRecorded }) => [recorded, alsoRecorded?.recorded]);
   expect(RECORDED_NAMES.filter((name) => !shown.includes(name))).toEqual([]);
 });
 
 describe.each(ALL_LESSONS)('$id', (lesson) => {
-  test('each answer has its own reply of two sentences, which points at the stage', () => {
+  test('gives each answer a distinct two-sentence reply that points at the stage', () => {
     const replies = lesson.prediction.answers.map(({ reply }) => reply);
     expect(replies.length).toBeGreaterThanOrEqual(3);
     expect(new Set(replies.flatMap(({ en, ko }) => [en, ko])).size).toBe(2 * replies.length);
@@ -27,12 +27,12 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
     ).toEqual([]);
   });
 
-  test('sentences are short and have no exclamation mark', () => {
+  test('uses short sentences without exclamation marks', () => {
     const sentences = textsOf(lesson).flatMap(({ words }) => [words.en, words.ko].flatMap(sentencesOf));
     expect(sentences.filter((one) => /[!！]/.test(one) || one.split(' ').length > MOST_WORDS)).toEqual([]);
   });
 
-  test('a button that a phone has in its ⋯ menu is said to be there', () => {
+  test('mentions the ⋯ menu for buttons that phones show there', () => {
     const texts = textsOf(lesson).flatMap(({ words }) => [words.en, words.ko]);
     expect(
       texts.filter(
@@ -41,7 +41,7 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
     ).toEqual([]);
   });
 
-  test('it says what is simplified, names documentation without an address, and has hints in three grades', () => {
+  test('lists its simplifications, cites documentation without URLs, and has three levels of hints', () => {
     expect(lesson.simplified?.ko).toMatch(/[가-힣]/);
     expect(lesson.documentation).not.toEqual([]);
     expect(lesson.documentation.join()).not.toContain('://');
@@ -49,7 +49,7 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
     expect(lesson.solution).not.toEqual([]);
   });
 
-  test('a statement says what must hold for it, or that it is true of every run and takes nothing from this one', () => {
+  test('gives each statement a condition, or marks it as general and free of expressions', () => {
     const statements = [
       ...lesson.situation,
       ...lesson.prediction.answers.map(({ reply }) => reply),
@@ -61,11 +61,11 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
     );
   });
 
-  test('a recording comes with its anchor', () => {
+  test('has an anchor exactly if it has a recording', () => {
     expect(lesson.anchor === undefined).toBe(lesson.recorded === undefined);
   });
 
-  test('the seeds that are offered for a class are among those it is played on', () => {
+  test('is tested on all class seeds', () => {
     expect(seedsOf(lesson, 5)).toEqual(expect.arrayContaining([...CLASS_SEEDS]));
   });
 });

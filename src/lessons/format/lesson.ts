@@ -4,48 +4,51 @@ import type { Speed } from '../../runtime/api/session.ts';
 import type { SharedLook } from '../../scenario/links/shared-run.ts';
 
 /**
- * A lesson, format 1: a situation on a real cluster, a prediction, something to do, and what came of it. All of it is data. Whatever a text says of the run is
- * an expression (`expression.ts`) that the run itself answers, so that a lesson cannot lie: in texts between braces, `{leader('orders-0')}`.
+ * A lesson in format 1: a situation on a running cluster, a prediction, a task and an explanation, all as data.
+ * Statements about the run are expressions (see `expression.ts`) that are evaluated against it. Texts embed them in
+ * braces, as in `{leader('orders-0')}`.
  */
 export interface Lesson {
   readonly format: 1;
-  /** Links name it, so it never changes: small letters, digits, single hyphens. */
+  /** Lower-case letters, digits and single hyphens. Links contain the id, so it must not change. */
   readonly id: string;
   readonly title: Words;
-  /** What somebody asks who needs this lesson; the map can be read by questions, too. */
+  /** The question that this lesson answers. The lesson map can also be browsed by question. */
   readonly question: Words;
   readonly run: LessonRun;
-  /** Where the page looks when the lesson opens. */
+  /** The initial UI state. */
   readonly look?: SharedLook;
-  /** What the learner sees, before anything moves: one to three sentences. */
+  /** One to three sentences that describe the cluster before it runs. */
   readonly situation: readonly Statement[];
   readonly prediction: Prediction;
   readonly task: Task;
-  /** One way to reach the goals, as a teacher shows it and tests play it. */
+  /** One way to reach the goals, used for demonstrations and tests. */
   readonly solution: readonly Move[];
-  /** What happened and why, once the goals are reached: two to five sentences. What does not hold in the learner's own run is not said. */
+  /**
+   * Two to five sentences shown after the goals are reached. Those that do not hold in the learner's run are skipped.
+   */
   readonly explanation: readonly Statement[];
-  /** The idea in one sentence, to take home. */
+  /** The key takeaway in one sentence. */
   readonly remember: Words;
-  /** What this cluster does more simply than a real one, as far as it matters here; absent: nothing. */
+  /** The relevant simplifications compared with a real cluster, if any. */
   readonly simplified?: Words;
-  /** Where Kafka's documentation treats it: names of sections, configs or KIPs, as text. */
+  /** The names of related sections, configs or KIPs in Kafka's documentation. */
   readonly documentation: readonly string[];
-  /** What a real Kafka 3.9.1 cluster did, to be shown beside ours: a recorded timeline by its name. */
+  /** The name of a timeline recorded from a real Kafka 3.9.1 cluster, shown for comparison. */
   readonly recorded?: string;
-  /** Where the clocks of both stand at zero; absent: at the first thing that happened in each. */
+  /** The action at which both timelines are aligned. Defaults to the first event of each. */
   readonly anchor?: Anchor;
-  /** A second timeline, where the lesson has two halves. */
+  /** A second recorded timeline, for a lesson in two parts. */
   readonly alsoRecorded?: { readonly title: Words; readonly recorded: string; readonly anchor: Anchor };
 }
 
-/** The same deed in a recorded timeline and in the learner's run. */
+/** Identifies the same action in a recorded timeline and in the learner's run. */
 export interface Anchor {
-  /** A deed of the recording: `KILL b1`, `start b2`, `electLeaders UNCLEAN`. */
+  /** An action in the recording, such as `KILL b1`, `start b2` or `electLeaders UNCLEAN`. */
   readonly real: string;
-  /** Events as `count()` takes them, one for each way to do it. The first that happens counts. */
+  /** Event patterns as in `count()`, one per way to perform the action. The first match counts. */
   readonly here: readonly string[];
-  /** From when on our run is shown, where the deed lies before the opening. */
+  /** The time from which the run is shown, if the action precedes the opening. */
   readonly sinceMs?: number;
 }
 
@@ -54,67 +57,67 @@ export type Words = Readonly<Record<'en' | 'ko', string>>;
 export interface LessonRun {
   readonly seed: number;
   readonly cluster: ClusterSpec;
-  /** What happens before the lesson opens, and what the cluster does by itself later on. */
+  /** The scripted commands, both before and after the opening. */
   readonly commands: readonly TimedCommand[];
-  /** The moment at which the lesson opens, standing still. */
+  /** The time at which the lesson opens, paused. */
   readonly openMs: number;
-  /** Virtual seconds a second while the learner acts; absent: 1. */
+  /** The playback speed during the task. Defaults to 1. */
   readonly speed?: Speed;
 }
 
-/** A sentence or two. */
+/** One or two sentences of a lesson. */
 export interface Statement extends Words {
-  /** What must hold for this to be true, asked of the run when it is said. Every statement that depends on the run has one. */
+  /** The condition under which the statement is true. It is required for statements that depend on the run. */
   readonly holds?: string;
-  /** In place of `holds`: it is true whatever the run does, of Kafka at large or of the story around the lesson. */
+  /** Replaces `holds` for a statement that is true of any run, such as one about Kafka in general. */
   readonly general?: boolean;
-  /** What it is about, marked on the stage. */
+  /** The subject to mark on the stage. */
   readonly at?: Target;
 }
 
 /**
- * A thing on the stage: a machine by its host (`b1`, `zk2`, `producer-1`), `zookeeper`, a partition (`orders-0`), one replica of it (`orders-0@b2`), a group (`group:billing`).
- * It may have expressions: `b{controller()}`.
+ * An item on the stage: a host (`b1`, `zk2`, `producer-1`), `zookeeper`, a partition (`orders-0`), a replica
+ * (`orders-0@b2`) or a group (`group:billing`). It may contain expressions, as in `b{controller()}`.
  */
 export type Target = string;
 
 export interface Prediction {
   readonly question: Words;
-  /** Three as a rule. Each wrong one is what many people believe. */
+  /** Usually three answers. Each wrong one is a common misconception. */
   readonly answers: readonly Answer[];
 }
 
 export interface Answer extends Words {
-  /** When this came true, asked of the run once the goals are reached. In the solution exactly one does. */
+  /** The condition that makes this answer correct once the goals are reached. Exactly one holds for the solution. */
   readonly holds: string;
-  /** Two sentences for whoever chose it, which point at the stage. */
+  /** Two sentences of feedback that refer to the stage. */
   readonly reply: Statement;
 }
 
 export interface Task extends Words {
-  /** One to four. Any way of reaching them counts; doing nothing never does. */
+  /** One to four goals. Any way of reaching them counts, but doing nothing must not reach them. */
   readonly goals: readonly Goal[];
-  /** Goals count one after the other, as listed. */
+  /** Requires the goals to be reached in order. */
   readonly inOrder?: boolean;
-  /** A nudge, then what to press. The third hint does the next move of the solution. */
+  /** A gentle hint and a concrete one. A third hint performs the next move of the solution. */
   readonly hints: readonly [Words, Words];
 }
 
 export interface Goal extends Words {
-  /** Once this held, the goal is reached. */
+  /** The goal is reached once this expression has held. */
   readonly when: string;
 }
 
-/** A command of the solution. Its texts may have expressions between braces: `"machine": "b{leader('orders-0')}"`. */
+/** One command of the solution. Its strings may contain expressions, as in `"machine": "b{leader('orders-0')}"`. */
 export interface Move {
-  /** It is given when this holds; absent: at once. */
+  /** The condition to wait for, if any. */
   readonly when?: string;
-  /** So much later, in virtual time. */
+  /** An additional delay in virtual time. */
   readonly afterMs?: number;
   readonly command: Command;
 }
 
-/** Lessons of which one leads to the next. */
+/** A sequence of related lessons. */
 export interface Chapter {
   readonly id: string;
   readonly title: Words;

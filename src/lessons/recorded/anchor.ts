@@ -4,7 +4,7 @@ import type { Lesson } from '../format/lesson.ts';
 import { patternIn } from '../../runtime/expressions/pattern.ts';
 import { isRecorded, recordedEvents, type RecordedEvent } from './recorded.ts';
 
-/** The lesson with its second timeline in place of the first; null: it has none. */
+/** Returns the lesson with its second timeline in place of the first, or null if it has none. */
 export function withSecondRecording(lesson: Lesson): Lesson | null {
   const { alsoRecorded } = lesson;
   return alsoRecorded === undefined
@@ -12,14 +12,14 @@ export function withSecondRecording(lesson: Lesson): Lesson | null {
     : { ...lesson, recorded: alsoRecorded.recorded, anchor: alsoRecorded.anchor };
 }
 
-/** The deed at which the clock of a lesson's recording stands at zero. */
+/** Returns the action in the recording that defines time zero. */
 export function realAnchorOf({ recorded = '', anchor }: Lesson): RecordedEvent | undefined {
   return isRecorded(recorded)
     ? recordedEvents(recorded).find(({ deed }) => anchor === undefined || deed === anchor.real)
     : undefined;
 }
 
-/** The same deed in a run of the lesson. */
+/** Returns the matching action in the lesson's run. */
 export function anchorIn(lesson: Lesson, events: readonly EventView[]): EventView | undefined {
   const patterns = (lesson.anchor?.here ?? []).map(patternIn).filter((pattern) => typeof pattern !== 'string');
   return eventsShown(lesson, events).find((one) => patterns.some((pattern) => matches(one, pattern)));

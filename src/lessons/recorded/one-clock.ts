@@ -7,7 +7,7 @@ import { isRecorded, recordedEvents } from './recorded.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 
 export interface ClockRow {
-  /** After the anchor; negative before it. */
+  /** The time relative to the anchor. */
   readonly seconds: number;
   readonly text: string;
   readonly isReal: boolean;
@@ -16,7 +16,10 @@ export interface ClockRow {
 
 const MOST_ROWS = 40;
 
-/** What a real cluster did and what this one did, with zero at the same deed (R11). A run without that deed has no place on this clock. */
+/**
+ * Merges the recorded and simulated timelines, aligned at the anchor. A run without the anchor action contributes no
+ * rows.
+ */
 export function onOneClock(
   servers: Servers,
   lesson: Lesson,
@@ -28,7 +31,7 @@ export function onOneClock(
   );
 }
 
-/** What came before the anchor stays, as it tells how the real cluster got there. */
+/** Returns the recorded rows, including those before the anchor for context. */
 function realRows(lesson: Lesson, language: Language): readonly ClockRow[] {
   const { recorded = '' } = lesson;
   const zero = realAnchorOf(lesson);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { recordedEvents } from './recorded.ts';
 
-test('what was refused is named, in both languages', () => {
+test('names rejected requests in both languages', () => {
   const refused = recordedEvents('grow-partitions').filter(({ words }) => words.en.includes('refused'));
   expect(refused.slice(2, 4).map(({ words }) => words)).toEqual([
     {

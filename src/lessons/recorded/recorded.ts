@@ -1,11 +1,11 @@
 import type { Words } from '../format/lesson.ts';
 import timelines from './timelines.json' with { type: 'json' };
 
-/** Something that happened to a real cluster, so long after the first thing that was done to it. */
+/** An event in a real cluster, timed from the first operator action. */
 export interface RecordedEvent {
   readonly seconds: number;
   readonly words: Words;
-  /** What somebody did, as an anchor names it; null: it followed by itself. */
+  /** The operator action as an anchor names it, or null if the event is a consequence. */
   readonly deed: string | null;
 }
 
@@ -17,7 +17,7 @@ export function isRecorded(name: string): name is RecordedName {
   return Object.hasOwn(timelines, name);
 }
 
-/** A recorded timeline from the first deed on: what the brokers, ZooKeeper and clients of a real Kafka 3.9.1 cluster did. */
+/** Returns a timeline recorded from a real Kafka 3.9.1 cluster, starting at the first operator action. */
 export function recordedEvents(name: RecordedName): readonly RecordedEvent[] {
   const lines: readonly Line[] = timelines[name];
   const created = lines.findIndex(({ event }) => event === 'createTopic');
@@ -51,7 +51,7 @@ const SIGNALS: Readonly<Record<string, (host: string) => Words>> = {
   CONT: (host) => ({ en: `${host} goes on`, ko: `${host} 재개` }),
 };
 
-/** Null: nothing that a learner could use. */
+/** Describes a recorded line, or returns null if it is irrelevant to learners. */
 function wordsOf(line: Line): Words | null {
   const text = (field: string): string => String(line[field]);
   switch (line.event) {
@@ -94,7 +94,7 @@ function wordsOf(line: Line): Words | null {
 
 const LONGEST_NAME = 24;
 
-/** What was refused: a record by its value, or a request by the name that Kafka's admin client has for it. */
+/** Names the rejected item: a record by its value, or a request by its admin client method. */
 function refusedOf(line: Line): string {
   if ('value' in line) return `“${String(line['value'])}”`;
   const request = ['createTopic', 'createPartitions', 'deleteTopic'].find((name) => name in line);
@@ -128,7 +128,7 @@ function listed(value: unknown): string {
   return Array.isArray(value) ? value.join(', ') : '';
 }
 
-/** Records are told as offset:epoch:value. */
+/** Extracts the values from records in the form offset:epoch:value. */
 function readValues(records: unknown): string {
   const values = Array.isArray(records) ? records.map((one) => String(one).split(':').at(2) ?? '') : [];
   return values.length === 0 ? '–' : values.join(', ');

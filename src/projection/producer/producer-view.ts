@@ -28,7 +28,7 @@ export interface ProducerInsideView {
   readonly partitions: readonly AccumulatorView[];
   /** The in-flight Produce requests, sorted by broker. */
   readonly requests: readonly ProduceRequestView[];
-  /** Null without idempotence. */
+  /** This is null without idempotence. */
   readonly producerId: ProducerIdView | null;
   /** Null without a transactional id. */
   readonly transaction: TransactionView | null;
@@ -45,7 +45,7 @@ export interface AccumulatorView {
   readonly isSticky: boolean;
   /** Whether a batch is in flight and `max.in.flight.requests.per.connection` is 1. */
   readonly isMuted: boolean;
-  /** Null without idempotence. */
+  /** This is null without idempotence. */
   readonly sequences: SequencesView | null;
 }
 

@@ -67,7 +67,7 @@ export interface ZnodesHead {
   /** The leader and its last zxid, or null if there is no leader. */
   readonly leader: { readonly host: HostName; readonly lastZxid: Zxid } | null;
   readonly sessions: readonly SessionRow[];
-  /** Newest first. */
+  /** Lists the runs, newest first. */
   readonly transactions: readonly TransactionRow[];
 }
 

@@ -2,7 +2,10 @@ import { OPENING_MOMENT_US } from '../../scenario/built-in/opening-moment.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { GivenRun } from './messages.ts';
 
-/** The run of a link or a file. Where it names no moment, that at which a scenario opens. */
+/**
+ * Converts the run from a link or file into a run request. A scripted run without a time opens at the default opening
+ * time.
+ */
 export function givenRun({
   scenario,
   seed,

@@ -16,21 +16,21 @@ import type { EventView, Grown, MessagesWatch, ViewDelta } from '../../projectio
 import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
 import type { BranchId, ComparedDelta, KeptHistory, TimeStatus } from './time.ts';
 
-/** What to open: the run an earlier page left if there is one, or a given run at a given moment. */
+/** Selects the run to open: the persisted run of an earlier page if there is one, or a requested run. */
 export type RunChoice =
   { readonly kind: 'resume'; readonly otherwise: GivenRun } | ({ readonly kind: 'given' } & GivenRun);
 
 export interface GivenRun {
   readonly scenario: Scenario;
   readonly seed: number;
-  /** `played`: the scenario's own commands come too, at their times. */
+  /** With `played`, the scenario's own commands are also applied at their scheduled times. */
   readonly script: 'played' | 'replaced';
   readonly commands: readonly SharedCommand[];
   readonly momentUs: InstantUs;
-  /** The hash that a link says the run has at its moment; null when nobody said. */
+  /** The trace hash that the link expects at the opening time, or null if it has none. */
   readonly traceHash: string | null;
   readonly branch: SharedBranch | null;
-  /** Nothing moves before the reader says so. */
+  /** Opens the run paused. */
   readonly standsStill?: boolean;
 }
 
@@ -52,25 +52,25 @@ export type ToRunWorker =
   | { readonly type: 'pause' }
   | { readonly type: 'speed'; readonly speed: Speed }
   | { readonly type: 'stepToNextEvent'; readonly of: EventsOf }
-  /** Hurries on to that moment and stands there. */
+  /** Fast-forwards to the given time and pauses there. */
   | { readonly type: 'runTo'; readonly atUs: InstantUs }
-  /** The machines wait where they are until `release`; with `playOn` a run that played goes on then. */
+  /** Suspends the machines until `release`. With `playOn`, a run that was playing then resumes. */
   | { readonly type: 'hold' }
   | { readonly type: 'release'; readonly playOn: boolean }
-  /** `pastUs`: the reader gives it at that moment of the past, which begins a branch. */
+  /** A non-null `pastUs` issues the command at that past time, which creates a branch. */
   | { readonly type: 'command'; readonly request: number; readonly command: Command; readonly pastUs: InstantUs | null }
-  /** `past`: the moment that is shown, with its trace hash, when that is not the edge. */
+  /** `past` is the displayed time and its trace hash, or null if the head is displayed. */
   | {
       readonly type: 'share';
       readonly request: number;
       readonly past: { readonly atUs: InstantUs; readonly hash: string } | null;
     }
-  /** Begins a branch at that moment and plays there. */
+  /** Creates a branch at the given time and plays it. */
   | { readonly type: 'branch'; readonly atUs: InstantUs }
   | { readonly type: 'openBranch'; readonly id: BranchId }
   | { readonly type: 'renameBranch'; readonly id: BranchId; readonly name: string }
   | { readonly type: 'deleteBranch'; readonly id: BranchId }
-  /** Shows that branch beside the open one; null: none any more. */
+  /** Shows the given branch beside the open one. Null ends the comparison. */
   | { readonly type: 'compare'; readonly id: BranchId | null }
   | { readonly type: 'undo' }
   | { readonly type: 'redo' }
@@ -86,9 +86,9 @@ export type FromRunWorker =
     }
   | { readonly type: 'status'; readonly status: RunStatus }
   | { readonly type: 'branches'; readonly status: BranchesStatus }
-  /** The moment of a `runTo` is past already. */
+  /** The target time of a `runTo` has already passed. */
   | { readonly type: 'ranPast'; readonly atUs: InstantUs }
-  /** The run has left for another line of commands and is there, or has stayed. */
+  /** A branch switch has finished, or was abandoned. */
   | { readonly type: 'travelled'; readonly arrived: boolean }
   | {
       readonly type: 'commandDone';
@@ -104,32 +104,35 @@ export type RunStatus = Pick<
   SessionStatus,
   'playing' | 'speed' | 'reachedSpeed' | 'host' | 'storage' | 'storageReason'
 > & {
-  /** It plays, or is on its way to the next event. */
+  /** True while the run is playing or stepping to the next event. */
   readonly needsFrames: boolean;
 };
 
 export type BranchesStatus = Pick<TimeStatus, 'openBranch' | 'branches' | 'canUndo' | 'canRedo'>;
 
-/** Between the page and the history Worker. The page asks once a frame; the answer comes when there is news. */
+/**
+ * A message from the page to the history Worker. The page polls once per frame and gets a response when something has
+ * changed.
+ */
 export type ToViewPort =
   | { readonly type: 'want' }
   | { readonly type: 'watchMessages'; readonly which: MessagesWatch }
-  /** Shows the run as it was at a moment, and goes on showing that. */
+  /** Seeks to a time and keeps the view there. */
   | { readonly type: 'look'; readonly at: LookAt }
   | { readonly type: 'watchFiles'; readonly watch: FilesWatch | null }
-  /** The tree of that ZooKeeper server; null: of none any more. */
+  /** Subscribes to the znode tree of a ZooKeeper server. Null unsubscribes. */
   | { readonly type: 'watchZnodes'; readonly host: string | null }
   | { readonly type: 'watchControllers'; readonly watch: ControllersWatch | null }
   | { readonly type: 'watchClients'; readonly watch: ClientsWatch | null }
-  /** Series by name (`metrics/jmx.ts`); null: nobody looks any more. */
+  /** Subscribes to metric series by name (see `metrics/jmx.ts`). Null unsubscribes. */
   | { readonly type: 'watchMetrics'; readonly series: readonly string[] | null }
   | { readonly type: 'watchFlow'; readonly watch: FlowWatch | null }
-  /** Expressions that a lesson asks; null: there is none any more. */
+  /** Subscribes to the values of a lesson's expressions. Null unsubscribes. */
   | { readonly type: 'watchReadings'; readonly watch: ReadingsWatch | null }
   | { readonly type: 'openMessage'; readonly request: number; readonly id: number }
   | { readonly type: 'readFiles'; readonly request: number; readonly host: string; readonly prefix: string }
   | { readonly type: 'askWhy'; readonly request: number; readonly question: WhyQuestion };
-/** A moment, or the one just after the event before or after what is shown. */
+/** A seek target: a time, the head, or the instant just after the previous or next event. */
 export type LookAt =
   | { readonly kind: 'moment'; readonly atUs: InstantUs }
   | { readonly kind: 'edge' }
@@ -137,9 +140,9 @@ export type LookAt =
 
 export type FromViewPort =
   | { readonly type: 'delta'; readonly delta: ViewDelta; readonly sent: Grown<number> }
-  /** Invariants have more of a branch's past to read, a little at each `want`. */
+  /** The invariant checker is still catching up on the branch's history. It advances a little on each `want`. */
   | { readonly type: 'readingOn' }
-  /** The answer to `look`, after the delta that shows it. A moment at or after the edge is the edge itself. */
+  /** The response to a seek, sent after the delta that shows it. A time at or after the head resolves to the head. */
   | {
       readonly type: 'looked';
       readonly atUs: InstantUs;
@@ -148,9 +151,9 @@ export type FromViewPort =
       readonly hash: string;
       readonly kept: KeptHistory;
     }
-  /** Every event up to the edge, when somebody begins to look at the past, and when there are more since. */
+  /** All events up to the head. Sent when the user first seeks into the past, and again when there are new events. */
   | { readonly type: 'course'; readonly events: readonly EventView[] }
-  /** The branch that is compared with, at the moment that is shown; null: none any more. */
+  /** The compared branch at the displayed time, or null when the comparison has ended. */
   | { readonly type: 'compared'; readonly compared: ComparedDelta | null }
   | { readonly type: 'files'; readonly view: FilesView | null }
   | { readonly type: 'znodes'; readonly delta: ZnodesDelta }

@@ -3,17 +3,20 @@ import type { TimedCommand } from '../../engine/world/scenario.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import type { GivenRun } from './messages.ts';
 
-/** Every command that a run is opened with, in order of time. */
+/** Returns all commands of a run request in time order. */
 export function commandsOf({ script, scenario, commands }: GivenRun): SharedCommand[] {
   return [...(script === 'played' ? scenario.commands.map(sharedOf) : []), ...commands].sort((a, b) => a.atUs - b.atUs);
 }
 
-/** Those that are replayed to come to its moment. */
+/** Returns the commands that are replayed to reach the opening time. */
 export function commandsUpToMoment(given: GivenRun): SharedCommand[] {
   return commandsOf(given).filter(({ atUs }) => atUs <= given.momentUs);
 }
 
-/** What a run does by itself: the scenario's commands, also where a link spells them out, and whatever a link has for after its moment. */
+/**
+ * Returns the commands that a run issues automatically: the scenario's own, even if a link repeats them, and a link's
+ * commands after its opening time.
+ */
 export function scriptOf(given: GivenRun): SharedCommand[] {
   const own = given.scenario.commands.map(sharedOf);
   return commandsOf(given).filter((one) => one.atUs > given.momentUs || isAmong(own, one));
@@ -25,7 +28,10 @@ interface Played {
   readonly commands: readonly SharedCommand[];
 }
 
-/** What a script has yet to do in a branch. What is due at the very edge may have been given or not. */
+/**
+ * Returns the scripted commands that are still pending in a branch. A command due exactly at the head may already have
+ * been issued.
+ */
 export function stillToCome(
   script: readonly SharedCommand[],
   { edgeUs, scriptFromUs, commands }: Played,

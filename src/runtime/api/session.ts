@@ -14,62 +14,65 @@ import type { TimeListener, TimeTravel } from './time.ts';
 import type { SharedBranch, SharedCommand, SharedLook, SharedRun } from '../../scenario/links/shared-run.ts';
 
 /**
- * A run as the page drives it: play it, stop it, tell it commands, and hear of it by deltas. One implementation runs the
- * engine; another shows a prepared picture. All calls may be made at any time after `open`.
+ * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
+ * the engine and another shows a fixture. Any method may be called at any time after `open`.
  */
 export interface Session extends TimeTravel {
   readonly can: SessionAbilities;
-  /** Begins, or goes on with what an earlier page left. Tells the listener `opened` or `failed`. */
+  /** Starts a run or resumes the persisted one, then calls the listener's `opened` or `failed`. */
   open(listener: SessionListener): void;
-  /** The instant that the picture shows now. Called each frame; costs nothing. */
+  /** Returns the displayed time. It is cheap enough to call on every frame. */
   presentUs(): InstantUs;
-  /** In the past it begins a branch there. */
+  /** Creates a branch if a past time is displayed. */
   play(): void;
   pause(): void;
-  /** Virtual seconds a second of the reader's. */
+  /** Sets the number of virtual seconds per real second. */
   setSpeed(speed: Speed): void;
-  /** While time moves, a view comes no sooner than so many milliseconds after the one before; 0, as at first: with every frame. */
+  /** Sets the minimum interval between views during playback. The default, 0, sends a view on every frame. */
   paceViews(leastPauseMs: number): void;
-  /** Which messages under way the views have; at first, all. */
+  /** Selects which in-flight messages the views include. The default is all. */
   watchMessages(which: MessagesWatch): void;
-  /** In the past it begins a branch there. */
+  /** Creates a branch if a past time is displayed. */
   send(command: Command): Promise<CommandOutcome>;
-  /** This run up to the moment that is shown, for a link or a file. Rejects with `RunGone` when there is none to be had. */
+  /** Returns the run up to the displayed time, for a link or a file. Rejects if the run is no longer available. */
   requestRun(): Promise<SharedRun>;
-  /** What an open Files panel looks at, told as `files` whenever it changes; null once it is closed, and nothing is told any more. */
+  /** Subscribes the Files panel to `files` updates. Null unsubscribes. */
   watchFiles(watch: FilesWatch | null): void;
-  /** Which ZooKeeper server's tree an open Znodes panel shows, told as `znodes`; null once it is closed. */
+  /** Subscribes the Znodes panel to `znodes` updates from one ZooKeeper server. Null unsubscribes. */
   watchZnodes(host: string | null): void;
-  /** What an open Controller panel looks at, told as `controllers`; null once it is closed. */
+  /** Subscribes the Controller panel to `controllers` updates. Null unsubscribes. */
   watchControllers(watch: ControllersWatch | null): void;
-  /** What an open Clients panel looks at, told as `clients`; null once it is closed. */
+  /** Subscribes the Clients panel to `clients` updates. Null unsubscribes. */
   watchClients(watch: ClientsWatch | null): void;
-  /** Series that open charts show, told as `metrics`; null once they are closed. */
+  /** Subscribes the open charts to `metrics` updates for these series. Null unsubscribes. */
   watchMetrics(series: readonly string[] | null): void;
-  /** What an open message flow looks at, told as `flow`; null once it is closed. */
+  /** Subscribes the message flow panel to `flow` updates. Null unsubscribes. */
   watchFlow(watch: FlowWatch | null): void;
-  /** Expressions that an open lesson asks, told as `readings` whenever they come to something else; null once it is closed. */
+  /** Subscribes a lesson to `readings` updates, sent whenever an expression's value changes. Null unsubscribes. */
   watchReadings(watch: ReadingsWatch | null): void;
-  /** A message with its fields and bytes; null when it was sent too long ago, or never. */
+  /** Returns a message's fields and bytes, or null if the message is unknown or too old. */
   openMessage(id: number): Promise<OpenedMessage | null>;
-  /** Whole files of a machine: the one of that path, or all in that folder. */
+  /** Returns the contents of a machine's file at this path, or of all files in this folder. */
   readFiles(host: string, prefix: string): Promise<readonly FileContent[]>;
-  /** Why something is as it is at the moment that is shown; null when it is not there any more. */
+  /** Explains something at the displayed time. Returns null if the subject no longer exists. */
   askWhy(question: WhyQuestion): Promise<WhyAnswer | null>;
-  /** Starts a new run of a built-in scenario, by name; what else the choice says overrides the scenario's own. */
+  /** Starts a new run of a built-in scenario. The other fields of the choice override the scenario's settings. */
   openScenario(choice: ScenarioChoice): void;
-  /** Starts a run that came from outside: from a file, or made of what Kafka's tools say. */
+  /** Starts a run that was loaded from a file or imported from the output of Kafka's tools. */
   openRun(run: SharedRun): void;
-  /** Takes a link that was refused out of the address, so that a reload does not open it again. */
+  /** Removes a rejected link from the URL, so that a reload does not open it again. */
   forgetLink(): void;
-  /** Plays the run on in memory after its storage failed. */
+  /** Continues the run in memory after a storage failure. */
   continueInMemory(): void;
-  /** Stops everything and frees it. */
+  /** Stops the run and releases its resources. */
   close(): void;
 }
 
 export interface SessionAbilities {
-  /** Whether the past can be shown; without it the calls of `TimeTravel` but for a step to the next event do nothing. */
+  /**
+   * Whether past times can be shown. If false, the `TimeTravel` methods do nothing, except for stepping to the next
+   * event.
+   */
   readonly seek: boolean;
   readonly changeTiming: boolean;
 }
@@ -78,11 +81,11 @@ export interface ScenarioChoice {
   readonly name: string;
   readonly timing?: 'classroom' | 'kafka';
   readonly seed?: number;
-  /** The size of the ensemble; the scenario's own when absent. */
+  /** The ensemble size. Defaults to the scenario's. */
   readonly zookeeperServers?: EnsembleSize;
-  /** All as in Kafka 3.9, though the scenario asks for what older versions did. */
+  /** Uses Kafka 3.9 behaviour even if the scenario selects legacy behaviour. */
   readonly byTodaysRules?: boolean;
-  /** Every group by the next generation protocol (KIP-848). */
+  /** Makes every group use the consumer protocol (KIP-848). */
   readonly groupProtocol?: 'consumer';
 }
 
@@ -93,74 +96,83 @@ export const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10] as const;
 export type Speed = (typeof SPEEDS)[number];
 
 /**
- * Whether the world took the command. A refusal here means that it made no sense to the world ("b9 does not exist"); what
- * Kafka refuses comes later, as the event `CommandRefused` with the same `commandId`.
+ * Whether the world accepted the command. A rejection here means that the command is invalid ("b9 does not exist").
+ * Errors from Kafka arrive later, as a `CommandRefused` event with the same `commandId`.
  */
 export type CommandOutcome =
   { readonly ok: true; readonly commandId: number } | { readonly ok: false; readonly reason: string };
 
-/** What a session tells. Called in order, never from within a call of the page. */
+/** Receives a session's notifications. Methods are called in order, and never synchronously from a call by the page. */
 export interface SessionListener extends TimeListener {
-  /** `moment` says what came of a link; null when no link was opened. */
+  /** The second argument describes the result of opening a link, or is null if no link was opened. */
   opened(status: SessionStatus, moment: LinkedMoment | null): void;
-  /** The link in the address says where to look. */
+  /** Reports the UI state that the link in the URL selects. */
   linkLooksAt(look: SharedLook): void;
   view(delta: ViewDelta): void;
-  /** Before a view: how many messages the open branch sent in each stretch of `SENT_STRETCH_US`. */
+  /** Reports the open branch's message count per fixed time bucket. It is called before each view. */
   sent(counts: Grown<number>): void;
-  /** In answer to `watchFiles`; null when there is no such machine. */
+  /** Delivers updates for `watchFiles`. The view is null if the machine does not exist. */
   files(view: FilesView | null): void;
-  /** In answer to `watchZnodes`: first the whole tree, then what changes. */
+  /** Delivers updates for `watchZnodes`: the full tree first, then changes. */
   znodes(delta: ZnodesDelta): void;
-  /** In answer to `watchControllers`. */
+  /** Delivers updates for `watchControllers`. */
   controllers(view: ControllersView): void;
-  /** In answer to `watchClients`. */
+  /** Delivers updates for `watchClients`. */
   clients(view: ClientsView): void;
-  /** In answer to `watchMetrics`: first all samples that are kept, then each new one. */
+  /** Delivers updates for `watchMetrics`: all retained samples first, then each new one. */
   metrics(delta: MetricsDelta): void;
-  /** In answer to `watchFlow`, whenever it looks different. */
+  /** Delivers updates for `watchFlow`. */
   flow(view: FlowView): void;
-  /** In answer to `watchReadings`. */
+  /** Delivers updates for `watchReadings`. */
   readings(readings: Readings): void;
-  /** Playing, speed or storage are different now. */
+  /** Reports a change of playback state, speed or storage. */
   status(status: SessionStatus): void;
   failed(failure: SessionFailure): void;
-  /** The address has a link that cannot be read. What would have been opened without it is opened all the same. */
+  /**
+   * Reports that the link in the URL is invalid. The session opens the run that it would have opened without a link.
+   */
   linkRefused(refusal: LinkRefusal): void;
 }
 
-/** Why a link could not be read. */
+/** Describes why a link could not be parsed. */
 export interface LinkRefusal {
-  /** Which character of the link is the first that is wrong, from 0. */
+  /** The zero-based index of the first invalid character. */
   readonly position: number;
   readonly reason: string;
 }
 
-/** The moment that a link leads to, by its trace hash: equal hashes, the same run to the last event. */
+/**
+ * The result of verifying a link by its trace hash. Equal hashes mean that the runs are identical up to the link's
+ * time.
+ */
 export interface LinkedMoment {
-  /** The hash in the link; null when it has none. */
+  /** The hash in the link, or null if it has none. */
   readonly said: string | null;
-  /** The hash that this engine came to. */
+  /** The hash that this engine computed. */
   readonly came: string;
-  /** The link was made by another version of the engine, which may have run otherwise. */
+  /** True if the link was made by another engine version, which may behave differently. */
   readonly otherEngine: boolean;
-  /** Of which branch the moment is; null: of the run as it was opened. */
+  /** The branch that the link refers to, or null for the root branch. */
   readonly branch: SharedBranch | null;
-  /** Commands of the link that made no sense to this engine when their time came. */
+  /** The link's commands that this engine rejected and skipped. */
   readonly passedOver: readonly SharedCommand[];
 }
 
 export interface SessionStatus {
   readonly playing: boolean;
   readonly speed: Speed;
-  /** Slower than asked for, because this computer cannot keep up; the speed that it reaches. */
+  /** The actual speed if the computer cannot keep up with the requested one, otherwise null. */
   readonly reachedSpeed: number | null;
-  /** `in-process`: the history plays by itself while the machines' Workers start. `fixture`: a prepared picture, nothing runs. */
+  /**
+   * `in-process`: the history Worker plays alone while the machine Workers start. `fixture`: a static view with no
+   * engine.
+   */
   readonly host: 'workers' | 'in-process' | 'fixture';
   readonly storage: 'indexeddb' | 'memory';
   /**
-   * Why the run is kept in memory only; null when it is not, or when it was asked for. `evicted`: it is kept, on disks that had to be written anew.
-   * `other-engine`: it is kept, and begins in place of one that another version of the engine left.
+   * Why the run is stored only in memory; null if it is persisted or memory was requested. Two values apply to
+   * persisted runs: `evicted` means that the disks had to be rewritten, and `other-engine` that the run replaces one
+   * saved by another engine version.
    */
   readonly storageReason: 'refused' | 'second-tab' | 'full' | 'failed' | 'evicted' | 'other-engine' | null;
   readonly scenarios: readonly ScenarioTitle[];
@@ -169,18 +181,21 @@ export interface SessionStatus {
 export interface ScenarioTitle {
   readonly name: string;
   readonly title: Readonly<Record<'en' | 'ko', string>>;
-  /** What it begins with, in a sentence or two; empty when it says nothing. */
+  /** A short introduction to the scenario, possibly empty. */
   readonly opening: Readonly<Record<'en' | 'ko', string>>;
 }
 
 export interface SessionFailure {
-  /** `otherEngine`: the run of a link that another version of the engine made, and this one cannot play. `worker`: one did not start. */
+  /**
+   * `otherEngine`: the link was made by another engine version and cannot be replayed by this one. `worker`: a Worker
+   * failed to start.
+   */
   readonly kind: 'assertion' | 'storage' | 'divergence' | 'otherEngine' | 'worker';
-  /** Which machine or part. */
+  /** The machine or component that failed. */
   readonly where: string;
-  /** As it was thrown; shown as text. */
+  /** The original error message, displayed as plain text. */
   readonly message: string;
   readonly atUs: InstantUs;
-  /** A link that leads there again; null when there is no run to replay. */
+  /** A link that reproduces the failure, or null if there is no run to replay. */
   readonly replayLink: string | null;
 }

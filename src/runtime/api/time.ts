@@ -6,46 +6,46 @@ import type { EventView, ViewDelta } from '../../projection/view.ts';
 export { ANY_EVENT } from '../../engine/world/markers.ts';
 
 /**
- * Where the reader stands in a run, and what futures it has. `live`: at the edge that the machines have reached. `history`: at an earlier
- * moment, which stands still. `replaying`: what was is watched again, up to the edge. `branching`: another future is being begun.
+ * The time mode of the view. `live`: at the head. `history`: paused at an earlier time. `replaying`: playing recorded
+ * history up to the head. `branching`: a new branch is being created.
  */
 export type Standing = 'live' | 'history' | 'replaying' | 'branching';
 
 export type BranchId = number;
 
-/** A line of commands that parts from another at a moment. The run as it was opened is branch 0, without a parent. */
+/** A command history that forks from its parent at some time. The original run is branch 0 and has no parent. */
 export interface Branch {
   readonly id: BranchId;
   readonly parent: BranchId | null;
   readonly forkUs: InstantUs;
-  /** How far it was played. */
+  /** The latest simulated time of the branch. */
   readonly edgeUs: InstantUs;
-  /** As the reader named it; empty when nobody has. */
+  /** The name chosen by the user, or an empty string. */
   readonly name: string;
-  /** What the reader did there first; null while he has done nothing. */
+  /** The first command that the user issued on this branch, if any. */
   readonly firstCommand: Command | null;
 }
 
-/** What is at hand of the past; the rest is computed again from the commands when somebody looks at it. */
+/** Statistics about the retained checkpoints. Other times are recomputed from the commands on demand. */
 export interface KeptHistory {
-  /** Moments of which the whole world is kept. */
+  /** The number of checkpoints. */
   readonly momentCount: number;
-  /** About how much memory they take. */
+  /** Their approximate memory use. */
   readonly bytes: number;
-  /** The longest stretch that is computed again for a look at any moment. */
+  /** The longest interval that a seek may have to replay. */
   readonly longestGapUs: number;
 }
 
 export interface TimeStatus {
   readonly standing: Standing;
-  /** The edge of the open branch when it was last told; while the reader is live it moves with the view. */
+  /** The last reported head of the open branch. In live mode the head advances with the view. */
   readonly edgeUs: InstantUs;
   readonly openBranch: BranchId;
-  /** In the order in which they were begun. */
+  /** The branches in creation order. */
   readonly branches: readonly Branch[];
   readonly canUndo: boolean;
   readonly canRedo: boolean;
-  /** Another branch that is shown beside the open one at the same virtual time; null when none is. */
+  /** The branch shown beside the open one at the same virtual time, if any. */
   readonly comparedWith: BranchId | null;
   readonly kept: KeptHistory;
 }
@@ -61,42 +61,45 @@ export const AT_THE_BEGINNING: TimeStatus = {
   kept: { momentCount: 0, bytes: 0, longestGapUs: 0 },
 };
 
-/** The part of a session that moves the reader in time. All calls may be made at any time after `open`. */
+/** The time travel methods of a session. Any method may be called at any time after `open`. */
 export interface TimeTravel {
   /**
-   * Shows the run as it was at that moment, exactly; the machines wait at the edge. Of several wishes at once the newest wins. A moment at or
-   * after the edge is the present.
+   * Shows the exact state at the given time while the machines wait at the head. The latest of several concurrent seeks
+   * wins. A time at or after the head returns to live mode.
    */
   seekTo(atUs: InstantUs): void;
-  /** The same, but the run hurries on to a moment beyond its edge, and stands there. Play, pause or another moment call that off. */
+  /**
+   * Like `seekTo`, but fast-forwards to a time beyond the head and pauses there. Play, pause or another seek cancels
+   * it.
+   */
   reach(atUs: InstantUs): void;
-  /** To just after the event before the moment that is shown; to the beginning when there is none. */
+  /** Seeks to just after the previous event, or to the start if there is none. */
   stepToPreviousEvent(of: EventsOf): void;
-  /** To just after the next event. In the past that is one that happened; at the edge the run goes on to it, and pauses there. */
+  /** Seeks to just after the next event. At the head, the run plays until the next event and pauses. */
   stepToNextEvent(of: EventsOf): void;
-  /** Back to the present; a run that played when the reader left it plays on. */
+  /** Returns to the head, and resumes playback if the run was playing before the seek. */
   returnToLive(): void;
-  /** Plays what was from the moment that is shown up to the edge, at the reader's speed. */
+  /** Replays history from the displayed time to the head at the selected speed. */
   watchAgain(): void;
-  /** Goes on with another branch, at its edge. */
+  /** Switches to the head of another branch. */
   openBranch(id: BranchId): void;
   renameBranch(id: BranchId, name: string): void;
-  /** With all that part from it. The open branch and its ancestors stay. */
+  /** Deletes a branch and its descendants. The open branch and its ancestors cannot be deleted. */
   deleteBranch(id: BranchId): void;
-  /** To the moment before the last command, on a branch without it. */
+  /** Goes back to just before the last command, on a branch without that command. */
   undo(): void;
-  /** Back to where the last `undo` was called. */
+  /** Returns to where the last `undo` was called. */
   redo(): void;
-  /** Shows another branch beside the open one at the same virtual time; null ends that. */
+  /** Shows another branch beside the open one at the same virtual time. Null ends the comparison. */
   compareWith(id: BranchId | null): void;
 }
 
-/** What a session tells of time. */
+/** Receives a session's time travel notifications. */
 export interface TimeListener {
   time(status: TimeStatus): void;
-  /** Every event of the open branch up to its edge, told when the reader leaves the present. */
+  /** Delivers all events of the open branch up to its head when the user leaves live mode. */
   course(events: readonly EventView[]): void;
-  /** The branch that is compared with, at the moment that is shown; null when nothing is any more. */
+  /** Delivers the compared branch at the displayed time, or null when the comparison ends. */
   compared(compared: ComparedDelta | null): void;
 }
 
@@ -104,7 +107,7 @@ export interface ComparedDelta {
   readonly delta: ViewDelta;
 }
 
-/** For a session that keeps no past, as a prepared picture. */
+/** No-op time travel methods for sessions without history, such as fixtures. */
 export const NO_PAST: Omit<TimeTravel, 'stepToNextEvent'> = {
   seekTo: () => undefined,
   reach: () => undefined,

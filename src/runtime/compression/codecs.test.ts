@@ -26,7 +26,7 @@ const contents = fc.oneof(
 );
 
 describe.each(NAMES)('%s', (name) => {
-  test('gives back what it was given, whatever it was, across the sizes of its blocks', () => {
+  test('round-trips arbitrary input across block boundaries', () => {
     fc.assert(
       fc.property(contents, (bytes) => {
         const opened = codecs.decompress(name, codecs.compress(name, bytes, null), MOST);
@@ -37,7 +37,7 @@ describe.each(NAMES)('%s', (name) => {
     expect(codecs.compress(name, TEXT, null).length).toBeLessThan(TEXT.length / 3);
   });
 
-  test("opens what Kafka's own clients wrote", () => {
+  test("decompresses batches written by Kafka's clients", () => {
     const own = rows.filter((row) => row.codec === name);
     expect(own.length).toBeGreaterThan(4);
     for (const row of own) {
@@ -47,9 +47,9 @@ describe.each(NAMES)('%s', (name) => {
     }
   });
 
-  test('what is cut or damaged is null or as it was, never a throw, never more than allowed', () => {
+  test('returns null or the original for truncated or corrupt input, and respects the size limit', () => {
     const packed = codecs.compress(name, TEXT.subarray(0, 3000), null);
-    // Snappy's framing has no end mark: nothing but the header is an empty stream, as for snappy-java.
+    // Snappy framing has no end marker, so a header alone is an empty stream, as in snappy-java.
     const emptyAt = name === 'snappy' ? 16 : -1;
     for (let at = 0; at < packed.length; at++)
       if (at !== emptyAt) expect(codecs.decompress(name, packed.slice(0, at), MOST), `cut at ${at}`).toBeNull();
@@ -74,7 +74,7 @@ describe.each(NAMES)('%s', (name) => {
   });
 });
 
-test('lz4 gives back what it was given at every level', () => {
+test('lz4 round-trips at every level', () => {
   fc.assert(
     fc.property(contents, fc.integer({ min: 1, max: 17 }), (bytes, level) => {
       const opened = codecs.decompress('lz4', codecs.compress('lz4', bytes, level), MOST);
@@ -84,8 +84,8 @@ test('lz4 gives back what it was given at every level', () => {
   );
 });
 
-describe('containers', () => {
-  test("have Kafka's headers", () => {
+describe('container formats', () => {
+  test('writes the same headers as Kafka', () => {
     const bytes = utf8Encode('tea tea tea tea tea tea tea tea tea tea');
     expect(hex(codecs.compress('gzip', bytes, null)).slice(0, 20)).toBe('1f8b08000000000000ff');
     expect(hex(codecs.compress('snappy', bytes, null)).slice(0, 32)).toBe('82534e41505059000000000100000001');
@@ -93,12 +93,12 @@ describe('containers', () => {
     expect(hex(codecs.compress('zstd', bytes, null)).slice(0, 8)).toBe('28b52ffd');
   });
 
-  test('snappy without the framing is read too', () => {
+  test('reads unframed snappy', () => {
     const framed = codecs.compress('snappy', TEXT.subarray(0, 1000), null);
     expect(codecs.decompress('snappy', framed.slice(20), MOST)).toEqual(TEXT.subarray(0, 1000));
   });
 
-  test('lz4 stores what does not shrink, and ends its blocks as the format demands', () => {
+  test('lz4 stores incompressible blocks raw and ends blocks as the format requires', () => {
     let state = 1;
     const noise = Uint8Array.from({ length: 70_000 }, () => (state = Math.imul(state, 1_103_515_245) + 12_345) >>> 16);
     const packed = codecs.compress('lz4', noise, null);
@@ -106,7 +106,7 @@ describe('containers', () => {
     expect(packed.length).toBe(7 + 4 + 65_536 + 4 + (70_000 - 65_536) + 4);
   });
 
-  test('levels are obeyed', () => {
+  test('applies the compression level', () => {
     expect(codecs.compress('gzip', TEXT, 9).length).toBeLessThan(codecs.compress('gzip', TEXT, 1).length);
     expect(codecs.compress('zstd', TEXT, 19).length).toBeLessThan(codecs.compress('zstd', TEXT, -5).length);
     expect(codecs.compress('lz4', TEXT, 17).length).toBeLessThan(codecs.compress('lz4', TEXT, 1).length);

@@ -1,6 +1,9 @@
 import { deflateSync, inflateSync } from 'fflate';
 
-/** One gzip member (RFC 1952) with the header that Java 17 writes: no flags, no time, no extra flags, operating system unknown. */
+/**
+ * The gzip member header (RFC 1952) that Java 17 writes: no flags, no timestamp, no extra flags and an unknown
+ * operating system.
+ */
 const HEADER = [0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff] as const;
 const TRAILER_BYTES = 8;
 const DEFAULT_LEVEL = 6;
@@ -9,7 +12,7 @@ const FLAG_EXTRA = 4;
 const FLAG_NAME = 8;
 const FLAG_COMMENT = 16;
 
-/** `level` 1 to 9 as zlib's; null and -1 are its default, 6. */
+/** Compresses to one gzip member. `level` is zlib's 1 to 9; null and -1 select the default, 6. */
 export function compressGzip(bytes: Uint8Array, level: number | null): Uint8Array {
   const body = deflateSync(bytes, { level: levelOf(level) });
   const member = new Uint8Array(HEADER.length + body.length + TRAILER_BYTES);
@@ -25,14 +28,17 @@ function levelOf(level: number | null): 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 {
   return level === null || level < 1 || level > 9 ? DEFAULT_LEVEL : (level as 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9);
 }
 
-/** One member; null when header, data, checksum or size are wrong, or the size is beyond `maxBytes`. */
+/**
+ * Decompresses one gzip member. Returns null if the header, data, checksum or size is invalid, or the size exceeds
+ * `maxBytes`.
+ */
 export function decompressGzip(bytes: Uint8Array, maxBytes: number): Uint8Array | null {
   const bodyAt = bodyOf(bytes);
   if (bodyAt === null || bytes.length < bodyAt + TRAILER_BYTES) return null;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const sizeBytes = view.getUint32(bytes.length - 4, true);
   if (sizeBytes > maxBytes) return null;
-  // One byte more than there should be, so that data that goes on is noticed.
+  // The buffer has one spare byte, so that excess data is detected.
   const opened = attempt(() =>
     inflateSync(bytes.subarray(bodyAt, bytes.length - TRAILER_BYTES), { out: new Uint8Array(sizeBytes + 1) }),
   );
@@ -45,7 +51,7 @@ export function decompressGzip(bytes: Uint8Array, maxBytes: number): Uint8Array 
   return opened;
 }
 
-/** Libraries throw errors of their own for data that is none of theirs. */
+/** Returns null if the decompression library throws on invalid input. */
 export function attempt(open: () => Uint8Array): Uint8Array | null {
   try {
     return open();
@@ -54,7 +60,7 @@ export function attempt(open: () => Uint8Array): Uint8Array | null {
   }
 }
 
-/** Where the deflated data begins; null when this is no gzip member. */
+/** Returns the offset of the deflated data, or null if the input is not a gzip member. */
 function bodyOf(bytes: Uint8Array): number | null {
   if (bytes.length < HEADER.length || HEADER.slice(0, 3).some((byte, i) => bytes[i] !== byte)) return null;
   const flags = bytes[3] ?? 0;
@@ -76,7 +82,7 @@ const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
   return value;
 });
 
-/** CRC-32 (IEEE), unsigned. */
+/** Returns the unsigned CRC-32 (IEEE). */
 function crc32(bytes: Uint8Array): number {
   let crc = -1;
   for (const byte of bytes) crc = (CRC_TABLE[(crc ^ byte) & 255] ?? 0) ^ (crc >>> 8);

@@ -5,24 +5,27 @@ import { compressLz4, decompressLz4 } from './lz4-frame.ts';
 import { compressSnappy, decompressSnappy } from './snappy.ts';
 import { decompressZstd } from './zstd.ts';
 
-/** `compression.zstd.level` when nobody says otherwise. */
+/** The default of `compression.zstd.level`. */
 const ZSTD_DEFAULT_LEVEL = 3;
 
 type Compress = (records: Uint8Array, level: number | null) => Uint8Array;
 
-/** zstd's compressor, once it has been loaded. */
+/** The zstd compressor, or null until it is loaded. */
 let compressZstd: Compress | null = null;
 let loading: Promise<Codecs> | null = null;
 
 /**
- * The engine's codecs. zstd's compressor is WebAssembly, which browsers load asynchronously: this is awaited before a run starts, and all
- * is synchronous from then on. Loaded once.
+ * Loads the compression codecs once. The zstd compressor is WebAssembly and loads asynchronously, so callers await this
+ * before a run starts. The codecs themselves are synchronous.
  */
 export function loadCodecs(): Promise<Codecs> {
   return (loading ??= load());
 }
 
-/** What a run needs: loading zstd's compressor costs a Worker more than all else together, so a run that names it nowhere goes without. */
+/**
+ * Returns the codecs for a run. Loading zstd dominates a Worker's start-up time, so it is skipped for runs that do not
+ * use it.
+ */
 export function codecsFor({ usesZstd }: { readonly usesZstd: boolean }): Promise<Codecs> {
   return usesZstd ? loadCodecs() : Promise.resolve(CODECS);
 }

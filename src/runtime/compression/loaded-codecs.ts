@@ -1,7 +1,7 @@
 import { loadCodecs } from './load-codecs.ts';
 
 /**
- * The codecs, loaded while modules are: for whoever runs the engine in one thread. Not for Workers, which would miss what they are told
- * meanwhile; they await `loadCodecs` where a run begins.
+ * The codecs, loaded by top-level await for single-threaded hosts. Workers must await `loadCodecs` instead, because
+ * they would miss messages that arrive during module loading.
  */
 export const codecs = await loadCodecs();

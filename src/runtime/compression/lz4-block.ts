@@ -1,18 +1,18 @@
 /**
- * LZ4 blocks (the format's specification, not its fastest implementation). Ours, as the synchronous libraries there are break the rules for
- * the end of a block, and Kafka's decoder then refuses what they wrote.
+ * This file implements the LZ4 block format directly. The available synchronous libraries break the end-of-block rules,
+ * and Kafka's decoder rejects their output.
  */
 const MIN_MATCH = 4;
-/** The last match begins at least so far before the end, and the last bytes are literals. */
+/** The last match must start at least this many bytes before the end, and the last bytes must be literals. */
 const LAST_MATCH_BYTES = 12;
 const LAST_LITERALS = 5;
 const MOST_DISTANCE = 65_535;
 const HASH_BITS = 14;
-/** After so many misses in a row the search takes longer steps (2 to this power). */
+/** The search step grows after every 2^SKIP_TRIGGER consecutive misses. */
 const SKIP_TRIGGER = 6;
 const LENGTH_MASK = 15;
 
-/** Greatest size of the block of `sizeBytes` bytes. */
+/** Returns the maximum compressed size of `sizeBytes` bytes. */
 export function lz4BlockBound(sizeBytes: number): number {
   return sizeBytes + Math.floor(sizeBytes / 255) + 16;
 }
@@ -46,8 +46,8 @@ export function compressLz4Block(source: Uint8Array, target: Uint8Array): number
 }
 
 /**
- * As `compressLz4Block`, but looks at up to `attempts` earlier places for the longest match, and puts a match off when the next byte begins a
- * longer one (LZ4's high compression, by hash chains).
+ * Like `compressLz4Block`, but uses LZ4's high compression: it searches up to `attempts` hash chain entries for the
+ * longest match, and defers a match if the next byte starts a longer one.
  */
 export function compressLz4BlockHigh(source: Uint8Array, target: Uint8Array, attempts: number): number {
   const finder = newMatchFinder(source, attempts);
@@ -86,10 +86,13 @@ const NO_MATCH: Match = { distance: 0, length: 0 };
 interface MatchFinder {
   readonly source: Uint8Array;
   readonly attempts: number;
-  /** Hash of four bytes to the last place that has them, and of each place the one before with the same hash; -1: none. */
+  /**
+   * The hash chains: the last position of each four-byte hash, and each position's predecessor with the same hash, or
+   * -1.
+   */
   readonly heads: Int32Array;
   readonly previous: Int32Array;
-  /** Places below it have been entered. */
+  /** All positions below this one have been added to the chains. */
   entered: number;
 }
 
@@ -103,7 +106,7 @@ function newMatchFinder(source: Uint8Array, attempts: number): MatchFinder {
   };
 }
 
-/** The longest match for what stands at `at`, the nearest of equally long ones. */
+/** Returns the longest match for the bytes at `at`, preferring the nearest on a tie. */
 function findMatch(finder: MatchFinder, at: number): Match {
   const { source, heads, previous } = finder;
   for (; finder.entered < at; finder.entered++) {
@@ -115,7 +118,7 @@ function findMatch(finder: MatchFinder, at: number): Match {
   let best = NO_MATCH;
   let candidate = heads[hashAt(source, at)] ?? -1;
   for (let left = finder.attempts; left > 0 && candidate >= 0 && at - candidate <= MOST_DISTANCE; left--) {
-    // Only what goes on where the best one ends can be longer.
+    // A candidate can only be longer if it also matches at the end of the best match.
     if (source[candidate + best.length] === source[at + best.length]) {
       let length = 0;
       while (at + length < lengthLimit && source[candidate + length] === source[at + length]) length += 1;
@@ -138,7 +141,7 @@ interface Sequence {
   readonly source: Uint8Array;
   readonly from: number;
   readonly to: number;
-  /** 0 for the last sequence, which is literals only. */
+  /** 0 for the last sequence, which contains only literals. */
   readonly distance: number;
   readonly matchLength: number;
 }
@@ -169,7 +172,9 @@ function writeLength(target: Uint8Array, start: number, length: number): number 
   return end;
 }
 
-/** Decompresses a block behind what `target` holds up to `start`; the end of what it gave, or -1 when the block is not sound or does not fit. */
+/**
+ * Decompresses a block into `target` at `start`. Returns the end offset, or -1 if the block is invalid or does not fit.
+ */
 export function decompressLz4Block(block: Uint8Array, target: Uint8Array, start: number): number {
   let at = 0;
   let end = start;
@@ -190,7 +195,7 @@ export function decompressLz4Block(block: Uint8Array, target: Uint8Array, start:
     at = match.next;
     const length = match.length + MIN_MATCH;
     if (end + length > target.length) return -1;
-    // Byte by byte, as a match may reach into what it writes.
+    // Copy byte by byte, because a match may overlap its own output.
     for (let i = 0; i < length; i++) target[end + i] = target[end + i - distance] ?? 0;
     end += length;
   }

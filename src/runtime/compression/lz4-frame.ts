@@ -10,9 +10,9 @@ const HEADER_CHECKSUM = 0x82;
 const BLOCK_BYTES = 65_536;
 const STORED = 0x80000000;
 
-/** Kafka's default level stands for the fast compressor, every other for the high one (Lz4Compression). */
+/** Kafka's default level selects the fast compressor; all other levels select high compression (Lz4Compression). */
 const FAST_LEVEL = 9;
-/** Levels above it do the same (LZ4HC_CLEVEL_MAX). */
+/** Higher levels behave like this one (LZ4HC_CLEVEL_MAX). */
 const GREATEST_LEVEL = 12;
 
 export function compressLz4(bytes: Uint8Array, level: number | null): Uint8Array {
@@ -24,7 +24,7 @@ export function compressLz4(bytes: Uint8Array, level: number | null): Uint8Array
     const sizeBytes = isFast
       ? compressLz4Block(block, target)
       : compressLz4BlockHigh(block, target, 1 << (Math.min(level, GREATEST_LEVEL) - 1));
-    // What does not shrink is stored as it is.
+    // Incompressible blocks are stored raw.
     if (sizeBytes >= block.length) parts.push(sizeWord((block.length | STORED) >>> 0), block);
     else parts.push(sizeWord(sizeBytes), target.subarray(0, sizeBytes));
   }
@@ -49,7 +49,10 @@ interface FrameHeader {
   readonly contentChecksum: boolean;
 }
 
-/** Any frame of version 1; null where Kafka's Lz4BlockInputStream finds fault, or beyond `maxBytes`. */
+/**
+ * Decompresses a version 1 frame. Returns null if Kafka's Lz4BlockInputStream would reject it, or the output exceeds
+ * `maxBytes`.
+ */
 export function decompressLz4(bytes: Uint8Array, maxBytes: number): Uint8Array | null {
   const header = readHeader(bytes);
   if (header === null) return null;

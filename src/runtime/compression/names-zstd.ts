@@ -1,4 +1,4 @@
-/** Whether a scenario or commands name zstd: nothing else leads a run to compress by it. */
+/** Returns whether a scenario or its commands mention zstd. A run cannot use zstd otherwise. */
 export function namesZstd(...given: readonly unknown[]): boolean {
   return /zstd/i.test(JSON.stringify(given));
 }

@@ -37,7 +37,7 @@ function throughAWorker(packets: readonly Packet[]): Packet[] {
 }
 
 describe('packets between Workers', () => {
-  test('any headers come back as they were, in order, in one buffer of their own', () => {
+  test('round-trips arbitrary headers in order in a single buffer', () => {
     const packet = fc.record({
       kind: fc.constantFrom<Packet['kind']>('syn', 'synAck', 'fin', 'rst', 'data'),
       from: fc.nat(100),
@@ -58,7 +58,7 @@ describe('packets between Workers', () => {
     );
   });
 
-  test.each(Object.keys(LATEST_VERSIONS) as ApiName[])("%s travels as Kafka's bytes", (api) => {
+  test.each(Object.keys(LATEST_VERSIONS) as ApiName[])("encodes %s in Kafka's wire format", (api) => {
     const version = LATEST_VERSIONS[api];
     const requestBody = ALL_MESSAGES[`${api}Request`].create();
     const responseBody = ALL_MESSAGES[`${api}Response`].create();
@@ -74,7 +74,7 @@ describe('packets between Workers', () => {
     expect(throughAWorker(packets)).toEqual(packets);
   });
 
-  test('record batches come whole, one item each', () => {
+  test('decodes each record batch as one complete item', () => {
     const batch = (fill: number): Uint8Array => {
       const bytes = new Uint8Array(80).fill(fill);
       new DataView(bytes.buffer).setInt32(8, 68);
@@ -95,7 +95,7 @@ describe('packets between Workers', () => {
     expect(arrived).toEqual(data(response));
   });
 
-  test('a frame that lies about its size is our own mistake', () => {
+  test("throws if a frame's declared size is wrong", () => {
     const request = makeRequest({
       api: 'ApiVersions',
       version: 3,
@@ -108,7 +108,7 @@ describe('packets between Workers', () => {
     );
   });
 
-  test("ZooKeeper's messages come back as they were", () => {
+  test('round-trips ZooKeeper messages', () => {
     const messages: ZooKeeperMessage[] = [
       sized({ kind: 'zkConnect', lastZxidSeen: 4_294_967_297, timeoutMs: 6000, sessionId: '0000000000000000' }),
       sized({
@@ -135,7 +135,7 @@ describe('packets between Workers', () => {
     expect(throughAWorker(messages.map(data))).toEqual(messages.map(data));
   });
 
-  test('a buffer that is cut, lengthened or changed is refused, never read half', () => {
+  test('rejects a truncated, extended or corrupt buffer', () => {
     const whole = new Uint8Array(encodePackets([SYN, data(sized({ kind: 'zabPing' }))]));
     for (let end = 0; end < whole.length; end++) expect(() => decodePackets(whole.slice(0, end).buffer)).toThrow();
     expect(() => decodePackets(Uint8Array.of(...whole, 0).buffer)).toThrow(/left over/);

@@ -1,11 +1,14 @@
-/** Reads raw snappy blocks with every bound checked; the library that writes them takes a block that ends early for a whole one. */
+/**
+ * This file decodes raw snappy blocks with full bounds checks, because the library used for compression accepts
+ * truncated blocks.
+ */
 const LENGTH_BYTES = 5;
 
-/** The content of a block; null when it is not sound or longer than `maxBytes`. */
+/** Decompresses a block. Returns null if it is invalid or the output exceeds `maxBytes`. */
 export function decompressSnappyBlock(block: Uint8Array, maxBytes: number): Uint8Array | null {
   const header = readLength(block);
   if (header === null || header.length > maxBytes) return null;
-  // No block can grow by more than this: three bytes copy at most 64.
+  // This bounds the expansion of a block, because a three-byte copy yields at most 64 bytes.
   if (header.length > block.length * 64) return null;
   const target = new Uint8Array(header.length);
   let at = header.next;
@@ -25,7 +28,7 @@ export function decompressSnappyBlock(block: Uint8Array, maxBytes: number): Uint
 
 interface Element {
   readonly length: number;
-  /** 0: the bytes themselves, which end at `next`. */
+  /** 0 for a literal, whose bytes end at `next`. */
   readonly distance: number;
   readonly next: number;
 }

@@ -2,7 +2,10 @@ import { compress } from 'snappyjs';
 import { concatBytes } from '../../engine/kernel/bytes.ts';
 import { decompressSnappyBlock } from './snappy-block.ts';
 
-/** The framing of snappy-java (SnappyOutputStream): a header, then blocks with their size before them. Kafka's clients always write it. */
+/**
+ * Kafka's clients always use the framing of snappy-java (SnappyOutputStream): a header followed by length-prefixed
+ * blocks.
+ */
 const MAGIC = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0] as const;
 const HEADER = Uint8Array.of(...MAGIC, 0, 0, 0, 1, 0, 0, 0, 1);
 const BLOCK_BYTES = 32_768;
@@ -18,7 +21,9 @@ export function compressSnappy(bytes: Uint8Array): Uint8Array {
   return concatBytes(parts);
 }
 
-/** Framed blocks of any size, or one raw block; null when they are not sound or give more than `maxBytes`. */
+/**
+ * Decompresses framed blocks or one raw block. Returns null if the input is invalid or the output exceeds `maxBytes`.
+ */
 export function decompressSnappy(bytes: Uint8Array, maxBytes: number): Uint8Array | null {
   if (!isFramed(bytes)) return decompressSnappyBlock(bytes, maxBytes);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);

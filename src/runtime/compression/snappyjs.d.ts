@@ -1,4 +1,4 @@
 declare module 'snappyjs' {
-  /** Raw snappy, one block. */
+  /** Compresses to one raw snappy block. */
   export function compress(bytes: Uint8Array): Uint8Array;
 }

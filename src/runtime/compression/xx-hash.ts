@@ -12,7 +12,7 @@ function round(lane: number, word: number): number {
   return Math.imul(rotate((lane + Math.imul(word, PRIME_2)) | 0, 13), PRIME_1);
 }
 
-/** xxHash, 32 bit, seed 0, as an unsigned number: the checksum of LZ4 frames. */
+/** Returns the unsigned 32-bit xxHash with seed 0, which LZ4 frames use as their checksum. */
 export function xxHash32(bytes: Uint8Array): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;

@@ -1,13 +1,13 @@
 import { Decompress } from 'fzstd';
 
-/** Frames begin with this, least significant byte first. */
+/** The frame magic number in little-endian order. */
 const MAGIC = [0x28, 0xb5, 0x2f, 0xfd] as const;
-/** zstd's own limit for a window that a reader need not ask about; Kafka's reader has the same. */
+/** The default window size limit of zstd decoders, which Kafka also uses. */
 const MOST_WINDOW_BYTES = 128 * 1024 * 1024;
 
 class TooLarge extends Error {}
 
-/** Any zstd frame; null when it is not sound, ends early or gives more than `maxBytes`. */
+/** Decompresses a zstd frame. Returns null if it is invalid or truncated, or the output exceeds `maxBytes`. */
 export function decompressZstd(bytes: Uint8Array, maxBytes: number): Uint8Array | null {
   if (MAGIC.some((byte, i) => bytes[i] !== byte)) return null;
   const window = windowBytes(bytes);
@@ -36,7 +36,7 @@ export function decompressZstd(bytes: Uint8Array, maxBytes: number): Uint8Array 
   return whole;
 }
 
-/** The window that the first frame asks for, or its content size when it is one segment. */
+/** Returns the first frame's window size, or its content size if it is a single segment. */
 function windowBytes(bytes: Uint8Array): number | null {
   const descriptor = bytes[4];
   const next = bytes[5];

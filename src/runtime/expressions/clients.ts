@@ -9,7 +9,7 @@ import type { ReadingFunction } from './functions.ts';
 import { missingOf } from './partitions.ts';
 import type { Value } from './value.ts';
 
-/** What can be asked about producers, consumers and groups, and their metrics. */
+/** Expression functions for producers, consumers, groups and their metrics. */
 export const CLIENT_FUNCTIONS = {
   acknowledged: ofProducer((one) => one.acknowledgedCount),
   failed: ofProducer((one) => one.failedCount),
@@ -73,7 +73,10 @@ export const CLIENT_FUNCTIONS = {
   },
 } satisfies Readonly<Record<string, ReadingFunction>>;
 
-/** Over the samples since the lesson opened, and this moment. A partition without a commit has no lag, as in `lag`. */
+/**
+ * Returns the group's highest lag since the lesson opened, including now. As in `lag`, a partition without a committed
+ * offset has no lag.
+ */
 function peakLagOf({ metrics: recorded, openedUs, view }: Evidence, { groupId, offsets, lag }: GroupView): number {
   const metrics = recorded();
   const [from, to] = [
@@ -103,7 +106,7 @@ function ofProducer(read: (producer: ProducerView) => Value): ReadingFunction {
   };
 }
 
-/** Null as long as it has compressed nothing. */
+/** Defines a function of a producer's compression statistics, which is null until something has been compressed. */
 function ofCompression(read: (compression: CompressionView) => number): ReadingFunction {
   return ofProducer(({ compression }) =>
     compression === null || compression.recordBytes === 0 ? null : read(compression),

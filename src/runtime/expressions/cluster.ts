@@ -2,7 +2,7 @@ import { FEATURES } from '../../engine/protocol/features.ts';
 import type { BrokerView, ProcessView, View } from '../../projection/view.ts';
 import type { ReadingFunction } from './functions.ts';
 
-/** What can be asked about machines and the cluster as a whole. */
+/** Expression functions for machines and the cluster. */
 export const CLUSTER_FUNCTIONS = {
   controller: {
     least: 0,
@@ -63,7 +63,7 @@ export const CLUSTER_FUNCTIONS = {
   lost: { least: 0, most: 0, read: ({ lostCount }) => lostCount },
 } satisfies Readonly<Record<string, ReadingFunction>>;
 
-/** Less than this is no room. */
+/** A disk with less free space than this counts as full. */
 const PAGE_BYTES = 4096;
 
 function isFull(broker: BrokerView | undefined): boolean | null {

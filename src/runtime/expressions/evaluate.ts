@@ -4,7 +4,7 @@ import type { Expression, Operator } from './expression.ts';
 import { functionOf } from './functions.ts';
 import { isEqual, isList, type Scalar, type Value } from './value.ts';
 
-/** What an expression comes to at a moment of a run. */
+/** Evaluates an expression at one time in a run. */
 export function evaluate(expression: Expression, evidence: Evidence): Value {
   switch (expression.kind) {
     case 'value':
@@ -34,7 +34,7 @@ export function evaluate(expression: Expression, evidence: Evidence): Value {
   }
 }
 
-/** True only where the expression is known to be true. */
+/** Returns true only if the expression evaluates to true; an unknown value counts as false. */
 export function holds(expression: Expression, evidence: Evidence): boolean {
   return evaluate(expression, evidence) === true;
 }

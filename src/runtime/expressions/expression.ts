@@ -3,7 +3,7 @@ import { FUNCTIONS, functionOf, isFunctionName, type FunctionName } from './func
 import { patternIn } from './pattern.ts';
 import type { Scalar } from './value.ts';
 
-/** An expression about a run, parsed and checked: every name and event in it exists. */
+/** A parsed and validated expression. Every function and event that it names exists. */
 export type Expression =
   | { readonly kind: 'value'; readonly value: Scalar }
   | { readonly kind: 'list'; readonly items: readonly Expression[] }
@@ -20,7 +20,7 @@ export type ParsedExpression =
 
 const MOST_CHARS = 500;
 
-/** Parses an expression from anywhere. What it says of the run is checked as far as it can be without one: functions, how many things they are given, events and their fields. */
+/** Parses an untrusted expression and validates its function names, argument counts, event types and event fields. */
 export function parseExpression(source: string): ParsedExpression {
   if (source.length > MOST_CHARS)
     return { ok: false, reason: `is ${source.length} characters long, at most ${MOST_CHARS} are allowed` };
@@ -34,7 +34,7 @@ export function parseExpression(source: string): ParsedExpression {
   }
 }
 
-/** The same for expressions of ours, which tests have checked. */
+/** Parses and caches a trusted expression. Throws if it is invalid. */
 export function expressionOf(source: string): Expression {
   const known = KNOWN.get(source);
   if (known !== undefined) return known;

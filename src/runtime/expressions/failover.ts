@@ -3,23 +3,26 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { Evidence } from './evidence.ts';
 import type { ReadingFunction } from './functions.ts';
 
-/** What a new controller had to do for the partitions that its predecessor left without a leader. */
+/** The work that a new controller did for the partitions that its predecessor left leaderless. */
 interface Failover {
-  /** From its own election to that of the last leader. */
+  /** The time from the controller's election to the last leader election. */
   readonly tookMs: number;
   readonly leaderCount: number;
-  /** Of the whole cluster, when it was elected. */
+  /** The number of partitions in the cluster when the controller was elected. */
   readonly partitionCount: number;
 }
 
-/** A failover is named by the size of the cluster, not by its turn, so that a learner may bring them about in any order. */
+/**
+ * Expression functions for controller failovers. A failover is selected by partition count, not by order, so learners
+ * can trigger them in any order.
+ */
 export const FAILOVER_FUNCTIONS = {
   failoverMs: ofFailover('tookMs'),
   failoverLeaders: ofFailover('leaderCount'),
   failoverPartitions: ofFailover('partitionCount'),
 } satisfies Readonly<Record<string, ReadingFunction>>;
 
-/** No event says that a controller is done: it is once it has chosen no leader for so long. */
+/** No event marks the end of a failover, so it counts as finished after this long without a leader election. */
 const SETTLED_US = 1_000_000;
 
 function ofFailover(field: keyof Failover): ReadingFunction {
@@ -35,11 +38,13 @@ function ofFailover(field: keyof Failover): ReadingFunction {
   };
 }
 
-/** Null while it lasts, and where no leader had to be chosen. */
+/**
+ * Returns the failover that follows a controller election, or null if it is still in progress or elected no leaders.
+ */
 function failoverFrom(evidence: Evidence, elected: TraceRecord): Failover | null {
   const byIt = (type: string): readonly TraceRecord[] =>
     evidence.happened(type).filter((record) => epochOf(record) === epochOf(elected));
-  // Brokers that go or come later cause elections of their own.
+  // Ignore elections caused by brokers that fail or start later.
   const untilUs = Math.min(...['BrokerFailureHandled', 'BrokerStartupHandled'].flatMap(byIt).map(({ id }) => id.atUs));
   const chosen = byIt('LeaderElected').filter(
     ({ id, event }) => id.atUs <= untilUs && event.type === 'LeaderElected' && event.strategy === 'offline',

@@ -6,13 +6,13 @@ import { HAPPENED_FUNCTIONS } from './happened.ts';
 import { PARTITION_FUNCTIONS } from './partitions.ts';
 import { isList, type Scalar, type Value } from './value.ts';
 
-/** Something that can be asked of a run, or made of values. */
+/** A function that expressions can call. */
 export interface ReadingFunction {
   readonly least: number;
   readonly most: number;
-  /** So many of the first things given are events (`pattern.ts`). */
+  /** The number of leading arguments that are event patterns (see `pattern.ts`). */
   readonly pattern?: number;
-  /** `given` has no null in it: what asks about nothing knows nothing. */
+  /** The arguments are never null, because a call with a null argument evaluates to null. */
   readonly read: (evidence: Evidence, given: readonly (Scalar | readonly Scalar[])[]) => Value;
 }
 

@@ -5,7 +5,7 @@ import type { ReadingFunction } from './functions.ts';
 import { patternIn } from './pattern.ts';
 import { isList, type Scalar, type Value } from './value.ts';
 
-/** What can be asked about events since the lesson opened. */
+/** Expression functions for the events since the lesson opened. */
 export const HAPPENED_FUNCTIONS = {
   now: { least: 0, most: 0, read: ({ view, openedUs }) => secondsBetween(openedUs, view.nowUs) },
   count: { least: 1, most: 1, pattern: 1, read: (evidence, [event]) => eventsOf(evidence, event).length },
@@ -80,7 +80,7 @@ function fieldOf(record: TraceRecord | undefined, field: Scalar | readonly Scala
   return Array.isArray(value) && isList(value) ? value : null;
 }
 
-/** To a tenth. */
+/** Returns the interval in seconds, rounded to one decimal place. */
 function secondsBetween(fromUs: number, toUs: number): number {
   return Math.round((toUs - fromUs) / 100_000) / 10;
 }

@@ -7,7 +7,7 @@ import type { Evidence } from './evidence.ts';
 import type { ReadingFunction } from './functions.ts';
 import type { Value } from './value.ts';
 
-/** What can be asked about one partition, named as `orders-0`. */
+/** Expression functions for a partition, which is named like `orders-0`. */
 export const PARTITION_FUNCTIONS = {
   leader: ofPartition((one) => one.leader ?? -1),
   leaderEpoch: ofPartition((one) => (one.leader === null ? null : one.leaderEpoch)),
@@ -76,7 +76,7 @@ function ofPartition(read: (partition: PartitionView) => Value): ReadingFunction
   };
 }
 
-/** Of the cluster's leader, or of the broker that is named second. */
+/** Defines a function of the replica on the broker in the second argument, which defaults to the leader. */
 function ofReplica(read: (replica: ReplicaView) => Value): ReadingFunction {
   return {
     least: 1,
@@ -94,8 +94,9 @@ function replicaOf({ view }: Evidence, key: Given, broker: Given): ReplicaView |
 }
 
 /**
- * How many records a producer was told are kept, since the lesson opened, that the leader of their partition does not have; null while one of them has no leader. A record sent with
- * acks=0 was told no offset: it is there when its value is.
+ * Counts the records acknowledged to a producer since the lesson opened that the partition leader does not have.
+ * Returns null while one of the partitions is leaderless. Records sent with acks=0 have no offset and are matched by
+ * value.
  */
 export function missingOf(evidence: Evidence, client: Given): number | null {
   const told = evidence
@@ -120,7 +121,7 @@ function recordsOf({ view, world }: Evidence, key: Given, broker: Given): readon
   return typeof brokerId === 'number' && typeof key === 'string' ? (recordsOfReplica(world, brokerId, key) ?? []) : [];
 }
 
-/** The `.log` files of a replica, wherever its broker keeps them. */
+/** Returns the `.log` files of a replica in any of the broker's log directories. */
 function segmentsOf({ view, world }: Evidence, key: Given, broker: Given): readonly FileImage[] | null {
   const host = view.brokers.find((one) => one.brokerId === broker)?.host;
   const cache = world.runners.find((one) => one.environment.spec.host === host)?.state.disk.cache;

@@ -2,7 +2,9 @@ import type { EventPattern, PatternValue } from '../../engine/world/claim.ts';
 import { traceFieldsOf } from '../../projection/trace-fields.ts';
 import { patternProblem } from '../../scenario/format/parse-claim.ts';
 
-/** `LeaderElected topic=orders partition=0`: an event with the fields that it must have; or why there is no such event. */
+/**
+ * Parses an event pattern such as `LeaderElected topic=orders partition=0`. Returns an error message if it is invalid.
+ */
 export function patternIn(source: string): EventPattern | string {
   const known = KNOWN.get(source);
   if (known !== undefined) return known;

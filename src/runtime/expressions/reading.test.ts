@@ -41,7 +41,7 @@ test.each([
   ['unavailable()', 0],
   ['partitions() == partitions("orders")', true],
   ['isDiskFull("b2")', false],
-])('%s is %j', (source, value) => {
+])('%s evaluates to %j', (source, value) => {
   expect(read(source)).toEqual(value);
 });
 
@@ -52,11 +52,11 @@ test.each([
   'since("TopicDeleted") > 0',
   '!(leader("payments-0") == 1)',
   '1 / 0 > 5',
-])('%s cannot be established, so it is not true', (source) => {
+])('%s evaluates to null', (source) => {
   expect(read(source)).toBeNull();
 });
 
-describe('an expression from outside is refused with its reason', () => {
+describe('invalid expressions are rejected with a reason', () => {
   test.each([
     ['leader("orders-0"', /Expected \)/],
     ['constructor("x")', /there is no function constructor/],
@@ -73,13 +73,13 @@ describe('an expression from outside is refused with its reason', () => {
     expect(parsed.ok ? 'accepted' : parsed.reason).toMatch(reason);
   });
 
-  test('a brace that stands alone', () => {
+  test('rejects an unmatched brace', () => {
     expect(textProblem('Broker {leader("orders-0") leads')).toMatch(/brace/);
     expect(textProblem('Broker {leader("orders-0")} leads')).toBeNull();
   });
 });
 
-test('texts say lists and Korean particles as each language does', () => {
+test('formats lists and Korean particles for each language', () => {
   const value = (source: string): number | readonly number[] => (source === 'isr' ? [1, 2, 3] : 3);
   expect(fillIn('{isr} are in sync', 'en', value)).toBe('1, 2 and 3 are in sync');
   expect(fillIn('브로커 {leader}(이)가 이끌고 {isr}(은)는 동기화되었습니다', 'ko', value)).toBe(

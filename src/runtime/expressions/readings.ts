@@ -4,20 +4,20 @@ import { RunReader } from './run-reader.ts';
 import type { Value } from './value.ts';
 import type { ShownLine } from '../history/shown-line.ts';
 
-/** Expressions about the run (`lessons/README.md`) that somebody wants answered whenever they come to something else. */
+/** A subscription to the values of expressions (see `lessons/README.md`). */
 export interface ReadingsWatch {
   readonly expressions: readonly string[];
-  /** Events before this are of no interest. */
+  /** Earlier events are ignored. */
   readonly openedUs: InstantUs;
 }
 
 export interface Readings {
   readonly values: Readonly<Record<string, Value>>;
-  /** Of which moment they are. */
+  /** The time at which the values were evaluated. */
   readonly atUs: InstantUs;
 }
 
-/** Answers one watch, on whatever line is shown. */
+/** Evaluates one subscription's expressions on the displayed branch. */
 export class WatchedReadings {
   private readonly watch: ReadingsWatch;
   private reader: RunReader | null = null;
@@ -27,7 +27,7 @@ export class WatchedReadings {
     this.watch = watch;
   }
 
-  /** Null: nothing is new. Nothing is said of a moment before the one that the watch begins at. */
+  /** Returns the current values, or null if they are unchanged or the view is before the subscription's start time. */
   next(shown: ShownLine, view: View): Readings | null {
     const { expressions, openedUs } = this.watch;
     if (view.nowUs < openedUs) return null;

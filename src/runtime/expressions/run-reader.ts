@@ -7,7 +7,7 @@ import type { Evidence } from './evidence.ts';
 import { expressionOf } from './expression.ts';
 import type { Value } from './value.ts';
 
-/** Answers expressions about one line of commands, at whatever moment of it is shown. */
+/** Evaluates expressions on one branch at its displayed time. */
 export class RunReader {
   readonly shown: ShownLine;
   readonly openedUs: InstantUs;
@@ -20,7 +20,7 @@ export class RunReader {
     this.events = new EventsSince(shown, openedUs);
   }
 
-  /** `view`: the moment that is shown, when somebody projected it already. */
+  /** Evaluates the expressions. Pass `view` to reuse an existing projection. */
   read(expressions: readonly string[], view: View = this.shown.project()): Readonly<Record<string, Value>> {
     const evidence = this.evidence(view);
     return Object.fromEntries(expressions.map((source) => [source, evaluate(expressionOf(source), evidence)]));
@@ -59,7 +59,7 @@ function lostRecords(shown: ShownLine): number {
   return shown.losses().reduce((sum, { recordCount }) => sum + recordCount, 0);
 }
 
-/** Events by type from a moment on. Each is looked at once, as long as time goes forward. */
+/** An incremental index of events by type since a start time. It is rebuilt when time moves backwards. */
 class EventsSince {
   private readonly shown: ShownLine;
   private readonly fromUs: InstantUs;

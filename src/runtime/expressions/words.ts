@@ -3,7 +3,7 @@ import type { Language } from '../../projection/narration/sentence.ts';
 import { parseExpression } from './expression.ts';
 import { isList, type Scalar, type Value } from './value.ts';
 
-/** Expressions in a text, between braces, in order. */
+/** Returns the expressions between braces in a template, in order. */
 export function expressionsIn(text: string): readonly string[] {
   return Array.from(text.matchAll(BRACES), (match) => match[1] ?? '');
 }
@@ -11,7 +11,7 @@ export function expressionsIn(text: string): readonly string[] {
 const BRACES = /\{([^{}]*)\}/g;
 const WITH_PARTICLE = /\{([^{}]*)\}(\([가-힣]+\)[가-힣])?/g;
 
-/** What is wrong with the braces of a text, or null. */
+/** Validates the braces and expressions in a template. Returns an error message or null. */
 export function textProblem(text: string): string | null {
   if (/[{}]/.test(text.replace(BRACES, ''))) return 'has a brace that stands alone';
   for (const source of expressionsIn(text)) {
@@ -21,7 +21,7 @@ export function textProblem(text: string): string | null {
   return null;
 }
 
-/** The text as it is said of a run. */
+/** Replaces the expressions in a template with their values. */
 export function fillIn(text: string, language: Language, read: (expression: string) => Value): string {
   return text.replace(WITH_PARTICLE, (_, source: string, particle: string | undefined) => {
     const said = sayValue(read(source), language);
@@ -39,7 +39,7 @@ function sayValue(value: Value, language: Language): string {
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 }
 
-/** Numbers as offsets and brokers are written, without marks for thousands. */
+/** Formats a scalar. Numbers have no thousands separators, because they are usually offsets or ids. */
 function sayScalar(value: Scalar): string {
   return typeof value === 'number' ? String(Math.round(value * 1000) / 1000) : String(value);
 }

@@ -4,7 +4,7 @@ import type { RunAgain, SentMessage } from '../../projection/flow/recording.ts';
 import type { WhyStep } from '../../projection/why/why-view.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 
-/** Ways back in the run that is shown. */
+/** Gives access to the history of the displayed run. */
 export interface Past {
   readonly again: (world: World) => RunAgain;
   readonly because: (sent: SentMessage, world: World) => readonly WhyStep[];
@@ -16,7 +16,7 @@ export interface FlowPanel {
   readonly forget: () => void;
 }
 
-/** The message flow, when it is open, and messages that the reader opens. */
+/** Serves the message flow panel and requests to inspect a message. */
 export function flowPanel(post: (message: FromViewPort) => void, past: Past): FlowPanel {
   const desk = new FlowDesk();
   const show = (world: World): void => {

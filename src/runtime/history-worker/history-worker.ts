@@ -1,7 +1,7 @@
 import type { ToHistoryWorker } from '../api/messages.ts';
 import { serveHistoryWorker } from './serve-history-worker.ts';
 
-/** Entry of the history Worker. */
+/** The entry point of the history Worker. */
 const take = serveHistoryWorker({
   answer: (question) => self.postMessage(question),
   die: (error) => reportError(error),

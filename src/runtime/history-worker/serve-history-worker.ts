@@ -6,16 +6,16 @@ import type { FromViewPort, ToHistoryWorker, ToViewPort } from '../api/messages.
 import { RunShow } from './show-run.ts';
 import { portOf } from '../workers/worker-port.ts';
 
-/** What the history needs of its Worker. */
+/** The parts of the Worker scope that the history Worker uses. */
 export interface HistoryScope {
   readonly answer: (question: number) => void;
-  /** Ends the Worker with an error, which the page is told. */
+  /** Terminates the Worker with an error that is reported to the page. */
   readonly die: (error: unknown) => void;
 }
 
 /**
- * The inside of the history Worker; answers with what takes the page's messages. A run has two channels: one to its conductor, and one to the page,
- * which asks for the view once a frame and is answered when there is news, or for a moment of the past.
+ * Implements the history Worker and returns the handler for the page's messages. Each run has one channel to its
+ * conductor and one to the page, which uses it to poll for view changes and to seek.
  */
 export function serveHistoryWorker({ answer, die }: HistoryScope): (message: ToHistoryWorker) => void {
   let channels: readonly MessagePort[] = [];
@@ -31,14 +31,14 @@ export function serveHistoryWorker({ answer, die }: HistoryScope): (message: ToH
     channels = [message.conductor, message.view];
     const conductor = portOf<FromHistory, ToHistory>(message.conductor, () => message.conductor.close());
     const show = new RunShow(portOf<FromViewPort, ToViewPort>(message.view, () => message.view.close()));
-    // A channel keeps what comes before anybody listens.
+    // The channel buffers messages until a listener is attached.
     codecsFor({ usesZstd: false })
       .then((codecs) => serveHistory(withZstdInTime(conductor, die), show, codecs))
       .catch(die);
   };
 }
 
-/** What names zstd waits until that is loaded, and all that comes after it. */
+/** Wraps a port so that a message that mentions zstd, and all later messages, wait until zstd is loaded. */
 function withZstdInTime(port: Port<FromHistory, ToHistory>, die: HistoryScope['die']): Port<FromHistory, ToHistory> {
   let queue: Promise<void> | null = null;
   return {

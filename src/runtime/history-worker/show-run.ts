@@ -17,14 +17,16 @@ import { RecordedRun } from '../history/recorded-run.ts';
 import { ShownLine, ToldView } from '../history/shown-line.ts';
 import { watchedPanels, type WatchedPanels } from './watched-panels.ts';
 
-/** Shows a run to the page: its edge as that moves on, or a moment of its past, with whatever panels are open, and another branch beside it. */
+/** Publishes a run to the page: the view at the head or at a past time, the open panels and the compared branch. */
 export class RunShow implements HistoryObserver {
   readonly samples = { everyUs: SAMPLE_US, take: (world: World): void => this.open().recorded.sample(world) };
   private readonly port: Port<FromViewPort, ToViewPort>;
   private readonly panels: WatchedPanels;
   private readonly recordings = new WeakMap<Line, RecordedRun>();
   private shown: ShownLine | null = null;
-  /** What was shown before another line was opened, until that one moves on: the run may only have looked in there. */
+  /**
+   * The previously displayed branch. It is retained until the new branch advances, because the switch may be temporary.
+   */
   private left: ShownLine | null = null;
   private readonly told = new ToldView();
   private course: readonly EventView[] | null = null;
@@ -79,7 +81,7 @@ export class RunShow implements HistoryObserver {
   compared(line: Line | null, upcoming: Companion['upcoming']): void {
     const recorded = line === null ? undefined : this.recordings.get(line);
     this.companion = line === null || recorded === undefined ? null : new Companion(line, recorded, upcoming);
-    // A companion tells what it has, not what the one before had and it has not.
+    // Clear the previous comparison, because the first delta of the new one does not remove stale entries.
     this.port.post({ type: 'compared', compared: null });
     this.showCompanion();
   }
@@ -124,11 +126,11 @@ export class RunShow implements HistoryObserver {
   private watchMessages(which: MessagesWatch): void {
     if (which === this.messages) return;
     this.messages = which;
-    // Those that are too many go with the next view.
+    // Messages that are no longer wanted are removed by the next view.
     if (which === 'all' && this.shown !== null && !this.isFirst) this.show(this.shown);
   }
 
-  /** A page that rests asks for nothing more, unless it is told that there is more to come. */
+  /** Notifies the page of pending catch-up work, because an idle page does not poll. */
   private askForTime(): void {
     if (this.shown?.recorded.hasCaughtUp() === false) this.port.post({ type: 'readingOn' });
   }

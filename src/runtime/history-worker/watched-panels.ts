@@ -10,17 +10,17 @@ import { flowPanel, type Past } from './flow-panel.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import type { Recorded } from '../history/recorded-run.ts';
 
-/** What panels that are open look at, told whenever it would look different. A panel that is closed costs nothing. */
+/** Sends updates to the open panels when their content changes. Closed panels cost nothing. */
 export interface WatchedPanels {
-  /** Takes a message that concerns a panel. */
+  /** Handles a panel's message. */
   readonly take: (
     message: Exclude<ToViewPort, { type: 'want' | 'look' | 'askWhy' | 'watchReadings' | 'watchMessages' }>,
     world: World | null,
   ) => void;
   readonly show: (world: World) => void;
-  /** Another run: what was told before means nothing. */
+  /** Resets the state last sent to the panels, for use when the run changes. */
   readonly forget: () => void;
-  /** Another moment: series are told anew, as samples may have to go. */
+  /** Resends the metric series in full, because a seek may remove samples. */
   readonly forgetSamples: () => void;
 }
 

@@ -7,8 +7,8 @@ import { RecordedRun } from './recorded-run.ts';
 import { ShownLine, ToldView } from './shown-line.ts';
 
 /**
- * Another branch, shown at the same virtual time as the open one. Beyond its edge it goes on by itself, with what its scenario has still to do; the branch
- * itself stays as it was left.
+ * A branch shown at the same virtual time as the open one. Beyond its head it runs the remaining scripted commands on a
+ * fork, so the branch itself is unchanged.
  */
 export class Companion {
   readonly upcoming: readonly SharedCommand[];

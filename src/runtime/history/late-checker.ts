@@ -5,12 +5,12 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { runWithCommands, type Line } from './line.ts';
 import type { PackedList } from '../../projection/packed-list.ts';
 
-/** So much virtual time is played again at once, when records of the beginning are no longer kept. */
+/** The virtual time replayed per step when the earliest trace records are no longer retained. */
 const REPLAYED_US = 250_000;
 const CHECKED_AT_ONCE = 300;
-/** The past of a line that a new one takes over. */
+/** The history that a new branch inherits from its parent. */
 export interface CheckedPast {
-  /** All records, in order, from `fromUs` on. */
+  /** All trace records since `fromUs`, in order. */
   readonly records: PackedList<TraceRecord>;
   readonly fromUs: InstantUs;
   readonly breaches: readonly Breach[];
@@ -19,14 +19,14 @@ export interface CheckedPast {
 }
 
 /**
- * Checks the invariants of a line. They follow the run from virtual zero, so a line that begins in the middle reads its past first, a little at a time:
- * until then what was found before is said, and what is new waits its turn.
+ * Checks the invariants of a branch. Invariants need the trace from time zero, so a forked branch first catches up on
+ * its history incrementally. Until then it reports the parent's results and queues new records.
  */
 export class LateChecker {
   private readonly checker;
   private readonly waiting: TraceRecord[] = [];
   private next = 0;
-  /** The past that it has yet to read. */
+  /** The history that has not been checked yet. */
   private unread: Generator<TraceRecord[]> | null;
   private readonly before: readonly Breach[];
   private readonly lossesBefore: readonly Loss[];
@@ -45,7 +45,7 @@ export class LateChecker {
     else this.waiting.push(record);
   }
 
-  /** Reads on in the past. True when there is something new to say. */
+  /** Checks the next chunk of history. Returns true if there are new results. */
   catchUp(): boolean {
     if (this.isCurrent()) return false;
     const again = this.unread?.next();
@@ -76,7 +76,7 @@ export class LateChecker {
   }
 }
 
-/** A few at a time; what is no longer kept is played again. */
+/** Yields the history in chunks, replaying any part that is no longer retained. */
 function* recordsOf({ records, fromUs }: CheckedPast, line: Line): Generator<TraceRecord[]> {
   if (fromUs > 0) yield* recordsAgain(line, fromUs);
   for (let at = 0; at < records.length; at += CHECKED_AT_ONCE) yield records.slice(at, at + CHECKED_AT_ONCE);

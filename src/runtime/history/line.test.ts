@@ -8,7 +8,7 @@ import { KEEPING_LIMITS, newMoments } from './moments.ts';
 
 const SECOND_US = 1_000_000;
 
-describe('a line of commands', () => {
+describe('branch history', () => {
   const line = new Line(newWorld(firstLook, 7, { codecs }));
   const told: TraceRecord[] = [];
   const hashes = new Map<number, string>();
@@ -20,14 +20,14 @@ describe('a line of commands', () => {
   }
   const atEdge = traceHash(line.world);
 
-  test('a moment of the past is as it was, in whatever order one looks, and the edge stays', () => {
+  test('restores past times exactly in any order without moving the head', () => {
     for (const s of [3, 24, 23, 22, 31, 40, 39, 0, 26, 25])
       expect([s, traceHash(line.worldAt(s * SECOND_US))]).toEqual([s, hashes.get(s)]);
     expect(line.world.nowUs).toBe(40 * SECOND_US);
     expect(traceHash(line.world)).toBe(atEdge);
   });
 
-  test('a stretch played again tells its events, and none from before', () => {
+  test('emits only the events of the replayed interval', () => {
     const again: TraceRecord[] = [];
     const world = line.replay(21 * SECOND_US, 33 * SECOND_US, { trace: (record) => again.push(record) });
     expect(again).toEqual(told.filter((record) => record.id.atUs >= 21 * SECOND_US && record.id.atUs < 33 * SECOND_US));
@@ -35,7 +35,7 @@ describe('a line of commands', () => {
     expect(traceHash(world)).toBe(hashes.get(33));
   });
 
-  test('the past is as it was also where its moments were let go, with commands in the gaps', () => {
+  test('restores past times after checkpoints are evicted, with commands in the gaps', () => {
     const made = newWorld(firstLook, 7, { codecs });
     const thinned = new Line(
       made,
@@ -54,7 +54,7 @@ describe('a line of commands', () => {
     }
   });
 
-  test('a past that comes out otherwise than the run was is told as a bug', () => {
+  test('throws if a replay diverges from the original run', () => {
     const spoilt = new Line(newWorld(firstLook, 7, { codecs }), {
       kept: [],
       closeFromUs: 0,
@@ -72,7 +72,7 @@ describe('a line of commands', () => {
     );
   });
 
-  test('looking around keeps moments close together, so that a step back computes little', () => {
+  test('adds dense checkpoints while seeking, so that stepping back is cheap', () => {
     const far = new Line(newWorld(firstLook, 7, { codecs }), {
       kept: [],
       closeFromUs: 0,

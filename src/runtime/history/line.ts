@@ -12,13 +12,13 @@ import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
 import { keepIfDue, momentBefore, newMoments, type Moments } from './moments.ts';
 
 /**
- * One line of commands with all its past: the world at its edge, and moments on the way there. Whoever looks at an earlier moment gets a world of
- * its own, computed again from the nearest kept one; nothing that is done with it touches the line.
+ * The history of one branch: the world at its head and checkpoints of earlier times. A past state is replayed from the
+ * nearest checkpoint into a separate world, so using it never affects the branch.
  */
 export class Line {
   readonly world: World;
   readonly moments: Moments;
-  /** Close together, where somebody looks around: a step back needs little computing. */
+  /** Extra checkpoints around recent seeks, which make stepping back cheap. */
   private near: WorldCheckpoint[] = [];
   private looked: World | null = null;
 
@@ -27,7 +27,7 @@ export class Line {
     this.moments = moments;
   }
 
-  /** Brings the edge to `untilUs`. */
+  /** Advances the head to `untilUs`. */
   run(untilUs: InstantUs, sink: WorldSink): void {
     const { world, moments } = this;
     while (world.nowUs < untilUs) {
@@ -36,12 +36,12 @@ export class Line {
     }
   }
 
-  /** The world as it was at that moment, with every event before it handled; the next call may change it. */
+  /** Returns the world after all events before `atUs`. The next call may mutate the result. */
   worldAt(atUs: InstantUs): World {
     const start = this.nearest(atUs);
     let { looked } = this;
     if (looked !== null && looked.nowUs < start.atUs && start.stepCount - looked.stepCount <= CHECKED_STEPS) {
-      // On the way forward the past that was computed again meets what is kept of the run itself.
+      // When seeking forward, verify the replayed state against the checkpoint of the original run.
       runWithCommands(looked, this.world.commands, start.atUs);
       assertSame(looked, start);
     }
@@ -56,9 +56,7 @@ export class Line {
     return looked;
   }
 
-  /**
-   * Plays a stretch of the past again. Answers with a world of the caller's own as it stands at `toUs`; `sink` hears of what happens from `fromUs` on.
-   */
+  /** Replays up to `toUs` and returns a world that the caller owns. `sink` receives the events from `fromUs` on. */
   replay(fromUs: InstantUs, toUs: InstantUs, sink?: WorldSink): World {
     const again = restoreWorld(this.world, this.nearest(fromUs));
     runWithCommands(again, this.world.commands, fromUs);
@@ -66,7 +64,7 @@ export class Line {
     return again;
   }
 
-  /** The past of this line, to be run again by whoever draws or counts it, in worlds of their own. */
+  /** Returns an interface for replaying this branch in separate worlds. */
   again(): { worldAt(atUs: InstantUs): World; run(world: World, untilUs: InstantUs, sink: WorldSink): void } {
     return {
       worldAt: (atUs) => this.replay(atUs, atUs),
@@ -74,14 +72,14 @@ export class Line {
     };
   }
 
-  /** Another line, with this one's past up to a moment and its commands before that. */
+  /** Returns a new branch that shares this one's history and commands before `atUs`. */
   fork(atUs: InstantUs): Line {
     const { kept, limits } = this.moments;
     const world = restoreWorld(this.world, checkpointWorld(this.worldAt(atUs)));
     return new Line(world, { kept: kept.filter((one) => one.atUs <= atUs), limits, closeFromUs: 0 });
   }
 
-  /** Up to when this line is the same as another one with these commands. */
+  /** Returns the time up to which this branch is identical to one with the given commands. */
   agreesUntil(commands: readonly IssuedCommand[]): InstantUs {
     const own = this.world.commands;
     let n = 0;
@@ -89,7 +87,7 @@ export class Line {
     return Math.min(this.world.nowUs, own[n]?.atUs ?? Infinity, commands[n]?.atUs ?? Infinity);
   }
 
-  /** How many steps must be computed again to show that moment. */
+  /** Returns the number of steps that a seek to `atUs` must replay. */
   stepsTo(atUs: InstantUs): number {
     const start = this.nearest(atUs);
     const again = restoreWorld(this.world, start);
@@ -97,7 +95,7 @@ export class Line {
     return again.stepCount - start.stepCount;
   }
 
-  /** Nobody looks around any more. */
+  /** Releases the data that was cached for seeking. */
   forgetNear(): void {
     this.near = [];
     this.looked = null;
@@ -110,13 +108,13 @@ export class Line {
   }
 }
 
-/** Windows are cut here to see whether a moment is due; results do not depend on it. */
+/** The interval at which the need for a checkpoint is tested. It does not affect results. */
 const STRETCH_US = 500_000;
 const NEAR_STEPS = 250;
 const CHECKED_STEPS = 300;
 const MOST_NEAR = 60;
 
-/** A past that comes out otherwise than the run was is a bug of the engine, and is told as one. */
+/** Asserts that a replayed world matches the checkpoint. A mismatch is a determinism bug in the engine. */
 function assertSame(world: World, kept: WorldCheckpoint): void {
   const differing = world.runners.filter(({ state: { lanes } }, rank) => {
     const before = kept.runners[rank]?.state.lanes;
@@ -130,7 +128,9 @@ function isSame(a: IssuedCommand | undefined, b: IssuedCommand | undefined): boo
   return a === b || (a?.atUs === b?.atUs && JSON.stringify(a?.command) === JSON.stringify(b?.command));
 }
 
-/** Runs to `untilUs`, giving each command that the world has not had yet at its time; those at `untilUs` itself are still to come. */
+/**
+ * Runs to `untilUs` and applies each outstanding command at its time. Commands at exactly `untilUs` are not applied.
+ */
 export function runWithCommands(
   world: World,
   commands: readonly IssuedCommand[],

@@ -4,8 +4,8 @@ import type { World } from '../../engine/world/world-state.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { KEEPING_LIMITS, bytesOf, keepIfDue, momentBefore, newMoments } from './moments.ts';
 
-describe('kept moments', () => {
-  test('stay below their limit; the old ones are further apart, the first and the latest are there', () => {
+describe('checkpoints', () => {
+  test('stays within the memory limit by thinning old checkpoints, keeping the first and last', () => {
     const made = newWorld(firstLook);
     const world: World = { ...made, runners: made.runners.slice(0, 1) };
     const moments = newMoments(world, {
@@ -30,7 +30,7 @@ describe('kept moments', () => {
     expect(momentBefore(moments, 1_234_567_890)).toBe(kept.findLast((one) => one.atUs <= 1_234_567_890));
   });
 
-  test('a quiet run has as many after half an hour as after ten minutes; later their gaps stay short, and so there are more', () => {
+  test('holds the count constant in a quiet run until the gap limit requires more', () => {
     const world = newWorld(firstLook);
     const moments = newMoments(world);
     const counts: number[] = [];
@@ -47,7 +47,7 @@ describe('kept moments', () => {
     ]);
   });
 
-  test('on the way to ten minutes they are as far apart as their steps allow, and close in the last minute', () => {
+  test('spaces checkpoints by step count when fast-forwarding, and densely in the last minute', () => {
     const world = newWorld(firstLook);
     const moments = newMoments(
       world,

@@ -3,28 +3,33 @@ import { checkpointWorld, type WorldCheckpoint } from '../../engine/world/world.
 import type { World } from '../../engine/world/world-state.ts';
 
 /**
- * Moments of a line of commands of which the whole world is kept, oldest first; the first is where the line begins. They share what did not change,
- * so one costs what happened since the one before it.
+ * The checkpoints of a branch, oldest first, beginning at the start of the branch. They share unchanged state, so each
+ * costs only the changes since the previous one.
  */
 export interface Moments {
   readonly kept: WorldCheckpoint[];
   readonly limits: KeepingLimits;
-  /** Before this, time alone keeps no moment: it is the far past of where the line is first shown, and to keep it slows the way there. */
+  /**
+   * Before this time only the step count triggers checkpoints, because extra ones would slow down the initial replay.
+   */
   readonly closeFromUs: InstantUs;
 }
 
 export interface KeepingLimits {
-  /** A moment is kept each time so many steps or so much virtual time has passed. */
+  /** A checkpoint is taken after this many steps or this much virtual time. */
   readonly everySteps: number;
   readonly everyUs: number;
-  /** When there are more, one goes for each that comes, as long as that leaves no gap of more than `gapSteps`. */
+  /** Beyond this count, each new checkpoint evicts one, unless that would leave a gap longer than `gapSteps`. */
   readonly count: number;
   readonly gapSteps: number;
-  /** When all of them take more, some go, rather old ones than new ones. */
+  /** The memory limit. Beyond it, older checkpoints are evicted in preference to newer ones. */
   readonly bytes: number;
 }
 
-/** The default scene has its count after nine minutes, and needs no more for half an hour. A gap is computed again in less than 50 ms. */
+/**
+ * The default scenario reaches the count after nine minutes and needs no more for half an hour. Replaying a gap takes
+ * less than 50 ms.
+ */
 export const KEEPING_LIMITS: KeepingLimits = {
   everySteps: 2000,
   everyUs: 10_000_000,
@@ -33,22 +38,28 @@ export const KEEPING_LIMITS: KeepingLimits = {
   bytes: 120_000_000,
 };
 
-/** What a kept moment holds on to alone, for each machine and each replica. As measured where moments are many steps apart; closer ones take less. */
+/**
+ * The memory that a checkpoint retains exclusively, per machine and per replica. It was measured with widely spaced
+ * checkpoints; closer ones use less.
+ */
 const BYTES_A_MACHINE = 11_000;
 const BYTES_A_REPLICA = 18_000;
 
-/** As far back from where a line is first shown as its timeline reaches there. */
+/** How far back the timeline reaches when a branch is first shown. */
 const NEAR_PAST_US = 60_000_000;
 
-/** Those of the last minute, where people step back. */
+/**
+ * The number of recent checkpoints that are exempt from eviction by count, since users mostly step back within the last
+ * minute.
+ */
 const NEAR_MOMENTS = 7;
 
-/** `shownUs`: where the line is run to before anybody looks. */
+/** Creates the checkpoint list. `shownUs` is the time at which the branch will first be displayed. */
 export function newMoments(start: World, limits: KeepingLimits = KEEPING_LIMITS, shownUs: InstantUs = 0): Moments {
   return { kept: [checkpointWorld(start)], limits, closeFromUs: shownUs - NEAR_PAST_US };
 }
 
-/** Keeps the world as it stands when that is due. */
+/** Takes a checkpoint if one is due. */
 export function keepIfDue(moments: Moments, world: World): void {
   const { kept, limits, closeFromUs } = moments;
   const last = kept[kept.length - 1];
@@ -61,13 +72,13 @@ export function keepIfDue(moments: Moments, world: World): void {
   thin(moments, limits.bytes);
 }
 
-/** Lets moments go until the rest takes no more than so many bytes. */
+/** Evicts checkpoints until the rest fit in `bytes`. */
 export function thin(moments: Moments, bytes: number): void {
   const { kept } = moments;
   while (kept.length > 2 && bytesOf(moments) > bytes) kept.splice(leastMissed(kept, Infinity, 1) ?? 1, 1);
 }
 
-/** The latest kept moment at or before `atUs`. */
+/** Returns the latest checkpoint at or before `atUs`. */
 export function momentBefore({ kept }: Moments, atUs: InstantUs): WorldCheckpoint | null {
   let low = 0;
   let high = kept.length;
@@ -79,7 +90,7 @@ export function momentBefore({ kept }: Moments, atUs: InstantUs): WorldCheckpoin
   return kept[low - 1] ?? null;
 }
 
-/** About what they take. */
+/** Estimates the memory use of the checkpoints. */
 export function bytesOf({ kept }: Moments): number {
   const latest = kept[kept.length - 1];
   if (latest === undefined) return 0;
@@ -89,14 +100,17 @@ export function bytesOf({ kept }: Moments): number {
   return kept.length * (latest.runners.length * BYTES_A_MACHINE + replicas * BYTES_A_REPLICA);
 }
 
-/** The longest stretch between two of them. */
+/** Returns the longest interval between two checkpoints. */
 export function longestGapUs({ kept }: Moments): number {
   let longest = 0;
   for (let i = 1; i < kept.length; i++) longest = Math.max(longest, (kept[i]?.atUs ?? 0) - (kept[i - 1]?.atUs ?? 0));
   return longest;
 }
 
-/** Which of them to do without: where the gap is small for its age. The last `spared` stay; null when each other one would leave a gap of more than `gapSteps`. */
+/**
+ * Returns the index of the checkpoint whose removal leaves the smallest gap relative to its age. The last `spared` are
+ * exempt. Returns null if every candidate would leave a gap longer than `gapSteps`.
+ */
 function leastMissed(kept: readonly WorldCheckpoint[], gapSteps: number, spared: number): number | null {
   const edge = kept[kept.length - 1]?.stepCount ?? 0;
   let least: number | null = null;

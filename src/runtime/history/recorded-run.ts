@@ -20,20 +20,20 @@ import { SentCounts } from '../../projection/sent-counts.ts';
 import type { EventView } from '../../projection/view.ts';
 import { LateChecker } from './late-checker.ts';
 
-/** What a view needs besides the world: what was written down while the run was played, up to the moment that is shown. */
+/** The data recorded up to the displayed time, which a view needs in addition to the world. */
 export interface Recorded {
   readonly events: readonly EventView[];
   readonly breaches: readonly Breach[];
   readonly metrics: Pick<LateRecorder, 'soFar' | 'whole'>;
-  /** Samples after this are not to be shown. */
+  /** Samples after this time must not be displayed. */
   readonly untilUs: InstantUs;
-  /** Worked out when somebody asks. */
+  /** Computed on demand. */
   readonly clients: () => ClientsMemory;
 }
 
 /**
- * Writes down what a line tells as its edge moves on. Everything has its time, so that the same can be said of any moment before:
- * the past is a prefix.
+ * Records a branch's output as its head advances. Every item is timestamped, so the data for any earlier time is a
+ * prefix.
  */
 export class RecordedRun {
   events: readonly EventView[] = [];
@@ -41,18 +41,21 @@ export class RecordedRun {
   private readonly checker: LateChecker;
   private readonly told = newToldOnce();
   private readonly metrics: LateRecorder;
-  /** As far as anybody has asked, or as is packed. */
+  /** The client history, computed as far as it has been requested or packed. */
   private edge = nothingRemembered();
   private readonly records = new PackedList<TraceRecord>(BLOCK_ITEMS);
   private readonly mostRecords: number;
-  /** Since when `records` has all. */
+  /** The time from which `records` is complete. */
   private wholeFromUs: InstantUs = 0;
-  /** Those that are told to whoever watches, since the beginning. */
+  /** All user-visible records since the start of the run. */
   private readonly toldRecords: TraceRecord[] = [];
   private readonly batches = new PackedList<SentBatch>(BLOCK_ITEMS);
   private past: PastMemory | null = null;
 
-  /** `from` wrote down the past that this line shares with another one. A line that begins at virtual zero is first shown at `shownUs`. */
+  /**
+   * `from` is the recording of the parent branch, whose history this one shares. A branch that starts at time zero is
+   * first displayed at `shownUs`.
+   */
   constructor(line: Line, from: RecordedRun | null, shownUs: InstantUs = 0, mostRecords = MOST_RECORDS) {
     this.mostRecords = from?.mostRecords ?? mostRecords;
     const { nowUs } = line.world;
@@ -78,12 +81,12 @@ export class RecordedRun {
     this.metrics = from.metrics.fork(line.again(), nowUs);
   }
 
-  /** Reads on in a past that was taken over. True when there is something new to say. */
+  /** Checks the next chunk of inherited history. Returns true if there are new results. */
   catchUp(): boolean {
     return this.checker.catchUp();
   }
 
-  /** Counts on in a past whose metrics somebody has asked for. True when they have just come. */
+  /** Computes the next chunk of requested historical metrics. Returns true when they have just become available. */
   catchUpMetrics(): boolean {
     return this.metrics.catchUp();
   }
@@ -113,16 +116,16 @@ export class RecordedRun {
     this.metrics.sample(world);
   }
 
-  /** Packs a little of what is older; to be called often, when nobody waits. */
+  /** Packs one chunk of older data. Call it often while idle. */
   pack(): void {
-    // What clients did is read off before it is packed.
+    // Update the client history before its records are packed.
     const next = this.records.at(this.edge.record + BLOCK_ITEMS);
     if (next !== undefined || this.records.looseCount >= BLOCK_ITEMS)
       this.edge = this.rememberUntil(this.edge, next === undefined ? Infinity : next.id.atUs + 1);
     if (!this.records.pack() && !this.batches.pack()) this.metrics.pack();
   }
 
-  /** Nobody looks around any more. */
+  /** Releases the data that was cached for seeking. */
   forgetPast(): void {
     this.past = null;
     this.records.letGo();
@@ -139,7 +142,7 @@ export class RecordedRun {
     };
   }
 
-  /** As it was at a moment: nothing that happened at it or later. */
+  /** Returns the recorded data from strictly before `atUs`. */
   before(atUs: InstantUs): Recorded {
     return {
       events: this.events.slice(
@@ -153,7 +156,7 @@ export class RecordedRun {
     };
   }
 
-  /** Many at a time. */
+  /** Drops the oldest items in bulk once the limit is exceeded by a quarter. */
   private forgetOldest(items: PackedList<unknown>, most: number): boolean {
     if (items.length < most * 1.25) return false;
     const { memory } = this.rememberUntil(this.edge, Infinity);
@@ -171,7 +174,7 @@ export class RecordedRun {
     return this.checker.forfeits();
   }
 
-  /** All that machines said in a stretch, its end not included, as far back as it is kept. */
+  /** Returns the retained trace records in `[fromUs, untilUs)`. */
   recordsBetween(fromUs: InstantUs, untilUs: InstantUs): readonly TraceRecord[] {
     return this.records.slice(
       this.records.countBelow(timeOfRecord, fromUs),
@@ -179,12 +182,12 @@ export class RecordedRun {
     );
   }
 
-  /** What was told before a moment, in order. */
+  /** Returns the user-visible records before `atUs`, in order. */
   toldBefore(atUs: InstantUs): readonly TraceRecord[] {
     return this.toldRecords.slice(0, countBelow(this.toldRecords, timeOfRecord, atUs));
   }
 
-  /** Each step back reads from the beginning, so what is unpacked for it stays until the edge is shown again. */
+  /** Each backward seek rereads from the start, so the records stay unpacked until the view returns to the head. */
   private clientsBefore(atUs: InstantUs): ClientsMemory {
     const { past } = this;
     this.records.holdUnpacked();
@@ -202,7 +205,7 @@ export class RecordedRun {
   }
 }
 
-/** What clients did up to a moment, and how many items that took in. */
+/** The client history up to a time, with the number of records and batches that it covers. */
 interface PastMemory {
   readonly atUs: InstantUs;
   readonly memory: ClientsMemory;
@@ -214,10 +217,10 @@ function nothingRemembered(): PastMemory {
   return { atUs: 0, memory: newClientsMemory(), record: 0, batch: 0 };
 }
 
-/** More than an hour of the default scene; of a busier one, what clients did is remembered for less long. */
+/** This covers more than an hour of the default scenario. Busier runs retain a shorter client history. */
 const MOST_RECORDS = 200_000;
 const MOST_BATCHES = 40_000;
-/** Packing so many takes a few milliseconds. */
+/** Packing a block of this size takes a few milliseconds. */
 const BLOCK_ITEMS = 1000;
 
 const timeOfRecord = (record: TraceRecord): InstantUs => record.id.atUs;

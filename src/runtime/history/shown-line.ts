@@ -12,11 +12,11 @@ import { newInquiry, type Inquiry } from '../../projection/why/inquiry.ts';
 import type { WhyAnswer, WhyQuestion, WhyStep } from '../../projection/why/why-view.ts';
 import type { Recorded, RecordedRun } from './recorded-run.ts';
 
-/** One line of commands as it is shown: at its edge, or at a moment of its past. */
+/** A branch as it is displayed, either at its head or at a past time. */
 export class ShownLine {
   readonly line: Line;
   readonly recorded: RecordedRun;
-  /** The moment that is looked at; null: the edge. */
+  /** The displayed time, or null for the head. */
   lookedUs: InstantUs | null = null;
 
   constructor(line: Line, recorded: RecordedRun) {
@@ -57,7 +57,7 @@ export class ShownLine {
     return explain(this.inquiry(), question);
   }
 
-  /** What led to a message. */
+  /** Returns the causal chain that led to a message. */
   because({ id }: SentMessage): readonly WhyStep[] {
     return explainMessage(this.inquiry(), id)?.steps ?? [];
   }
@@ -81,7 +81,7 @@ export class ShownLine {
   }
 }
 
-/** Remembers what the page has, and tells it what is different. */
+/** Remembers the last view sent to the page and computes the delta to the next one. */
 export class ToldView {
   private view: View = EMPTY_VIEW;
 

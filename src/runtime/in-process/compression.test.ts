@@ -10,7 +10,10 @@ import { newPlayer, playUntil } from './player.ts';
 
 const CODECS = ['gzip', 'snappy', 'lz4', 'zstd'] as const;
 
-/** One producer a codec and one that leaves it to the topic; enough records a second that a batch holds several. */
+/**
+ * Has one producer per codec and one that relies on the topic's codec. The rate is high enough for batches to hold
+ * several records.
+ */
 function scenario(): Scenario {
   const configs = { acks: 'all', 'enable.idempotence': 'false' };
   const load = { recordsPerSecond: 20, keyCount: 3, valueBytes: 120 };
@@ -53,37 +56,34 @@ describe('compressed batches', () => {
   playUntil(player, 45_000);
   const { world } = player;
 
-  test.each(CODECS)(
-    '%s: kept as they came on every replica, smaller than their records, and read back whole',
-    (codec) => {
-      const batches = batchesOf(world, 1, `t-${codec}`);
-      expect(batches.length).toBeGreaterThan(5);
-      expect(new Set(batches.map(codecOf))).toEqual(new Set([codec]));
-      const values = recordsOfReplica(world, 1, `t-${codec}-0`)?.map((record) => record.value) ?? [];
-      expect(values).toHaveLength(batches.reduce((sum, batch) => sum + recordCount(batch), 0));
-      expect(new Set(values).size).toBe(values.length);
-      const followers = [2, 3].map((id) => batchesOf(world, id, `t-${codec}`));
-      for (const copy of followers) {
-        // One of them may lead, and be a batch ahead.
-        expect(copy.length).toBeGreaterThan(5);
-        copy.slice(0, batches.length).forEach((batch, i) => expect(batch).toEqual(batches[i]));
-      }
-      const producer = world.runners.find((one) => one.environment.spec.host === `p-${codec}`)?.state.process.state;
-      if (producer?.kind !== 'producer') throw new Error('a producer expected');
-      const { compressed } = producer.state;
-      expect(compressed.compressedBytes).toBeLessThan(compressed.recordBytes * 0.8);
-      expect(compressed.cpuUs).toBeGreaterThan(0);
-      expect(producer.state.acknowledged).toBeGreaterThan(100);
-    },
-  );
+  test.each(CODECS)('%s: stores batches compressed and identical on every replica, and reads them back', (codec) => {
+    const batches = batchesOf(world, 1, `t-${codec}`);
+    expect(batches.length).toBeGreaterThan(5);
+    expect(new Set(batches.map(codecOf))).toEqual(new Set([codec]));
+    const values = recordsOfReplica(world, 1, `t-${codec}-0`)?.map((record) => record.value) ?? [];
+    expect(values).toHaveLength(batches.reduce((sum, batch) => sum + recordCount(batch), 0));
+    expect(new Set(values).size).toBe(values.length);
+    const followers = [2, 3].map((id) => batchesOf(world, id, `t-${codec}`));
+    for (const copy of followers) {
+      // One replica may be the leader and a batch ahead.
+      expect(copy.length).toBeGreaterThan(5);
+      copy.slice(0, batches.length).forEach((batch, i) => expect(batch).toEqual(batches[i]));
+    }
+    const producer = world.runners.find((one) => one.environment.spec.host === `p-${codec}`)?.state.process.state;
+    if (producer?.kind !== 'producer') throw new Error('a producer expected');
+    const { compressed } = producer.state;
+    expect(compressed.compressedBytes).toBeLessThan(compressed.recordBytes * 0.8);
+    expect(compressed.cpuUs).toBeGreaterThan(0);
+    expect(producer.state.acknowledged).toBeGreaterThan(100);
+  });
 
-  test("a topic's own compression.type wins over the producer's, in both directions", () => {
+  test("applies the topic's compression.type instead of the producer's", () => {
     expect(new Set(batchesOf(world, 1, 'recoded').map(codecOf))).toEqual(new Set(['zstd']));
     expect(new Set(batchesOf(world, 1, 'opened').map(codecOf))).toEqual(new Set(['none']));
     expect(recordsOfReplica(world, 2, 'recoded-0')?.length ?? 0).toBeGreaterThan(100);
   });
 
-  test('a consumer reads what was compressed', () => {
+  test('delivers compressed records to a consumer', () => {
     const consumer = world.runners.find((one) => one.environment.spec.host === 'consumer-1')?.state.process.state;
     if (consumer?.kind !== 'consumer') throw new Error('a consumer expected');
     expect(mapGet(consumer.state.partitions, 't-zstd-0')?.consumed ?? 0).toBeGreaterThan(100);

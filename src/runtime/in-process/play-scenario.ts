@@ -13,34 +13,37 @@ import { isExpected, refusedCommands, type RefusedCommand } from '../../scenario
 
 export interface PlayOptions {
   readonly seed?: number;
-  /** Absent: as long as the scenario is. */
+  /** Defaults to the scenario's duration. */
   readonly untilMs?: number;
   readonly onTrace?: (record: TraceRecord, world: World) => void;
 }
 
 export interface JudgedClaim {
   readonly claim: Claim;
-  /** Null: the run ended before its time. */
+  /** Null if the run ended before the claim's time. */
   readonly judgement: Judgement | null;
 }
 
-/** One scenario played to its end, with everything that can be said against it. */
+/** The result of playing a scenario to its end. */
 export interface ScenarioRun {
   readonly untilMs: number;
   /** In the scenario's order. */
   readonly claims: readonly JudgedClaim[];
-  /** Commands refused that no claim speaks of. */
+  /** Rejected commands that no claim expects. */
   readonly unexpected: readonly RefusedCommand[];
   readonly breaches: readonly Breach[];
-  /** What was lost because faults voided the promise: told, no failure by itself. */
+  /** Records lost because faults exceeded the durability guarantee. They are reported but do not fail the run. */
   readonly losses: readonly Loss[];
   readonly traceHash: string;
   readonly stepCount: number;
-  /** As it stands at the end. */
+  /** The final state. */
   readonly world: World;
 }
 
-/** True when every claim was judged and holds, no invariant was broken, and no command was refused that no claim speaks of. */
+/**
+ * Returns true if every claim was evaluated and holds, no invariant was violated and no command was unexpectedly
+ * rejected.
+ */
 export function passed(run: ScenarioRun): boolean {
   return (
     run.claims.every(({ judgement }) => judgement?.holds === true) &&
@@ -49,7 +52,7 @@ export function passed(run: ScenarioRun): boolean {
   );
 }
 
-/** Plays a scenario in this thread and judges each claim with the world standing exactly at its time. */
+/** Plays a scenario in this thread and evaluates each claim at exactly its time. */
 export function playScenario(scenario: Scenario, options: PlayOptions = {}): ScenarioRun {
   const untilMs = options.untilMs ?? scenario.untilMs;
   const { claims } = scenario;

@@ -8,13 +8,13 @@ import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { issueCommand, newWorld, runUntil, traceHash, type WorldSink } from '../../engine/world/world.ts';
 import type { World } from '../../engine/world/world-state.ts';
 
-/** A scenario played in this thread, with its invariants watched. */
+/** A scenario that is played in this thread with invariant checking. */
 export interface Player {
   readonly world: World;
   readonly checker: Checker;
-  /** Commands of the scenario not yet given, in order of time. */
+  /** The scenario's commands that have not been issued yet, in time order. */
   readonly pending: TimedCommand[];
-  /** Commands refused by the world, with the reason, where they were given. */
+  /** The commands that the world rejected, with time and reason. */
   readonly refusals: Refusal[];
   readonly options: PlayerOptions;
 }
@@ -23,9 +23,9 @@ export interface PlayerOptions {
   readonly seed?: number;
   readonly onTrace?: (record: TraceRecord, world: World) => void;
   readonly sink?: Omit<WorldSink, 'trace'>;
-  /** Cuts a window that may reach `to` anywhere after `from`; results must not depend on it. */
+  /** Chooses where a window ends, after `from` and no later than `to`. Results must not depend on it. */
   readonly cut?: (from: InstantUs, to: InstantUs) => InstantUs;
-  /** Leave the invariants unwatched (benchmarks). */
+  /** Disables invariant checking, for benchmarks. */
   readonly unchecked?: boolean;
 }
 
@@ -40,7 +40,7 @@ export function newPlayer(scenario: Scenario, options: PlayerOptions = {}): Play
   };
 }
 
-/** Plays up to `untilMs`, giving the scenario's commands at their times. */
+/** Plays up to `untilMs` and issues the scenario's commands at their times. */
 export function playUntil(player: Player, untilMs: number): void {
   const untilUs = Math.floor(untilMs * 1000);
   for (;;) {
@@ -53,7 +53,7 @@ export function playUntil(player: Player, untilMs: number): void {
   }
 }
 
-/** Gives a command now; a refusal is kept and returned. */
+/** Issues a command now. A rejection is recorded and returned. */
 export function give(player: Player, command: Command): Refusal | null {
   const outcome = issueCommand(player.world, command);
   if (outcome.ok) return null;

@@ -4,20 +4,20 @@ import { issueCommand, newWorld, runUntil } from '../../engine/world/world.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
 
-/** One event of the engine as a line of JSON: when, which step of which machine, and what happened. */
+/** Formats a trace record as one line of JSON with its time, host, step and event. */
 export function traceLine({ id, host, event }: TraceRecord): string {
   return JSON.stringify({ atUs: id.atUs, host, step: id.step, event });
 }
 
 export interface TraceSink {
   line(text: string): void;
-  /** Called each virtual second. */
+  /** Called once per virtual second. */
   progress(atUs: number): void;
 }
 
 const SLICE_US = 1_000_000;
 
-/** Plays a run again up to its moment and tells every event. Nothing of it is recorded while the run itself plays. */
+/** Replays a run up to its saved time and emits every trace event. The live run does not record this output. */
 export function traceRun(run: SharedRun, codecs: Codecs, sink: TraceSink): void {
   const world = newWorld(run.scenario, run.seed, { codecs });
   const events = { trace: (record: TraceRecord): void => sink.line(traceLine(record)) };

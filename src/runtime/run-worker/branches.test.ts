@@ -8,7 +8,10 @@ const kill = (id: number, atUs: number, machine: string): IssuedCommand => ({
   command: { type: 'killProcess', machine },
 });
 
-/** Run to 60: the scenario killed b1 at 10, the reader b2 at 30 and b3 at 50; the scenario has something to do at 70. */
+/**
+ * Builds a run played to 60. The script killed b1 at 10, the user killed b2 at 30 and b3 at 50, and a scripted command
+ * is pending at 70.
+ */
 function lived(): Branches {
   const commands = [kill(0, 10, 'b1'), kill(1, 30, 'b2'), kill(2, 50, 'b3')];
   const pending = [{ atUs: 70, command: { type: 'start', machine: 'b1' } as const }];
@@ -26,8 +29,8 @@ function lived(): Branches {
   return new Branches([first], 0, [kill(0, 10, 'b1'), ...pending]);
 }
 
-describe('the futures of a run', () => {
-  test('a branch has none of the commands that came after its fork; what the scenario has yet to do comes in it, too', () => {
+describe('branches of a run', () => {
+  test('a fork drops later commands but keeps the pending script', () => {
     const branches = lived();
     const line = branches.forkAt(40);
     expect(line).toMatchObject({
@@ -43,11 +46,11 @@ describe('the futures of a run', () => {
     line.commands.push(kill(2, 45, 'b1'));
     expect(branches.line(0).commands).toHaveLength(3);
     expect(branches.status().branches[1]).toMatchObject({ firstCommand: { machine: 'b1' } });
-    // Before its own beginning it is a branch of where it came from.
+    // A fork before the branch's own start becomes a child of its parent.
     expect(branches.forkAt(20)).toMatchObject({ id: 2, parent: 0, sharedCount: 1 });
   });
 
-  test('undo asks for the last thing that the reader did, never for what the scenario did', () => {
+  test("undo selects the user's last command, never a scripted one", () => {
     const branches = lived();
     expect(branches.lastOwn()).toMatchObject({ atUs: 50 });
     branches.begin(branches.forkAt(50));
@@ -63,7 +66,7 @@ describe('the futures of a run', () => {
     ]);
   });
 
-  test('a branch goes with all that grew from it; never the open one, nor what that came from', () => {
+  test('deletes a branch with its descendants, but never the open branch or its ancestors', () => {
     const branches = lived();
     for (const atUs of [40, 45]) {
       const line = branches.forkAt(atUs);

@@ -5,31 +5,31 @@ import type { BranchId, TimeStatus } from '../api/time.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import { isAmong, stillToCome } from '../api/script.ts';
 
-/** A line of commands from virtual zero, and where it parts from the one it came from. */
+/** A branch's commands since time zero, and the point where it forks from its parent. */
 export interface BranchLine {
   readonly id: BranchId;
   readonly parent: BranchId | null;
   readonly forkUs: InstantUs;
   name: string;
-  /** How far it was played. */
+  /** The latest simulated time of the branch. */
   edgeUs: InstantUs;
-  /** All that were given, those that it shares with its parent first. */
+  /** All issued commands, beginning with those shared with the parent. */
   readonly commands: IssuedCommand[];
   readonly sharedCount: number;
-  /** The script's commands that are still to come; those up to `scriptFromUs` belong to the past of another branch. */
+  /** The pending scripted commands. Those up to `scriptFromUs` belong to the history of another branch. */
   readonly pending: SharedCommand[];
   readonly scriptFromUs: InstantUs;
 }
 
-/** An undo that can be taken back. */
+/** An undo that can be redone. */
 export interface Undone {
-  /** The branch that was open. */
+  /** The branch that was open before the undo. */
   readonly from: BranchId;
-  /** The one that it began; null once that is deleted. */
+  /** The branch that the undo created, or null once it has been deleted. */
   readonly made: BranchId | null;
 }
 
-/** Nobody wants to undo a question, nor a reload of the page. */
+/** Undo skips read-only commands and page reloads. */
 const CHANGES_NOTHING: ReadonlySet<Command['type']> = new Set([
   'siteReload',
   'listTopics',
@@ -40,13 +40,13 @@ const CHANGES_NOTHING: ReadonlySet<Command['type']> = new Set([
 ]);
 
 /**
- * The futures of a run, and which one is open. A branch has none of the commands that its parent had after the fork, be they the reader's or the scenario's: it is
- * the future in which they were not given. What the scenario has still to do comes in every branch, and an undo takes nothing from the scenario.
+ * Tracks the branches of a run and which one is open. A branch omits all commands that its parent issued after the
+ * fork, whether from the user or the script. Pending scripted commands run in every branch, and undo never removes one.
  */
 export class Branches {
   private readonly lines: BranchLine[];
   private openId: BranchId;
-  /** What `redo` takes back, the latest last. */
+  /** The redo stack, most recent last. */
   private undone: Undone[] = [];
   private readonly script: readonly SharedCommand[];
 
@@ -70,7 +70,10 @@ export class Branches {
     return this.lines.some((one) => one.id === id);
   }
 
-  /** A branch that leaves the open one at that moment, not yet among the others. Before the open one's own fork it parts from an ancestor. */
+  /**
+   * Returns a fork of the open branch at `atUs` without registering it. If `atUs` precedes the open branch's own fork,
+   * the parent is an ancestor.
+   */
   forkAt(atUs: InstantUs): BranchLine {
     const { open } = this;
     let parent = open;
@@ -85,12 +88,12 @@ export class Branches {
       commands,
       sharedCount: commands.length,
       pending: open.pending.slice(),
-      // What is due at the very edge may be still to come.
+      // A command due exactly at the head may still be pending.
       scriptFromUs: Math.min(Math.max(open.edgeUs, open.scriptFromUs), (open.pending[0]?.atUs ?? Infinity) - 1),
     };
   }
 
-  /** The same, but the script goes on from that moment as it did in the branch where that moment was lived. */
+  /** Like `forkAt`, but the script resumes from `atUs` as it did in the parent branch. */
   forkWithScriptAt(atUs: InstantUs): BranchLine {
     const line = this.forkAt(atUs);
     const withScript = { ...line, scriptFromUs: this.line(line.parent ?? 0).scriptFromUs };
@@ -106,12 +109,12 @@ export class Branches {
     this.openId = id;
   }
 
-  /** The reader did something of his own: there is nothing to go back to any more. */
+  /** Clears the redo stack after the user issues a command. */
   forgetUndone(): void {
     this.undone = [];
   }
 
-  /** The reader's last command in the open branch; null when there is none to undo. */
+  /** Returns the user's last undoable command in the open branch, or null. */
   lastOwn(): IssuedCommand | null {
     return (
       this.open.commands.findLast(
@@ -124,18 +127,21 @@ export class Branches {
     this.undone.push(undone);
   }
 
-  /** The latest undo; it is asked for once. */
+  /** Pops the most recent undo. */
   redo(): Undone | null {
     return this.undone.pop() ?? null;
   }
 
-  /** Nobody has named it or done anything in it, and nothing grew from it. */
+  /** Returns whether the branch has no name, no user commands and no children. */
   isUntouched(id: BranchId): boolean {
     const line = this.line(id);
     return line.name === '' && this.firstOwn(line) === null && !this.lines.some((one) => one.parent === id);
   }
 
-  /** The branch and all that part from it; empty when the open one is among them, or it is where the run began. */
+  /**
+   * Returns the branch and its descendants. The result is empty for the root branch, or if it would include the open
+   * branch.
+   */
   subtree(id: BranchId): readonly BranchId[] {
     const all = new Set([id]);
     for (const line of this.lines) if (line.parent !== null && all.has(line.parent)) all.add(line.id);
@@ -148,7 +154,7 @@ export class Branches {
         this.lines.findIndex((one) => one.id === id),
         1,
       );
-      // A later branch may get the same number.
+      // A later branch may reuse the id.
       this.undone = this.undone
         .filter(({ from }) => from !== id)
         .map(({ from, made }) => ({ from, made: made === id ? null : made }));
@@ -167,7 +173,7 @@ export class Branches {
     };
   }
 
-  /** What the script does is not what sets a branch apart. */
+  /** Returns the branch's first user command. Scripted commands do not distinguish a branch. */
   private firstOwn({ commands, sharedCount }: BranchLine): Command | null {
     return commands.slice(sharedCount).find((issued) => !isAmong(this.script, issued))?.command ?? null;
   }

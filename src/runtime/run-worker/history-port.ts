@@ -3,11 +3,14 @@ import { portOf } from '../workers/worker-port.ts';
 
 export interface HistoryPort {
   readonly over: (end: MessagePort) => Port<ToHistory, FromHistory>;
-  /** The page, whose Worker it is, has seen the history die. */
+  /** Called when the page, which owns the history Worker, reports that it crashed. */
   readonly died: (message: string) => void;
 }
 
-/** The conductor's port to the history. A Worker that has died says nothing itself: it is said for it, also to whoever listens only later. */
+/**
+ * Creates the conductor's port to the history Worker. A crash is delivered as a `failed` message, even to a listener
+ * that is added later.
+ */
 export function historyPort(): HistoryPort {
   let died: HistoryPort['died'] = () => undefined;
   const death = new Promise<string>((resolve) => (died = resolve));

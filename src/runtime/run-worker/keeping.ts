@@ -8,18 +8,18 @@ import type { RunStatus } from '../api/messages.ts';
 import type { Plan } from './plan-run.ts';
 
 export interface KeptRun {
-  /** Null: the run is kept in memory. */
+  /** Null if the run is stored in memory. */
   readonly store: RunsStore | null;
   readonly plan: Plan;
   readonly runId: RunId | null;
-  /** Why it is kept in memory; null when it is not, or when that was asked for. */
+  /** Why the run is stored in memory, or null if it is persisted or memory was requested. */
   readonly problem: StorageProblem['kind'] | null;
 }
 
-/** Disks that nobody needs any more are deleted when their Workers have surely let go of them. */
+/** The delay before obsolete disks are deleted, which lets their Workers close them. */
 const LET_GO_MS = 3000;
 
-/** Where a run is kept: in IndexedDB, or, when that cannot be had or has failed, in memory from then on. */
+/** Persists a run in IndexedDB, and falls back to memory if IndexedDB is unavailable or fails. */
 export class Keeping {
   storage: 'indexeddb' | 'memory';
   reason: RunStatus['storageReason'];
@@ -27,9 +27,9 @@ export class Keeping {
   private readonly kept: KeptRun;
   private branch: number;
   private disks: number;
-  /** Disks are as an earlier page left them, until a branch gets its own. */
+  /** True while the disks are those of an earlier page, until a branch gets its own. */
   private asLeft = true;
-  /** Goes on in memory, from where the run stood. */
+  /** Continues the run in memory from its current time. */
   private readonly moveToMemory: () => void;
 
   constructor(kept: KeptRun, moveToMemory: () => void) {
@@ -62,7 +62,7 @@ export class Keeping {
       : { kind: 'indexeddb', database, fresh: false, flushSequence };
   }
 
-  /** From here on machines get new disks, and what is written down is of that branch. */
+  /** Switches the journal to another branch and gives the machines new disks. */
   async leaveFor(line: BranchLine, isNew: boolean): Promise<void> {
     this.asLeft = false;
     this.disks += 1;
@@ -76,7 +76,10 @@ export class Keeping {
     this.branch = line.id;
   }
 
-  /** All machines have their disks: a reload goes on here. `hosts` says who has one by the time the old ones are deleted. */
+  /**
+   * Records that all machines have their disks, so that a reload resumes this branch. `hosts` lists the machines whose
+   * disks survive the later cleanup.
+   */
   async arrived(hosts: () => readonly string[]): Promise<void> {
     const { disks, branch } = this;
     await this.write((store, run) => store.openBranch(run, { branch, disks }));
@@ -96,12 +99,12 @@ export class Keeping {
   }
 
   async forget(branches: readonly number[]): Promise<void> {
-    // Those that grew from others first.
+    // Delete children before their parents.
     for (const branch of branches.slice().reverse())
       await this.write((store, run) => store.deleteBranch({ run, branch }));
   }
 
-  /** A run whose storage fails goes on in memory. */
+  /** Performs a write, and falls back to memory on a storage error. */
   private async write(work: (store: RunsStore, run: BranchOfRun['run']) => Promise<void>): Promise<void> {
     const { store, runId } = this.kept;
     if (store === null || runId === null || this.storage === 'memory') return;
@@ -114,7 +117,7 @@ export class Keeping {
   }
 }
 
-/** What there is to say of a run that is kept. */
+/** Returns the storage notice for a persisted run, if any. */
 function newsOf({ afterOtherEngine, evicted }: Plan): RunStatus['storageReason'] {
   if (afterOtherEngine === true) return 'other-engine';
   return evicted.length > 0 ? 'evicted' : null;

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
 
-/** Codecs that take for ever to load. */
+/** Mock codecs that never finish loading. */
 vi.mock('../compression/loaded-codecs.ts', () => new Promise(() => undefined));
 
-test('the Worker that checks a lesson listens before its codecs are there: what a Worker is told earlier is lost', async () => {
+test('the lesson Worker listens before its codecs load, so that no message is lost', async () => {
   await import('../../app/lessons/lesson-worker.ts');
   expect(globalThis.onmessage).toBeTypeOf('function');
 });

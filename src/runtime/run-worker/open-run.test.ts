@@ -39,7 +39,10 @@ const killOf = (machine: string, atUs: number): SharedCommand => ({ atUs, comman
 const linkWith = (...commands: SharedCommand[]): RunChoice => ({ kind: 'given', ...given, commands });
 const RELOAD: RunChoice = { kind: 'resume', otherwise: given };
 
-/** The run's Worker with all others in this thread, once it says that it is open. Machines that are `slow` boot when they are let, and find their storage `full` if that is said. */
+/**
+ * Opens a run with all Workers in this thread. Machines selected by `slow` boot only when released, optionally with
+ * `full` storage.
+ */
 async function opened(choice: RunChoice, slow: (host: string) => boolean = () => true) {
   let letBoot: (storage?: 'full') => void = () => undefined;
   const booting = new Promise<'full' | undefined>((resolve) => (letBoot = resolve));
@@ -80,7 +83,7 @@ async function opened(choice: RunChoice, slow: (host: string) => boolean = () =>
     heard,
     booted,
     letBoot,
-    /** The first takes no time, each other a tenth of a second. */
+    /** Sends frames 100 ms apart. The first advances no time. */
     frames: async (count: number): Promise<void> => {
       for (let frame = 0; frame < count; frame++) {
         page.post({ type: 'frame', wallMs: (wallMs += 100) });
@@ -97,14 +100,14 @@ async function opened(choice: RunChoice, slow: (host: string) => boolean = () =>
   };
 }
 
-test('a reload before any machine has its disk goes on from the moment at which the run was opened', async () => {
+test('resumes at the opening time if reloaded before any disk is written', async () => {
   await opened(linkWith());
   const again = await opened(RELOAD, () => false);
   expect(await again.seated()).toMatchObject({ status: { storage: 'indexeddb', storageReason: null } });
   expect(await again.shared()).toMatchObject({ momentUs: MOMENT_US });
 });
 
-test('a machine whose disk was not written yet at a reload keeps what it had', async () => {
+test('keeps the state of a machine whose disk was not written before a reload', async () => {
   const first = await opened(linkWith(), (host) => host !== 'b1');
   await vi.waitUntil(() => first.booted.includes('b1'), 20_000);
   const again = await opened(RELOAD, () => false);
@@ -120,7 +123,7 @@ test('a machine whose disk was not written yet at a reload keeps what it had', a
   expect(await again.shared()).toMatchObject({ momentUs: untilUs, traceHash: hashOf(player) });
 });
 
-test('a run that was paused before its machines came is reloaded where it stood', async () => {
+test('resumes at the paused time if the run was paused before its machines booted', async () => {
   const first = await opened(linkWith());
   await first.frames(11);
   first.page.post({ type: 'pause' });
@@ -129,7 +132,7 @@ test('a run that was paused before its machines came is reloaded where it stood'
   expect(await (await opened(RELOAD, () => false)).shared()).toMatchObject({ momentUs: MOMENT_US });
 });
 
-test('commands that wait for the machines are given in memory when storage fails as they boot', async () => {
+test('issues queued commands in memory if storage fails during boot', async () => {
   const run = await opened(linkWith());
   await run.frames(3);
   const own = killOf('b2', MOMENT_US);
@@ -140,14 +143,14 @@ test('commands that wait for the machines are given in memory when storage fails
   expect(await run.shared()).toMatchObject({ commands: [own] });
 });
 
-test('a command of the script that waits for the machines is in a link that is made meanwhile', async () => {
+test('includes a queued scripted command in a link made during boot', async () => {
   const scripted = killOf('b1', MOMENT_US + 1);
   const run = await opened(linkWith(scripted));
   await run.frames(3);
   expect(await run.shared({ atUs: 5_000_000, hash: '' })).toMatchObject({ commands: [scripted] });
 });
 
-test('undo takes back the command that waits for the machines, not the one before it', async () => {
+test('undoes the queued command, not the previous one', async () => {
   const earlier = killOf('b1', 5_000_000);
   const run = await opened(linkWith(earlier));
   await run.frames(3);
@@ -159,7 +162,7 @@ test('undo takes back the command that waits for the machines, not the one befor
   expect(await run.shared()).toMatchObject({ momentUs: MOMENT_US, commands: [earlier] });
 });
 
-test('a run that waits for its machines is no slow computer', async () => {
+test('does not report reduced speed while machines boot', async () => {
   const run = await opened(linkWith(killOf('b1', MOMENT_US + 150_000)));
   await run.frames(20);
   expect(run.told.filter((message) => message.type === 'status' && message.status.reachedSpeed !== null)).toEqual([]);

@@ -12,20 +12,20 @@ import { spawnMachine } from './spawn-workers.ts';
 
 const MARK_EVERY_US = 250_000;
 
-/** A run that is open, or being opened. */
+/** A run that is open or being opened. */
 export interface Live {
   readonly conductor: Conductor;
   readonly given: GivenRun;
   readonly branches: Branches;
-  /** Where a failure while the run is being opened sends its replay; null once it is open. */
+  /** The time that the replay link targets if opening fails. Null once the run is open. */
   openingUs: InstantUs | null;
   readonly keeping: Keeping;
 }
 
 export interface OpenEvents {
-  /** The run cannot go on. */
+  /** Called when the run cannot continue. */
   failed(run: Live, failure: RunFailure): void;
-  /** Storage failed; the run goes on in memory, from where it stood. */
+  /** Called after a storage failure, once the run continues in memory. */
   movedToMemory(run: Live): void;
 }
 
@@ -33,13 +33,13 @@ export interface Opened {
   readonly live: Live;
   readonly hash: string;
   readonly resumed: boolean;
-  /** Commands that made no sense when their time came. */
+  /** Commands that were rejected during the replay. */
   readonly passedOver: readonly SharedCommand[];
   /** Resolves when every machine runs in its Worker; until then time does not advance. */
   readonly seated: Promise<void>;
 }
 
-/** Opens what was chosen: in IndexedDB if that can be had, else in memory, with the reason kept for the reader. */
+/** Opens the chosen run in IndexedDB if possible, otherwise in memory with a reason for the user. */
 export async function openRun(
   message: Extract<ToRunWorker, { type: 'open' }>,
   history: Port<ToHistory, FromHistory>,
@@ -47,11 +47,11 @@ export async function openRun(
 ): Promise<Opened> {
   const kept = await prepareRun(message);
   const { plan } = kept;
-  /** The way into memory, while it is being gone. */
+  /** The pending fallback to memory, if any. */
   let moving: Promise<void> | null = null;
   const keeping = new Keeping(kept, () => {
     moving = conductor.reseat().then(() => events.movedToMemory(live));
-    // A failure on the way is told by the conductor.
+    // The conductor reports any failure.
     moving.catch(() => undefined);
   });
   const conductor = new Conductor({
@@ -88,12 +88,12 @@ export async function openRun(
 }
 
 interface Boot {
-  /** Comes between the replay and the start of the machines. */
+  /** Runs after the replay and before the machines start. */
   readonly prepare: (replayed: OpenedRun) => Promise<void>;
   readonly movingToMemory: () => Promise<void> | null;
 }
 
-/** Resolves when every machine runs. When only storage fails on the way, they run in memory. */
+/** Resolves when all machines are running, in memory if storage failed during boot. */
 async function bootRun(
   conductor: Conductor,
   { given, commands, atUs, open }: Plan,
@@ -109,11 +109,11 @@ async function bootRun(
 
 async function writeDown({ journal }: Keeping, plan: Plan, replayed: OpenedRun): Promise<void> {
   await journal.appendCommands(replayed.commands.slice(plan.journalled));
-  // A run that is reloaded, or left for a branch, before any machine has its disk has come this far all the same.
+  // Record the opening time, in case of a reload or branch switch before any disk is written.
   if (plan.runId === null) await journal.mark({ atUs: plan.atUs, flushSequences: {} });
 }
 
-/** `Promise.withResolvers`, which Node 20 has not. */
+/** A substitute for `Promise.withResolvers`, which Node 20 lacks. */
 function awaited<T>(): {
   readonly promise: Promise<T>;
   readonly resolve: (value: T) => void;
@@ -125,7 +125,7 @@ function awaited<T>(): {
   return { promise, resolve, reject };
 }
 
-/** Those that were given and not issued; the replay keeps their order. */
+/** Returns the requested commands that the replay did not issue. It relies on the replay preserving order. */
 function withoutIssued(given: readonly SharedCommand[], issued: readonly SharedCommand[]): SharedCommand[] {
   let next = 0;
   return given.filter(({ atUs, command }) => {

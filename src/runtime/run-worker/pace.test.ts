@@ -3,7 +3,7 @@ import { Pace } from './pace.ts';
 
 const FRAME_MS = 16;
 
-/** A run whose computer gives it so many virtual microseconds a frame at most, played for so many frames. */
+/** Plays a number of frames on a simulated computer that advances a limited virtual time per frame. */
 async function played(pace: {
   readonly speed: 1 | 10;
   readonly mostUs: number;
@@ -26,22 +26,22 @@ async function played(pace: {
   return run;
 }
 
-test('a run that keeps up has no other speed than the one that was asked for', async () => {
+test('reports no reduced speed while the run keeps up', async () => {
   expect((await played({ speed: 10, mostUs: Infinity, frames: 200 })).reachedSpeed).toBeNull();
 });
 
-test('one that cannot keep up tells the speed that it reaches, until another is asked for', async () => {
+test('reports the actual speed until the requested speed changes', async () => {
   const run = await played({ speed: 10, mostUs: 6 * FRAME_MS * 1000, frames: 200 });
   expect(run.reachedSpeed).toBe(6);
   run.setSpeed(5);
   expect(run.reachedSpeed).toBeNull();
 });
 
-test('a tab that was hidden is no slow computer', async () => {
+test('does not report reduced speed after the tab was hidden', async () => {
   expect((await played({ speed: 1, mostUs: Infinity, frames: 200, hiddenMs: 60_000 })).reachedSpeed).toBeNull();
 });
 
-test('a run is sent ahead in short stretches and stands exactly there; a pause calls it off', async () => {
+test('fast-forwards in short steps to the exact target, unless paused', async () => {
   const edges = [0];
   const nowUs = (): number => edges.at(-1) ?? 0;
   const run = new Pace({

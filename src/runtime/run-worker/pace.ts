@@ -1,44 +1,44 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Speed } from '../api/session.ts';
 
-/** A frame that took longer (a busy computer, a tab that was hidden) counts as this much. */
+/** The cap on a frame's duration, for a busy computer or a hidden tab. */
 const LONGEST_FRAME_MS = 200;
-/** A step to the next event is shown in about this much of the reader's time. */
+/** The approximate wall time that a step to the next event takes. */
 const STEP_MS = 1200;
-/** A long way is gone no faster: no frame takes so much of it that it could not be called off. */
+/** The fast-forward rate limit, which keeps frames short enough to cancel it. */
 const MOST_US_PER_MS = 100_000;
-/** The speed that is reached is measured over so much of the reader's time. */
+/** The wall time over which the actual speed is measured. */
 const MEASURED_MS = 1500;
-/** Told only when it is less than this of the one that was asked for. */
+/** The actual speed is reported only below this fraction of the requested speed. */
 const SHORT_OF = 0.8;
 
 export interface PaceOptions {
   readonly nowUs: () => InstantUs;
   readonly advance: (toUs: InstantUs) => Promise<void>;
-  /** Something that a status tells is different now. */
+  /** Called when the playback status changes. */
   readonly changed: () => void;
-  /** The run did not go on. True when it has stopped for good. */
+  /** Called after a failed advance. Returns true if the run has stopped permanently. */
   readonly hasStopped: () => boolean;
-  /** Its machines are being started: that time waits for them says nothing of the speed it will reach. */
+  /** Returns true while machines are booting. The speed is not measured then. */
   readonly isStarting?: () => boolean;
 }
 
-/** Turns wall time into virtual time: here and nowhere else. */
+/** Converts wall time to virtual time. No other code does this. */
 export class Pace {
   playing = false;
   speed: Speed = 1;
-  /** One digit of it, so that it does not flicker; null while the run keeps up. */
+  /** The actual speed, rounded to one significant digit to avoid flicker, or null while the run keeps up. */
   reachedSpeed: number | null = null;
-  /** Where the measured stretch began. */
+  /** The start of the current measurement interval. */
   private since: { readonly wallMs: number; readonly nowUs: InstantUs } | null = null;
-  /** When the reader left the present. */
+  /** Whether the run was playing when the user left live mode. */
   private wasPlaying = false;
   private lastWallMs: number | null = null;
   private advancing: Promise<void> | null = null;
   private travelling = false;
-  /** Rises with whatever makes a step that is still looked for out of date. */
+  /** Incremented by every action that invalidates a pending search for the next event. */
   private orders = 0;
-  /** Where a step to the next event ends; the pace there is its own. */
+  /** The target and rate of the current step or fast-forward. */
   private stopAt: { readonly atUs: InstantUs; readonly usPerMs: number } | null = null;
   private readonly options: PaceOptions;
 
@@ -46,7 +46,7 @@ export class Pace {
     this.options = options;
   }
 
-  /** Whether a frame would move the run. */
+  /** Whether a frame would advance the run. */
   get needsFrames(): boolean {
     return this.playing || this.stopAt !== null;
   }
@@ -79,7 +79,7 @@ export class Pace {
     this.play(playOn && this.wasPlaying);
   }
 
-  /** Goes on to just after an event once it is found, and stands there; unless something else was asked for meanwhile. */
+  /** Advances to the time that `found` resolves to and pauses there, unless another action intervened. */
   async stepTo(found: Promise<InstantUs | null>): Promise<void> {
     const { nowUs } = this.options;
     const { orders } = this;
@@ -89,7 +89,10 @@ export class Pace {
     this.options.changed();
   }
 
-  /** The same to a moment. Resolves when what was under way is done: that may have led beyond it. */
+  /**
+   * Fast-forwards to `atUs`. Resolves when the advance in progress has finished, which may already have passed the
+   * target.
+   */
   runTo(atUs: InstantUs): Promise<void> {
     this.play(false);
     return this.stepTo(Promise.resolve(this.advancing).then(() => atUs));
@@ -97,7 +100,7 @@ export class Pace {
 
   frame(wallMs: number): void {
     const frameMs = this.lastWallMs === null ? 0 : wallMs - this.lastWallMs;
-    // The way to a stop keeps its short stretches.
+    // Skipped frames do not count while fast-forwarding, so that steps stay short.
     const elapsedMs = Math.min(this.stopAt === null ? LONGEST_FRAME_MS : LONGEST_FRAME_MS / 2, frameMs);
     this.lastWallMs = wallMs;
     if (this.playing && !this.travelling) this.measure(wallMs, frameMs);
@@ -106,12 +109,12 @@ export class Pace {
     this.advance(Math.min(aimUs, this.stopAt?.atUs ?? Infinity));
   }
 
-  /** A run that stands still goes on by the least instant there is, so that what was done is seen. */
+  /** Advances a paused run by one microsecond, so that a command's effect becomes visible. */
   showDone(): void {
     if (!this.needsFrames && this.isIdle()) this.advance(this.options.nowUs() + 1);
   }
 
-  /** Lets nothing move while the run goes somewhere else. */
+  /** Suspends playback during a branch switch. */
   async travel<T>(work: () => Promise<T>): Promise<T> {
     this.travelling = true;
     this.measureAnew();
@@ -129,7 +132,7 @@ export class Pace {
   private measure(wallMs: number, frameMs: number): void {
     const nowUs = this.options.nowUs();
     const { since } = this;
-    // A tab that was hidden had no frames: that says nothing of the computer.
+    // A hidden tab gets no frames, which does not mean that the computer is slow.
     if (since === null || frameMs >= MEASURED_MS || this.options.isStarting?.() === true)
       this.since = { wallMs, nowUs };
     else if (wallMs - since.wallMs >= MEASURED_MS) {
@@ -156,7 +159,7 @@ export class Pace {
           changed();
         },
         () => {
-          // The conductor has told the failure already. One of storage alone is behind us: the run goes on in memory.
+          // The conductor has already reported the failure. After a storage failure the run continues in memory.
           if (!hasStopped()) return;
           this.playing = false;
           this.stopAt = null;

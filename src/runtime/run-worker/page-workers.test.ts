@@ -14,7 +14,7 @@ class IdleWorker extends EventTarget {
     this.hasEnded = true;
   }
 
-  /** How many runs it was given. */
+  /** The number of runs that this Worker received. */
   runCount(): number {
     return this.told.filter((message) => 'view' in message).length;
   }
@@ -39,7 +39,7 @@ function page() {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('a history that answers serves the next run too', () => {
+test('reuses an idle history Worker for the next run', () => {
   const { runs, histories, take } = page();
   take();
   take();
@@ -49,7 +49,7 @@ test('a history that answers serves the next run too', () => {
   expect(histories.map((one) => [one.runCount(), one.hasEnded])).toEqual([[2, false]]);
 });
 
-test('one that is busy is ended, also if it answers an earlier question, or too late, and only the last run that was asked for is served', () => {
+test('terminates a busy history Worker despite stale responses, and serves only the latest run', () => {
   const { histories, take } = page();
   take();
   take();
@@ -63,7 +63,7 @@ test('one that is busy is ended, also if it answers an earlier question, or too 
   ]);
 });
 
-test('a history that dies is told of, and the next run has a new one', () => {
+test('reports a history Worker crash and starts a new one for the next run', () => {
   const { histories, deaths, take } = page();
   take();
   histories[0]?.die('out of memory');
@@ -73,7 +73,7 @@ test('a history that dies is told of, and the next run has a new one', () => {
   expect(histories.map((one) => one.runCount())).toEqual([1, 1]);
 });
 
-test('that the history of the run before dies is nothing to the run that waits for it', () => {
+test('does not fail a waiting run when the previous history Worker crashes', () => {
   const { histories, deaths, take } = page();
   take();
   take();

@@ -14,25 +14,25 @@ import type { GivenRun, RunChoice } from '../api/messages.ts';
 import { commandsOf, commandsUpToMoment, scriptOf, sharedOf, stillToCome } from '../api/script.ts';
 import { edgeOf, findLeftBehind } from './stored-run.ts';
 
-/** What a run begins with: from where it was left, or as it is given. */
+/** The initial state of a run, either resumed from storage or taken from a request. */
 export interface Plan {
   readonly given: GivenRun;
-  /** What the run does by itself. */
+  /** The commands that the run issues automatically. */
   readonly script: readonly SharedCommand[];
-  /** Of the branch to go on with. */
+  /** The commands of the branch to open. */
   readonly commands: readonly SharedCommand[];
   readonly atUs: InstantUs;
-  /** The branches that there are; the open one gets its commands from the replay. */
+  /** All branches. The open one gets its commands from the replay. */
   readonly branches: readonly BranchLine[];
   readonly open: OpenBranch;
-  /** Null: a new run. */
+  /** Null for a new run. */
   readonly runId: RunId | null;
-  /** How many of the commands are in the journal already. */
+  /** The number of commands that are already in the journal. */
   readonly journalled: number;
   readonly flushSequences: Readonly<Record<string, number>> | null;
-  /** Machines whose disks are gone: they are written anew from the replay. */
+  /** Machines whose disks were evicted and must be rewritten from the replay. */
   readonly evicted: readonly string[];
-  /** It begins in place of a run that another version of the engine left. */
+  /** Set if the run replaces one saved by another engine version. */
   readonly afterOtherEngine?: true;
 }
 
@@ -115,7 +115,7 @@ function planOfGiven(given: GivenRun): Plan {
   };
 }
 
-/** Writes a new run down, and lets the oldest go. */
+/** Persists a new run and deletes the oldest ones. */
 export async function newRun(store: RunsStore, given: GivenRun): Promise<RunId> {
   const { run, forgotten } = await store.createRun({
     engineVersion: ENGINE_VERSION,

@@ -10,7 +10,7 @@ import { RecordedRun } from '../history/recorded-run.ts';
 
 const SECOND_US = 1_000_000;
 
-/** A line with what is written down of it, and beside that a memory of its clients that is fed as it goes. */
+/** Creates a recorded branch, plus an incrementally built client history for comparison. */
 function recording(line: Line, from: RecordedRun | null, shownUs = 0, mostRecords?: number) {
   const { world } = line;
   const recorded = new RecordedRun(line, from, shownUs, mostRecords);
@@ -41,7 +41,7 @@ function playedFor(seconds: number, openedAtSeconds: number) {
   return run;
 }
 
-/** Sums that began at another time are rounded otherwise. */
+/** Rounds the samples, because sums that start at different times differ in their last digits. */
 function rounded({ first, timesUs, series }: MetricsHistory): unknown {
   return {
     first,
@@ -50,13 +50,13 @@ function rounded({ first, timesUs, series }: MetricsHistory): unknown {
   };
 }
 
-test('a run that was opened at 80 s has the metrics of one that was watched from its beginning', () => {
+test('a run opened at 80 s has the same metrics as one watched from the start', () => {
   const watched = playedFor(90, 0).recorded.atEdge().metrics.whole();
   expect(watched.timesUs).toHaveLength(180);
   expect(rounded(playedFor(90, 80).recorded.atEdge().metrics.whole())).toEqual(rounded(watched));
 });
 
-test.each([40, 85])('and so has a branch of it from %d s', (forkSeconds) => {
+test.each([40, 85])('a branch forked at %d s has the same metrics in both cases', (forkSeconds) => {
   const [watched, opened] = [0, 80].map((openedAt) => {
     const { line, recorded } = playedFor(90, openedAt);
     const branch = recording(line.fork(forkSeconds * SECOND_US), recorded);
@@ -67,7 +67,7 @@ test.each([40, 85])('and so has a branch of it from %d s', (forkSeconds) => {
   expect(opened && rounded(opened)).toEqual(watched && rounded(watched));
 });
 
-test('what clients did is whole whenever it is asked for', () => {
+test('returns the complete client history on every request', () => {
   const { recorded, clients, runTo } = playedFor(25, 0);
   expect(recorded.atEdge().clients()).toEqual(clients);
   runTo(35);
@@ -75,7 +75,7 @@ test('what clients did is whole whenever it is asked for', () => {
   expect(recorded.atEdge().clients()).toEqual(clients);
 });
 
-test('what was packed tells the same: records, metrics, and what clients did, also in a branch', () => {
+test('packing preserves records, metrics and client history, also in a branch', () => {
   const [loose, packed] = [playedFor(260, 0), playedFor(260, 0)];
   for (let i = 0; i < 50; i++) packed.recorded.pack();
   expect(
@@ -98,7 +98,7 @@ test('what was packed tells the same: records, metrics, and what clients did, al
 });
 
 test.each([60, 190])(
-  'where the oldest records are let go and the rest is packed, a branch from %d s checks its whole past, once',
+  'a branch forked at %d s checks its full history once, despite evicted and packed records',
   (forkSeconds) => {
     const [whole, thinned] = [undefined, 1200].map((mostRecords) => {
       const run = recording(new Line(newWorld(firstLook)), null, 0, mostRecords);
@@ -107,7 +107,7 @@ test.each([60, 190])(
         run.recorded.pack();
       }
       const branch = recording(run.line.fork(forkSeconds * SECOND_US), run.recorded);
-      // Only who has read what was acknowledged before the fork can miss it.
+      // The loss is detected only if the checker saw the acknowledgments before the fork.
       for (const machine of ['b2', 'b3']) issueCommand(branch.line.world, { type: 'powerOff', machine });
       branch.runTo(forkSeconds + 1);
       for (const machine of ['b2', 'b3']) issueCommand(branch.line.world, { type: 'start', machine });

@@ -1,10 +1,10 @@
 import type { FromRunWorker, ToRunWorker } from '../api/messages.ts';
 import { portOf, type MessageEnd } from '../workers/worker-port.ts';
 
-/** Entry of the Worker that drives a run: conductor, journal, and the Workers of the machines. */
+/** The entry point of the run Worker, which owns the conductor, the journal and the machine Workers. */
 const scope = self as unknown as MessageEnd & { close(): void };
 
-/** What the page says before there is anybody to hear it. */
+/** Buffers messages that arrive before the handler is loaded. */
 const early: MessageEvent[] = [];
 scope.onmessage = (event) => void early.push(event);
 

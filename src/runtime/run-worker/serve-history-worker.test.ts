@@ -71,7 +71,7 @@ test('a reused history Worker shows the next run and sends nothing more to the p
   expect(first.shown).toHaveLength(1);
 });
 
-test('charts that are open before the run is get their samples when it is', async () => {
+test('sends samples to charts that subscribed before the run opened', async () => {
   const run = newHistory().begin();
   run.ask({ type: 'watchMetrics', series: [] });
   run.ask({ type: 'readFiles', request: 1, host: 'b1', prefix: '' });
@@ -81,7 +81,7 @@ test('charts that are open before the run is get their samples when it is', asyn
   expect(run.shown.find((one) => one.type === 'metrics')?.delta.timesUs).toEqual([500_000, 1_000_000]);
 });
 
-test('the samples before a link’s moment come by and by to a page that rests, and the run is answered meanwhile', async () => {
+test('sends historical samples to an idle page without blocking other requests', async () => {
   const run = newHistory().begin();
   await run.open('#/1/first-look?t=120s');
   await run.moment();
@@ -93,7 +93,7 @@ test('the samples before a link’s moment come by and by to a page that rests, 
   expect(types.indexOf('fileContents')).toBeLessThan(types.indexOf('metrics'));
 });
 
-test('one that cannot fetch zstd dies of it, so that the page is told and the next run has another', async () => {
+test('crashes if zstd cannot be loaded, so that the page can replace it', async () => {
   const history = newHistory();
   await history.begin().open('#/1/compression-race?t=3s');
   expect(history.deaths).toEqual([new Error('no network')]);

@@ -37,7 +37,7 @@ vi.mock('./open-run.ts', () => ({
   },
 }));
 
-/** A run that stands at 9 s, and what it tells its page. `early` is said before it is open. */
+/** Serves a run paused at 9 s and collects its messages to the page. `early` is sent before the run is open. */
 async function served(early: readonly ToRunWorker[] = []) {
   const [page, worker] = portPair<ToRunWorker, FromRunWorker>();
   const told: FromRunWorker[] = [];
@@ -52,7 +52,7 @@ async function served(early: readonly ToRunWorker[] = []) {
   return { page, told };
 }
 
-test('what is thrown on the way to a branch, and not by the machines, is told with a link; the page does not wait on', async () => {
+test('reports an exception during a branch switch with a replay link and ends the switch', async () => {
   const { page, told } = await served();
   page.post({ type: 'branch', atUs: 5_000_000 });
   await vi.waitUntil(() => told.some(({ type }) => type === 'travelled'));
@@ -66,7 +66,7 @@ test('what is thrown on the way to a branch, and not by the machines, is told wi
   });
 });
 
-test('play that is asked for between the picture and the start of the machines is not forgotten', async () => {
+test('applies a play request that arrives before the machines start', async () => {
   const opened = async (early: readonly ToRunWorker[]): Promise<unknown> =>
     (await served(early)).told.find(({ type }) => type === 'opened');
   expect(await opened([])).toMatchObject({ status: { playing: false } });
@@ -74,7 +74,7 @@ test('play that is asked for between the picture and the start of the machines i
   expect(await opened([{ type: 'play' }, { type: 'pause' }])).toMatchObject({ status: { playing: false } });
 });
 
-test('a failure is told without a link when none can be written', async () => {
+test('reports a failure without a link if the link cannot be encoded', async () => {
   vi.mocked(encodeLink).mockImplementationOnce(() => {
     throw new Error('no room');
   });

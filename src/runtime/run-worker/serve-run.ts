@@ -15,12 +15,12 @@ import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, und
 const HORIZON_US = 120_000_000;
 const LINK_PATIENCE_MS = 3000;
 
-/** The inside of the Worker that drives a run. */
+/** Implements the run Worker. */
 export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   let live: Live | null = null;
   let failureTold = false;
   let host: RunStatus['host'] = 'in-process';
-  /** What was asked for before the run was open: it is done as soon as that stands. */
+  /** Requests that arrived before the run was open. They are handled as soon as it is. */
   const early: CommandMessage[] = [];
   let earlyPlay: boolean | null = null;
   const history = historyPort();
@@ -60,11 +60,12 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     pace.begin(earlyPlay ?? playsAtOnce(message.choice));
     port.post({ type: 'opened', status: statusOf({ run, pace }, host), traceHash: hash, resumed, passedOver });
     port.post({ type: 'branches', status: run.branches.status() });
-    // Asked for at once, so that no time passes between them and nobody overtakes them.
+    // Queue them all at once, so that no time passes between them and no later command overtakes them.
     await Promise.all([seated, ...early.splice(0).map((command) => answerCommand(port, { run, pace }, command))]);
     host = 'workers';
     tell();
-    // Neither a power cut nor the link of a failure should wait for the network. Each deals with what could not be had.
+    // Preload these modules, so that a power-off or a failure link does not wait for the network. Their users handle
+    // load errors.
     void Promise.allSettled([import('../workers/serve-dark.ts'), import('../../scenario/links/link.ts')]);
   };
 
@@ -98,7 +99,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
         if (live !== null) {
           const run = live;
           serveOpen(port, { run, pace }, message).catch((error: unknown) => {
-            // What went wrong first says why; this only came of it.
+            // Report only the first failure, because later ones are its consequences.
             if (!failureTold)
               failed(run, {
                 kind: 'assertion',
@@ -118,7 +119,7 @@ function statusOf({ run: { keeping }, pace }: Driven, host: RunStatus['host']): 
   return { playing, needsFrames, speed, reachedSpeed, host, storage: keeping.storage, storageReason: keeping.reason };
 }
 
-/** A link to an exact moment is shown at that moment, before anything moves, and so is the opening of a lesson. */
+/** Returns whether the run autoplays. Links to an exact time and lessons open paused. */
 function playsAtOnce(choice: RunChoice): boolean {
   return choice.kind !== 'given' || (choice.traceHash === null && choice.standsStill !== true);
 }
@@ -135,7 +136,7 @@ type OpenMessage = Exclude<
   }
 >;
 
-/** What only a run that is open can do. */
+/** Handles the messages that require an open run. */
 async function serveOpen(port: Port<FromRunWorker, ToRunWorker>, driven: Driven, message: OpenMessage): Promise<void> {
   const { run, pace } = driven;
   switch (message.type) {
@@ -171,7 +172,7 @@ interface Travel {
   readonly go: () => Promise<{ readonly ok: boolean }>;
 }
 
-/** Takes the run to another line of commands; the page is told when it is there, or has stayed where it was. What is thrown on the way ends the run. */
+/** Switches to another branch and notifies the page of the outcome. An exception during the switch ends the run. */
 async function travel(
   port: Port<FromRunWorker, ToRunWorker>,
   { run, pace }: Driven,
@@ -179,7 +180,7 @@ async function travel(
 ): Promise<void> {
   let arrived = false;
   try {
-    // A command that still waits for the machines came first: it is the one to undo.
+    // Wait for queued commands first, because the latest one is the one to undo.
     arrived = (await pace.travel(() => run.conductor.settled().then(go))).ok;
     if (arrived) pace.play(playOn);
   } finally {
@@ -188,7 +189,7 @@ async function travel(
   }
 }
 
-/** The run up to the moment that is shown, with the trace hash there; one that has stopped has none to give. */
+/** Sends the run up to the displayed time with its trace hash. A failed run has no hash. */
 async function share(
   port: Port<FromRunWorker, ToRunWorker>,
   run: Live,
@@ -198,18 +199,18 @@ async function share(
   port.post({ type: 'shared', request, run: runUpTo(run, at.atUs, at.hash) });
 }
 
-/** Just after the next event worth stopping at, the scenario's own commands among them. */
+/** Returns the time just after the next notable event or scripted command. */
 async function nextEventOf(run: Live, of: EventsOf): Promise<InstantUs | null> {
   const atUs = await run.conductor.findNext(HORIZON_US, of);
   const next = run.branches.open.pending[0];
   return of.kind === 'any' && next !== undefined && next.atUs < (atUs ?? Infinity) ? next.atUs + 1 : atUs;
 }
 
-/** A failure as the page shows it, with a link that leads to the moment before it. */
+/** Converts a failure for the page and adds a link that replays up to it. */
 async function withReplay(run: Live, failure: RunFailure): Promise<SessionFailure> {
   const atUs = run.openingUs ?? failure.atUs;
   const shared = runUpTo(run, atUs, null);
-  // Most of this Worker's script would be for links. Where they are not to be had at once, the failure is told without one.
+  // The link encoder is large and loaded lazily. If it does not load in time, the failure is reported without a link.
   const encoded = import('../../scenario/links/link.ts').then(({ encodeLink }) => encodeLink(shared)).catch(() => null);
   const link = await Promise.race([encoded, new Promise<null>((giveUp) => setTimeout(giveUp, LINK_PATIENCE_MS, null))]);
   return {
@@ -223,7 +224,7 @@ async function withReplay(run: Live, failure: RunFailure): Promise<SessionFailur
 
 type CommandMessage = Extract<ToRunWorker, { type: 'command' }>;
 
-/** One that is given in the past begins a branch there. */
+/** Issues a command and sends the outcome. A command in the past creates a branch first. */
 async function answerCommand(
   port: Port<FromRunWorker, ToRunWorker>,
   { run, pace }: Driven,
@@ -249,14 +250,14 @@ function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Runs to `targetUs`, giving the scenario's own commands at their times. */
+/** Runs to `targetUs` and issues the scripted commands at their times. */
 async function advance(run: Live, targetUs: InstantUs): Promise<void> {
   const { pending } = run.branches.open;
   for (;;) {
     const next = pending[0];
     if (next === undefined || next.atUs > targetUs) return run.conductor.advanceTo(targetUs);
     await run.conductor.advanceTo(next.atUs);
-    // It may wait for the machines; a link that is made meanwhile finds it among those to come.
+    // The command stays pending until it is issued, so that a link made in the meantime includes it.
     await giveCommand(run, next.command);
     pending.shift();
   }
@@ -271,7 +272,7 @@ async function giveCommand(run: Live, command: Command): Promise<CommandDone['ou
   return { ok: true, commandId: outcome.issued.id };
 }
 
-/** All that was done, and what the scenario's script still has to do: whoever opens it sees the moment, and what came after it. */
+/** Returns a shareable run that opens at the given time and contains all issued and pending commands. */
 function runUpTo(run: Live, momentUs: InstantUs, traceHash: string | null): SharedRun {
   const { scenario, seed, branch } = run.given;
   const { open } = run.branches;

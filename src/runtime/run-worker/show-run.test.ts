@@ -9,7 +9,7 @@ import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import { RunShow } from '../history-worker/show-run.ts';
 
-test('a branch that is compared after another one has nothing of that one', () => {
+test('clears the previous compared branch when another is selected', () => {
   let beside = EMPTY_VIEW;
   const post = (message: FromViewPort): void => {
     if (message.type === 'compared')
@@ -33,7 +33,7 @@ test('a branch that is compared after another one has nothing of that one', () =
   expect(beside.links).toEqual([]);
 });
 
-/** A page that keeps what it is shown. */
+/** Creates a fake page that accumulates the views it receives. */
 function watchedShow() {
   const page = { view: EMPTY_VIEW, traffic: createTraffic(), ask: vi.fn<(message: ToViewPort) => void>() };
   const post = (message: FromViewPort): void => {
@@ -56,7 +56,7 @@ function watchedShow() {
   return { page, show, play, swell };
 }
 
-test('the swell is the same however seldom the page looked, and is that of the open branch', () => {
+test("reports the open branch's message counts regardless of polling frequency", () => {
   const [seldom, often] = [watchedShow(), watchedShow()];
   const [line, twin] = [new Line(newWorld(firstLook)), new Line(newWorld(firstLook))];
   seldom.show.opened(line, null);
@@ -75,7 +75,7 @@ test('the swell is the same however seldom the page looked, and is that of the o
   expect(seldom.swell()).toEqual(whole);
 });
 
-test('messages that the page did without come as soon as it wants them', () => {
+test('sends omitted messages as soon as the page subscribes to them', () => {
   const { page, show, play } = watchedShow();
   const line = new Line(newWorld(firstLook));
   show.opened(line, null);

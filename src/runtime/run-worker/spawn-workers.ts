@@ -17,7 +17,10 @@ export function spawnMachine(host: string): Port<ToMachine, FromMachine> {
   }));
 }
 
-/** A Worker that dies says so itself no longer. Whoever listens only later is told then. */
+/**
+ * Turns the Worker's `error` event into a message on the port. A listener that is added after the crash still receives
+ * it.
+ */
 function withDeath<Out, In>(port: Port<Out, In>, worker: Worker, died: (message: string) => In): Port<Out, In> {
   let tell: ((message: In) => void) | null = null;
   let death: In | null = null;

@@ -6,19 +6,19 @@ import { leftPosition } from '../storage/device-keeper.ts';
 import { machineDatabaseName, type RunsStore, type StoredBranch, type StoredRun } from '../storage/runs-contract.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 
-/** How far an earlier page had brought a run, and how far each machine's device. */
+/** The progress of a persisted run and of each machine's device. */
 export interface LeftBehind {
   readonly stored: StoredRun;
-  /** The one that was gone on with. */
+  /** The branch that was open. */
   readonly branch: StoredBranch;
   readonly atUs: InstantUs;
-  /** The reload itself, as a command of the run. */
+  /** The command that represents the page reload. */
   readonly reload: Extract<Command, { type: 'siteReload' }>;
-  /** Machines whose disks the browser has deleted, or put back, since: the run knows that they were further. */
+  /** Machines whose disks are behind the journal, because the browser deleted or restored them. */
   readonly evicted: readonly string[];
 }
 
-/** The newest run of this browser, if this engine can go on with it; `other-engine` where another version made it. */
+/** Returns the latest persisted run if it can be resumed, or `other-engine` if another engine version saved it. */
 export async function findLeftBehind(
   store: RunsStore,
   engineVersion: number,
@@ -37,10 +37,11 @@ export async function findLeftBehind(
     branch.commands.map((issued) => issued.command),
   )) {
     const marked = branch.mark?.flushSequences[host];
-    // A mark is made after what it names was durable.
+    // A sync point is written only after the flushes that it lists are durable.
     const left = await leftPosition(machineDatabaseName(newest.id, host, stored.open.disks), marked ?? 0);
     if (left === null) return null;
-    // Its Worker had not written the disk yet. Unnamed, the machine keeps what it has in the replay; flush 0 would be an empty disk.
+    // The disk was never written. Omitting the machine keeps its replayed state, whereas flush 0 would mean an empty
+    // disk.
     if (marked === undefined && left.flushSequence === 0 && left.atUs === 0) continue;
     if (left.evicted) evicted.push(host);
     flushSequences[host] = left.flushSequence;
@@ -49,12 +50,12 @@ export async function findLeftBehind(
   return { stored, branch, atUs, reload: { type: 'siteReload', flushSequences }, evicted };
 }
 
-/** How far a branch was played, as far as its journal knows. */
+/** Returns the head of a branch according to its journal. */
 export function edgeOf({ mark, commands, forkUs }: StoredBranch): InstantUs {
   return Math.max(forkUs, mark?.atUs ?? 0, commands[commands.length - 1]?.atUs ?? 0);
 }
 
-/** Each once: a client may have come back under its old name. */
+/** Returns all host names without duplicates, since a client can be added again under the same name. */
 function hostsOf(scenario: Scenario, commands: readonly Command[]): ReadonlySet<string> {
   const hosts = new Set(buildCluster(scenario).machines.map((one) => one.machine.host));
   for (const command of commands) {

@@ -13,7 +13,7 @@ import { beginBranch, deleteBranch, openBranch, redo, renameBranch, undo } from 
 
 const SECOND_US = 1_000_000;
 
-/** The run of a link with its branches and its store, but without machines: every command makes sense. */
+/** Opens a link's run with branches and a store but no machines, so every command is accepted. */
 async function opened(link: string) {
   const decoded = decodeLink(`#/1/${link}`);
   if (!decoded.ok) throw new Error(decoded.reason);
@@ -68,7 +68,7 @@ describe('undo', () => {
   const SCRIPT = ['26s killProcess', '46s start'];
 
   test.each([24, 26])(
-    'of what was done at %i s leaves the scenario its commands, also behind a reload',
+    'keeps scripted commands when undoing a command at %i s, also after a reload',
     async (atSeconds) => {
       const page = await opened(`kill-the-leader?t=${atSeconds}s`);
       await page.kill('consumer-1');
@@ -80,7 +80,7 @@ describe('undo', () => {
     },
   );
 
-  test('knows the scenario’s commands where a link spells them out', async () => {
+  test('recognises scripted commands that a link lists explicitly', async () => {
     const page = await opened(
       'kill-the-leader?script=off&do=24s:killProcess(b3)&do=26s:killProcess(b1)&do=46s:start(b1)&t=30s',
     );
@@ -89,7 +89,7 @@ describe('undo', () => {
     expect([again.run.conductor.nowUs, again.toCome()]).toEqual([24 * SECOND_US, SCRIPT]);
   });
 
-  test('does not bring back what a branch was begun to do without', async () => {
+  test('does not restore commands that the branch dropped when it forked', async () => {
     const page = await opened('kill-the-leader?t=30s');
     await beginBranch(page.run, 23 * SECOND_US, null);
     await page.playTo(24);
@@ -102,7 +102,7 @@ describe('undo', () => {
 });
 
 describe('redo', () => {
-  /** A kill at 24 s is undone, on branch 1, which is played on. */
+  /** Undoes a kill at 24 s and plays on in the resulting branch 1. */
   async function undone() {
     const page = await opened('kill-the-leader?t=24s');
     await page.kill('b3');
@@ -112,13 +112,13 @@ describe('redo', () => {
     return page;
   }
 
-  test('deletes the branch that the undo made, though the scenario went on there', async () => {
+  test('deletes the branch that undo created, even if the script ran there', async () => {
     const page = await undone();
     await redo(page.run);
     expect([page.run.branches.open.id, page.ids(), (await page.reload()).ids()]).toEqual([0, [0], [0]]);
   });
 
-  test('keeps it when it has a name, or something grew from it', async () => {
+  test('keeps that branch if it has a name or a child', async () => {
     const named = await undone();
     await renameBranch(named.run, 1, 'quiet');
     await redo(named.run);
@@ -130,7 +130,7 @@ describe('redo', () => {
     expect(grown.ids()).toEqual([0, 1, 2]);
   });
 
-  test('deletes no other branch: not the open one, nor one that got the number of a deleted one', async () => {
+  test('never deletes the open branch or one that reused a deleted id', async () => {
     const other = await undone();
     await beginBranch(other.run, 10 * SECOND_US, null);
     await redo(other.run);
@@ -144,13 +144,10 @@ describe('redo', () => {
   });
 });
 
-test.each(['', 'script=off&'])(
-  'what a link has for after its moment is still to come after a reload (%s)',
-  async (script) => {
-    const page = await opened(`kill-the-leader?${script}do=60s:killProcess(b2)&t=24s`);
-    await page.playTo(30);
-    const again = await page.reload();
-    expect(again.toCome()).toContain('60s killProcess');
-    expect(again.toCome()).toEqual(page.toCome());
-  },
-);
+test.each(['', 'script=off&'])("keeps a link's later commands pending after a reload (%s)", async (script) => {
+  const page = await opened(`kill-the-leader?${script}do=60s:killProcess(b2)&t=24s`);
+  await page.playTo(30);
+  const again = await page.reload();
+  expect(again.toCome()).toContain('60s killProcess');
+  expect(again.toCome()).toEqual(page.toCome());
+});

@@ -6,13 +6,13 @@ import type { Live } from './open-run.ts';
 
 type Outcome = { readonly ok: true } | { readonly ok: false; readonly reason: string };
 
-/** Begins a branch at a moment of the open one and goes on there; refused when `trial` would make no sense there. */
+/** Forks the open branch at `atUs` and switches to the fork. Fails if the `trial` command would be rejected there. */
 export async function beginBranch(run: Live, atUs: InstantUs, trial: Command | null): Promise<Outcome> {
   leave(run);
   return begin(run, run.branches.forkAt(atUs), trial);
 }
 
-/** Goes on with a branch where it was left. */
+/** Switches to the head of an existing branch. */
 export async function openBranch(run: Live, id: BranchId): Promise<Outcome> {
   const { branches } = run;
   if (id === branches.open.id || !branches.has(id)) return { ok: false, reason: 'There is no such branch to go to.' };
@@ -22,7 +22,7 @@ export async function openBranch(run: Live, id: BranchId): Promise<Outcome> {
   return outcome;
 }
 
-/** To the moment before the reader's last command, on a branch without it; what the scenario did since is to come again. */
+/** Forks just before the user's last command. Scripted commands after that time become pending again. */
 export async function undo(run: Live): Promise<Outcome> {
   const { branches } = run;
   const last = branches.lastOwn();
@@ -35,19 +35,19 @@ export async function undo(run: Live): Promise<Outcome> {
   return outcome;
 }
 
-/** Back to where the last `undo` was called. */
+/** Returns to where the last `undo` was called. */
 export async function redo(run: Live): Promise<Outcome> {
   const { branches } = run;
   const undone = branches.redo();
   if (undone === null) return { ok: false, reason: 'There is nothing to do again.' };
   const { from, made } = undone;
   const outcome = await openBranch(run, from);
-  // What `undo` began and nobody did anything in is not worth keeping.
+  // Delete the branch that undo created if it was never used.
   if (outcome.ok && made !== null && branches.isUntouched(made)) await deleteBranch(run, made);
   return outcome;
 }
 
-/** With all that part from it; the open branch and what it came from stay. */
+/** Deletes a branch and its descendants, except for the open branch and its ancestors. */
 export async function deleteBranch(run: Live, id: BranchId): Promise<void> {
   const ids = run.branches.has(id) ? run.branches.subtree(id) : [];
   run.branches.remove(ids);
@@ -61,7 +61,7 @@ export async function renameBranch(run: Live, id: BranchId, name: string): Promi
   await run.keeping.rename(id, name);
 }
 
-/** Shows another branch beside the open one; null: none any more. */
+/** Shows another branch beside the open one. Null ends the comparison. */
 export function compare({ branches, conductor }: Live, id: BranchId | null): void {
   if (id === null || !branches.has(id) || id === branches.open.id) return conductor.compare(null);
   const { commands, edgeUs, pending } = branches.line(id);
@@ -89,7 +89,7 @@ async function goTo(
     .goTo(wanted, () => keeping.leaveFor(line, isNew))
     .catch((error: unknown): Outcome => {
       if (keeping.storage === storage) throw error;
-      // Only the disks failed: the run goes on there, in memory.
+      // Only storage failed, so the run continues on the new branch in memory.
       return { ok: true };
     });
   if (outcome.ok) await keeping.arrived(() => conductor.hosts());

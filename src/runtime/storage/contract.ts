@@ -1,67 +1,67 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 
 /**
- * One change of a machine's device, as a host writes it down. A file's data are [0, dataEnd); beyond, up to its size, it reads
- * as zeros that are not stored. Writes to a path that does not exist create it, renames and deletions of such a path do nothing.
+ * One write to a machine's persisted device. A file's data is `[0, dataEnd)`, and the rest of its size reads as zeros
+ * that are not stored. Writing to a missing path creates it; renaming or deleting one does nothing.
  */
 export type DeviceWrite =
-  /** At the end of the data; the size grows only when the data outgrow it. */
+  /** Appends at the end of the data. The size grows only if the data exceeds it. */
   | { readonly op: 'append'; readonly path: string; readonly bytes: Uint8Array }
-  /** The whole content becomes `bytes`. */
+  /** Replaces the content with `bytes`. */
   | { readonly op: 'put'; readonly path: string; readonly bytes: Uint8Array }
-  /** Sets the size: cuts the data, or adds zeros behind them. */
+  /** Sets the size by truncating the data or padding it with zeros. */
   | { readonly op: 'resize'; readonly path: string; readonly sizeBytes: number }
-  /** Replaces what was at `to`. */
+  /** Replaces any file at `to`. */
   | { readonly op: 'rename'; readonly from: string; readonly to: string }
   | { readonly op: 'delete'; readonly path: string };
 
-/** Writes that reach the device together: after a crash all of them are there, or none. */
+/** Writes that are committed atomically. */
 export interface DeviceBatch {
   readonly writes: readonly DeviceWrite[];
-  /** The model's count of device changes after this batch. */
+  /** The simulated device's change count after this batch. */
   readonly flushSequence: number;
   readonly atUs: InstantUs;
-  /** `strict` waits for the real disk; `relaxed` is enough for a reload of the page. */
+  /** `strict` waits for the physical disk; `relaxed` is enough to survive a page reload. */
   readonly durability: 'relaxed' | 'strict';
 }
 
 export interface DeviceFile {
   readonly path: string;
-  /** The data, without the zeros that follow them. */
+  /** The data without its trailing zero padding. */
   readonly bytes: Uint8Array;
   readonly sizeBytes: number;
 }
 
-/** The batch that made the device what it is; 0 and 0 before the first. */
+/** Identifies the last committed batch. Both fields are 0 before the first. */
 export interface DevicePosition {
   readonly flushSequence: number;
   readonly atUs: InstantUs;
 }
 
-/** What the device holds: files sorted by code unit of their paths, and the batch that made it so. */
+/** The content and position of a device. Files are sorted by path in code unit order. */
 export interface DeviceImage extends DevicePosition {
   readonly files: readonly DeviceFile[];
 }
 
 /**
- * The port behind which a machine's device is kept. Calls take effect in the order they are made; all reject with a
- * `StorageError` when the storage fails, and from then on the store is of no more use.
+ * The storage interface for a machine's device. Calls take effect in order. After a storage failure, every call rejects
+ * with a `StorageError`.
  */
 export interface DeviceStore {
   load(): Promise<DeviceImage>;
-  /** How far the device is, without reading its files; at flush 0 there is nothing. */
+  /** Returns the position without reading files. At flush 0 the device is empty. */
   position(): Promise<DevicePosition>;
-  /** One transaction; resolves once it is durable. A batch that fails leaves the device as it was. */
+  /** Commits a batch in one transaction and resolves once it is durable. A failed batch changes nothing. */
   commit(batch: DeviceBatch): Promise<void>;
-  /** The image at that flush, or null when it is not the latest one: older images come from replaying the run. */
+  /** Returns the image at a flush, or null unless it is the latest one. Older images come from replaying the run. */
   imageAt(flushSequence: number): Promise<DeviceImage | null>;
-  /** Waits for what is under way. The content stays. */
+  /** Waits for pending operations and closes the store without deleting it. */
   close(): Promise<void>;
   /** Closes and deletes everything. */
   destroy(): Promise<void>;
 }
 
-/** Why storage cannot be had, or can no longer: a person is told, and may go on in memory. */
+/** Why storage is unavailable. It is shown to the user, who can continue in memory. */
 export type StorageProblem =
   /** Another tab holds an older version of the database open. */
   | { readonly kind: 'blocked'; readonly message: string }
@@ -69,12 +69,12 @@ export type StorageProblem =
   /** The browser does not allow storage here (private window, settings, no secure context). */
   | { readonly kind: 'refused'; readonly message: string }
   | { readonly kind: 'otherTab'; readonly message: string }
-  /** What is stored contradicts itself or the run. */
+  /** The stored data is inconsistent with itself or with the run. */
   | { readonly kind: 'corrupt'; readonly message: string }
-  /** The connection went away under us (storage cleared, deleted by another tab, browser trouble), or was closed before. */
+  /** The connection was closed or lost, for example because storage was cleared or another tab deleted the database. */
   | { readonly kind: 'lost'; readonly message: string };
 
-/** A storage failure under way. It is no error of the simulated cluster: the run stops there. */
+/** A failure of the browser's storage, not of the simulated cluster. It stops the run. */
 export class StorageError extends Error {
   readonly problem: StorageProblem;
 

@@ -19,7 +19,7 @@ import { deviceWritesOf } from './device-writes.ts';
 import { destroyDatabase, openIndexedDbDisk } from './indexed-db-disk.ts';
 import { MemoryDisk } from './memory-disk.ts';
 
-/** A device as the machine's model changes it: each content that does not continue an earlier one has a generation of its own. */
+/** A simulated device. Content that does not extend earlier content gets a new generation, as in the engine. */
 class ModelDevice {
   files: FileTree = emptyTree();
   flushSequence = 0;
@@ -62,8 +62,8 @@ class ModelDevice {
   }
 }
 
-describe('the writes of device changes', () => {
-  test('an append writes what was appended and no more', () => {
+describe('converting device changes to writes', () => {
+  test('writes only the appended bytes', () => {
     const device = new ModelDevice();
     device.write('log', appendToFile(device.files, 'log', new Uint8Array(100_000)));
     device.takeChanges();
@@ -75,7 +75,7 @@ describe('the writes of device changes', () => {
     ]);
   });
 
-  test('a truncated log is cut, not written again', () => {
+  test('resizes a truncated log instead of rewriting it', () => {
     const device = new ModelDevice();
     device.write(
       'log',
@@ -89,7 +89,7 @@ describe('the writes of device changes', () => {
     ]);
   });
 
-  test('bytes written in the place of others are written with what stands behind them, not with the whole file', () => {
+  test('rewrites an overwritten file only from the first changed byte', () => {
     const device = new ModelDevice();
     for (const entry of [1, 2, 3, 4])
       device.write('index', appendToFile(device.files, 'index', Uint8Array.of(entry, entry)));
@@ -103,7 +103,7 @@ describe('the writes of device changes', () => {
     ]);
   });
 
-  test('a file that goes and comes back under another name is renamed', () => {
+  test('turns a delete followed by a create of the same content into a rename', () => {
     const device = new ModelDevice();
     device.write('log', appendToFile(device.files, 'log', new Uint8Array(500)));
     device.takeChanges();
@@ -111,7 +111,7 @@ describe('the writes of device changes', () => {
     expect(deviceWritesOf(device.takeChanges())).toEqual([{ op: 'rename', from: 'log', to: 'log.deleted' }]);
   });
 
-  test('any changes, in any cuts into batches, give the same device', async () => {
+  test('produces the same device for any batching of any changes', async () => {
     const path = fc.constantFrom('a', 'b', 'c');
     const step = fc.oneof(
       fc.record({ op: fc.constantFrom('append', 'write', 'replace', 'resize'), path, n: fc.nat(40) }),
@@ -154,8 +154,8 @@ function written(files: FileTree, step: { op: string; path: string; n: number },
   return step.op === 'replace' ? replaceFile(files, step.path, bytes) : resizeFile(files, step.path, step.n);
 }
 
-describe("keeping a machine's device", () => {
-  test("a fresh database takes over the model's device, and finds it there after a reload", async () => {
+describe("persisting a machine's device", () => {
+  test('initialises a new database from the model and restores it after a reload', async () => {
     const device = new ModelDevice();
     device.write('meta.properties', replaceFile(device.files, 'meta.properties', Uint8Array.of(1, 2)));
     device.takeChanges();
@@ -180,7 +180,7 @@ describe("keeping a machine's device", () => {
     ]);
   });
 
-  test('a database that holds another device than the run is refused, and says where', async () => {
+  test('rejects a database that differs from the model and names the difference', async () => {
     const device = new ModelDevice();
     device.write('log', appendToFile(device.files, 'log', Uint8Array.of(1)));
     const kept = await keepDevice(
@@ -205,7 +205,7 @@ describe("keeping a machine's device", () => {
     });
   });
 
-  test('what an earlier run left is thrown away', async () => {
+  test('discards the data of an earlier run', async () => {
     const opened = await openIndexedDbDisk('b3');
     if (!opened.ok) throw new Error(opened.problem.message);
     await opened.store.commit({
@@ -225,8 +225,8 @@ describe("keeping a machine's device", () => {
   });
 });
 
-describe('a disk that an earlier page left', () => {
-  test('one that is behind what the run knows was deleted by the browser; the run goes on from what it knows', async () => {
+describe('resuming a persisted disk', () => {
+  test('treats a disk that is behind the journal as evicted', async () => {
     const tree = appendToFile(emptyTree(), 'log', Uint8Array.of(1, 2));
     const kept = await keepDevice(
       { kind: 'indexeddb', database: 'left', fresh: true },
@@ -236,11 +236,11 @@ describe('a disk that an earlier page left', () => {
     expect(await leftPosition('left', 5)).toEqual({ flushSequence: 7, atUs: 900, evicted: false });
     await destroyDatabase('left');
     expect(await leftPosition('left', 5)).toEqual({ flushSequence: 5, atUs: 0, evicted: true });
-    // A run that never came to a flush has lost nothing.
+    // A disk that was never flushed does not count as evicted.
     expect(await leftPosition('never', 0)).toEqual({ flushSequence: 0, atUs: 0, evicted: false });
   });
 
-  test('a batch that a process waits for is strict, write-back is relaxed', async () => {
+  test('uses strict durability for fsync and relaxed durability for write-back', async () => {
     const asked: string[] = [];
     const { transaction } = IDBDatabase.prototype;
     IDBDatabase.prototype.transaction = function (stores, mode, options) {
@@ -265,8 +265,8 @@ describe('a disk that an earlier page left', () => {
   });
 });
 
-describe('the disk of a machine', () => {
-  test('any operations, power cuts and rot: what IndexedDB has is what the model has on its device', async () => {
+describe("a machine's disk", () => {
+  test('matches the model in IndexedDB after any operations, power cuts and corruption', async () => {
     const step = fc.record({ what: fc.nat(11), path: fc.nat(3), size: fc.nat(9000) });
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 40 }), fc.nat(), async (steps, seed) => {

@@ -15,14 +15,14 @@ import { deviceWritesOf, type PathChange } from './device-writes.ts';
 import { openIndexedDbDisk, destroyDatabase } from './indexed-db-disk.ts';
 import { MemoryDisk } from './memory-disk.ts';
 
-/** A change of the model's device, with the count it brought the device to. */
+/** A change to the simulated device, with the resulting flush sequence. */
 export interface KeptChange extends PathChange {
   readonly flushSequence: number;
-  /** A process waits for it (fsync). */
+  /** True if a process waits for it (fsync). */
   readonly flushed: boolean;
 }
 
-/** The model's device at the moment a machine is booted. */
+/** The simulated device at the time a machine boots. */
 export interface ModelDevice {
   readonly files: FileTree;
   readonly flushSequence: number;
@@ -31,19 +31,19 @@ export interface ModelDevice {
 
 export type KeptAt =
   | { readonly kind: 'memory' }
-  /** `fresh`: what is there is thrown away and the model's device written; else the database must hold that device already. */
+  /** With `fresh`, the database is overwritten with the simulated device. Otherwise it must already match it. */
   | { readonly kind: 'indexeddb'; readonly database: string; readonly fresh: boolean };
 
-/** Writes a machine's device changes down as its model makes them. */
+/** Persists the changes to a machine's simulated device. */
 export interface KeptDevice {
-  /** One transaction a call; resolves when it is durable, rejects with a `StorageError`. */
+  /** Commits the changes in one transaction. Resolves when it is durable, or rejects with a `StorageError`. */
   commit(changes: readonly KeptChange[], atUs: InstantUs): Promise<void>;
   close(): Promise<void>;
 }
 
 /**
- * Opens the place where a machine's device is kept and makes sure that it holds the model's device. Rejects with a
- * `StorageError`: of kind `corrupt` when a device that should be there already is another one.
+ * Opens a machine's device store and ensures that it matches the simulated device. Rejects with a `StorageError`, of
+ * kind `corrupt` if an existing device differs.
  */
 export async function keepDevice(at: KeptAt, model: ModelDevice): Promise<KeptDevice> {
   const store = at.kind === 'memory' ? new MemoryDisk() : await openKept(at);
@@ -67,7 +67,7 @@ export async function keepDevice(at: KeptAt, model: ModelDevice): Promise<KeptDe
   return keeperOf(store);
 }
 
-/** Opens the database of a machine that was switched off, with what it left there. */
+/** Opens the database of a powered-off machine and loads its content. */
 export async function reopenDevice(
   database: string,
 ): Promise<{ readonly kept: KeptDevice; readonly image: DeviceImage }> {
@@ -80,7 +80,7 @@ function keeperOf(store: DeviceStore): KeptDevice {
     async commit(changes, atUs) {
       const last = changes[changes.length - 1];
       if (last === undefined) return;
-      // What nobody waits for may be a little behind after a crash of the computer; a reload of the page finds it either way.
+      // Writes without fsync may be lost if the real computer crashes, but they survive a page reload.
       const durability = changes.some((change) => change.flushed) ? 'strict' : 'relaxed';
       const batch: DeviceBatch = {
         writes: deviceWritesOf(changes),
@@ -101,12 +101,12 @@ async function openKept(at: Extract<KeptAt, { kind: 'indexeddb' }>): Promise<Dev
   return opened.store;
 }
 
-/** Writes that make an empty device hold `files`. */
+/** Returns the writes that create `files` on an empty device. */
 export function writesOfTree(files: FileTree): DeviceWrite[] {
   return deviceWritesOf(mapEntries(files).map(([path, after]) => ({ path, before: null, after })));
 }
 
-/** What a stored image has otherwise than the model, in words; null when they are the same. */
+/** Describes how a stored image differs from the model, or returns null if they match. */
 export function differenceOf(image: DeviceImage, model: Pick<ModelDevice, 'files' | 'flushSequence'>): string | null {
   if (image.flushSequence !== model.flushSequence)
     return `it stands at flush ${image.flushSequence}, the run at ${model.flushSequence}`;
@@ -123,8 +123,8 @@ export function differenceOf(image: DeviceImage, model: Pick<ModelDevice, 'files
 }
 
 /**
- * How far a machine's device is, by its database and by what the run knows that it had reached. A database that is behind that is not
- * the one that was left: the browser has deleted it, or put an older one back. Null when storage cannot be had at all.
+ * Returns a device's position from its database and the journal. A database behind `reachedFlush` counts as evicted,
+ * because the browser deleted it or restored an older copy. Returns null if storage is unavailable.
  */
 export async function leftPosition(
   database: string,

@@ -3,7 +3,7 @@ import type { FileImage } from '../../engine/kernel/files.ts';
 import { arrayGet, arrayToList } from '../../engine/kernel/persistent-array.ts';
 import type { DeviceWrite } from './contract.ts';
 
-/** One path of a machine's device before and after a change of the model; null where there is no file. */
+/** The file at one path before and after a change. Null means that there is no file. */
 export interface PathChange {
   readonly path: string;
   readonly before: FileImage | null;
@@ -11,8 +11,8 @@ export interface PathChange {
 }
 
 /**
- * The writes that bring a stored device from each change's `before` to its `after`. Only what differs is written: what grew is
- * appended, what was cut is resized, and a file that went and came back under another name is renamed.
+ * Returns the minimal writes for the changes: appends for growth, resizes for truncation, and renames for content that
+ * moved to another path.
  */
 export function deviceWritesOf(changes: readonly PathChange[]): DeviceWrite[] {
   const writes: DeviceWrite[] = [];
@@ -39,7 +39,7 @@ function isRename(gone: PathChange, come: PathChange): boolean {
   );
 }
 
-/** One content has one generation as long as it only grows, so a prefix need not be compared. */
+/** A file keeps its generation while it only grows, so the prefix need not be compared. */
 function continues(before: FileImage, after: FileImage): boolean {
   return before.generation === after.generation && before.dataEnd > 0 && before.dataEnd <= after.dataEnd;
 }
@@ -64,7 +64,7 @@ function withSize(path: string, after: FileImage, sizeBytes: number, writes: Dev
   return after.sizeBytes === sizeBytes ? writes : [...writes, { op: 'resize', path, sizeBytes: after.sizeBytes }];
 }
 
-/** The data from `start`, found from the end: the cost is what was appended, not the file. */
+/** Returns the data from `start` on. It scans from the end, so the cost is proportional to the tail. */
 function tailOf(file: FileImage, start: number): Uint8Array {
   const parts: Uint8Array[] = [];
   let end = file.dataEnd;
@@ -78,7 +78,10 @@ function tailOf(file: FileImage, start: number): Uint8Array {
   return concatBytes(parts.reverse());
 }
 
-/** How many leading bytes are the same memory in both: a truncated log keeps its extents and cuts one. */
+/**
+ * Returns the number of leading bytes that share memory in both files. A truncated log reuses its extents and shortens
+ * the last.
+ */
 function sharedPrefix(before: FileImage, after: FileImage): number {
   const old = arrayToList(before.extents);
   let sharedBytes = 0;

@@ -3,20 +3,20 @@ import { assert } from '../../engine/kernel/assert.ts';
 import { bytesEqual } from '../../engine/kernel/bytes.ts';
 import { StorageError, type DeviceBatch, type DeviceImage, type DeviceStore, type DeviceWrite } from './contract.ts';
 
-/** One kind of disk under test. Each `open` of a name finds what earlier ones of that name left. */
+/** A disk implementation under test. Opening the same name again restores its content. */
 export interface DiskHarness {
   open(name: string): Promise<DeviceStore>;
-  /** Starts the commit and lets the storage fail at write number `at` of it; true when there were that many. */
+  /** Commits a batch and makes write number `at` fail. Returns true if the batch had that many writes. */
   commitFailing?(disk: DeviceStore, batch: DeviceBatch, at: number): Promise<boolean>;
 }
 
 export interface DiskCase {
   readonly title: string;
-  /** Rejects when the rule does not hold. `fresh` gives a name that was not used before. */
+  /** Rejects if the case fails. `fresh` returns an unused name. */
   run(harness: DiskHarness, fresh: () => string): Promise<void>;
 }
 
-/** Every rule of the `DeviceStore` port, for any disk behind it; bound to no test runner, so that it runs in a browser too. */
+/** The contract tests for `DeviceStore`. They use no test runner, so they also run in a browser. */
 export const DISK_CASES: readonly DiskCase[] = [
   {
     title: 'a new device is empty, at flush 0',
@@ -190,7 +190,7 @@ async function followModel(
   await disk.destroy();
 }
 
-/** Whether the second batch has a write of that number; if so it fails there and must leave no trace. */
+/** Fails write number `at` of a batch and checks that nothing changed. Returns false if the batch has no such write. */
 async function failsAt(harness: DiskHarness, name: string, at: number): Promise<boolean> {
   const first: DeviceWrite[] = [
     { op: 'append', path: 'log', bytes: bytes(1, 2) },
@@ -251,7 +251,7 @@ function applyNaively(model: Model, write: DeviceWrite): void {
   }
 }
 
-/** Writes with their content as a length and a first byte, so that a counterexample can be read. */
+/** A generated write. Its content is a length and a first byte, which keeps counterexamples readable. */
 type DrawnWrite =
   | { readonly op: 'append' | 'put'; readonly path: string; readonly lengthBytes: number; readonly firstByte: number }
   | Exclude<DeviceWrite, { op: 'append' | 'put' }>;
@@ -265,7 +265,7 @@ function realWrite(write: DrawnWrite): DeviceWrite {
   };
 }
 
-/** Mostly small, now and then across the bounds of an extent. */
+/** Generates mostly small writes, and occasionally ones that cross an extent boundary. */
 function writeArbitrary(): fc.Arbitrary<DrawnWrite> {
   const path = fc.constantFrom('a', 'orders-0/00000000000000000000.log', 'orders-0/00000000000000000000.index', 'z');
   const lengthBytes = fc.oneof(
@@ -319,7 +319,7 @@ function bytes(...values: number[]): Uint8Array {
   return Uint8Array.from(values);
 }
 
-/** Plain values, objects with their fields in the same order. */
+/** Asserts equality by JSON, so field order matters. */
 function same(actual: unknown, expected: unknown): void {
   const [got, wanted] = [JSON.stringify(actual), JSON.stringify(expected)];
   assert(got === wanted, `${wanted}, got ${got}`);

@@ -38,14 +38,14 @@ const indexedDb: DiskHarness = {
 describe.each([
   ['MemoryDisk', memory],
   ['IndexedDbDisk', indexedDb],
-] as const)('%s as a device', (kind, harness) => {
+] as const)('%s as a device store', (kind, harness) => {
   let number = 0;
   test.each(DISK_CASES.map((one) => [one.title, one] as const))('%s', async (_, one) => {
     await expect(one.run(harness, () => `${kind}-${++number}`)).resolves.toBeUndefined();
   });
 });
 
-/** Lets the write of that number, from now on, fail as when the disk is full. */
+/** Makes the given subsequent write fail with a quota error. */
 function failWriteNumber(at: number): () => void {
   const { put, delete: remove } = IDBObjectStore.prototype;
   let count = 0;
@@ -66,7 +66,7 @@ function failWriteNumber(at: number): () => void {
   };
 }
 
-test('after a failure every later commit fails too, so that no batch is left out in the middle', async () => {
+test('fails all commits after a failed one, so that no batch is skipped', async () => {
   const opened = await openIndexedDbDisk('after-failure');
   if (!opened.ok) throw new Error(opened.problem.message);
   const disk = opened.store;
@@ -91,7 +91,7 @@ test('after a failure every later commit fails too, so that no batch is left out
   await disk.close();
 });
 
-test('two branches in one database do not see each other', async () => {
+test('isolates two branches in one database', async () => {
   const [one, two] = [await openIndexedDbDisk('branches', 1), await openIndexedDbDisk('branches', 2)];
   if (!one.ok || !two.ok) throw new Error('expected both to open');
   await one.store.commit({
@@ -106,7 +106,7 @@ test('two branches in one database do not see each other', async () => {
   await two.store.close();
 });
 
-test('a page without IndexedDB is told that storage is refused', async () => {
+test('reports that storage is denied if IndexedDB is missing', async () => {
   const real = globalThis.indexedDB;
   Reflect.deleteProperty(globalThis, 'indexedDB');
   const opened = await openIndexedDbDisk('nowhere');
@@ -114,7 +114,7 @@ test('a page without IndexedDB is told that storage is refused', async () => {
   expect(opened).toMatchObject({ ok: false, problem: { kind: 'refused' } });
 });
 
-test('an open that another tab blocks is answered, not waited for', async () => {
+test('reports an open that another tab blocks instead of waiting', async () => {
   const { openDB } = await import('idb');
   const { openDatabase } = await import('./open-database.ts');
   const holder = await openDB('held', 1);
@@ -123,7 +123,7 @@ test('an open that another tab blocks is answered, not waited for', async () => 
   holder.close();
 });
 
-test('a connection that another tab takes over fails what comes later', async () => {
+test('fails later calls after another tab upgrades the database', async () => {
   const { openDB } = await import('idb');
   const opened = await openIndexedDbDisk('taken');
   if (!opened.ok) throw new Error(opened.problem.message);
@@ -133,7 +133,7 @@ test('a connection that another tab takes over fails what comes later', async ()
   expect(await openIndexedDbDisk('taken')).toMatchObject({ ok: false, problem: { kind: 'blocked' } });
 });
 
-/** Counts what goes into object stores while `act` runs. */
+/** Measures the writes to object stores while `act` runs. */
 async function written(
   act: () => Promise<void>,
 ): Promise<{ extentBytes: number; extentCount: number; otherBytes: number; transactions: string[] }> {
@@ -157,7 +157,7 @@ async function written(
   return seen;
 }
 
-test('appending to a file of 64 MiB writes what is appended, in one transaction, and nothing that grows with the file', async () => {
+test('appends to a 64 MiB file in one transaction whose size is independent of the file', async () => {
   const opened = await openIndexedDbDisk('large');
   if (!opened.ok) throw new Error(opened.problem.message);
   const disk = opened.store;
@@ -182,7 +182,7 @@ test('appending to a file of 64 MiB writes what is appended, in one transaction,
   await disk.destroy();
 });
 
-describe('what is stored and contradicts itself', () => {
+describe('inconsistent stored data', () => {
   const damage: [string, (database: IDBPDatabase) => Promise<unknown>][] = [
     ['an extent in the middle is missing', (database) => database.delete('extents', [0, 1, 3])],
     ['the last extent is missing', (database) => database.delete('extents', [0, 1, 6])],
@@ -193,7 +193,7 @@ describe('what is stored and contradicts itself', () => {
     ['the state is missing', (database) => database.delete('state', [0])],
     ['the state is no state', (database) => database.put('state', 7, [0])],
   ];
-  test.each(damage)('%s: refused', async (what, act) => {
+  test.each(damage)('rejects the disk if %s', async (what, act) => {
     const opened = await openIndexedDbDisk(`damaged ${what}`);
     if (!opened.ok) throw new Error(opened.problem.message);
     for (let i = 0; i < 3; i++)

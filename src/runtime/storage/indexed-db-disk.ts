@@ -13,14 +13,16 @@ import { openDatabase, type Watched } from './open-database.ts';
 import { acceptPlan, emptyInodeTable, planBatch, type BatchPlan, type InodeTable } from './row-plan.ts';
 import { Serial } from './serial.ts';
 
-/** 2: a file's extents are found by its number, version 1 listed them in its entry. What an older version wrote is thrown away. */
+/**
+ * Version 2 finds extents by inode number; version 1 listed them in the inode. Data from older versions is discarded.
+ */
 const SCHEMA_VERSION = 2;
 
-/** Keys begin with the branch, so that the device of a branch of history can be read by one range. */
+/** Keys start with the branch, so that one range query reads a branch's device. */
 interface DiskSchema extends DBSchema {
   /** [branch, path] */
   inodes: { key: [number, string]; value: InodeRow };
-  /** [branch, ino, where it starts in the file] */
+  /** [branch, ino, offset in the file] */
   extents: { key: [number, number, number]; value: Uint8Array };
   /** [branch] */
   state: { key: [number]; value: StateRow };
@@ -44,7 +46,7 @@ type Database = IDBPDatabase<DiskSchema>;
 type Writing = IDBPTransaction<DiskSchema, ('inodes' | 'extents' | 'state')[], 'readwrite'>;
 type Reading = IDBPTransaction<DiskSchema, ('inodes' | 'extents' | 'state')[]>;
 const STORES: ('inodes' | 'extents' | 'state')[] = ['inodes', 'extents', 'state'];
-/** An append changes no entry: a transaction over fewer stores costs less. */
+/** An append changes no inode, and a transaction over fewer stores is cheaper. */
 const BYTES_ONLY: ('inodes' | 'extents' | 'state')[] = ['extents', 'state'];
 const EMPTY_STATE: StateRow = { flushSequence: 0, atUs: 0, nextIno: 1, fileCount: 0, dataBytes: 0 };
 
@@ -64,8 +66,8 @@ export async function openIndexedDbDisk(name: string, branch = 0): Promise<Opene
 }
 
 /**
- * One database a machine. A file is a row of `inodes`, its bytes are rows of `extents`: a write is a row behind those that are there,
- * which are not touched. The rows of a batch and `state` go in one transaction.
+ * Stores a device in one database per machine. A file is a row in `inodes` and its bytes are rows in `extents`. An
+ * append adds rows without touching existing ones, and each batch commits with `state` in one transaction.
  */
 class IndexedDbDisk implements DeviceStore {
   private readonly name: string;
@@ -123,8 +125,8 @@ class IndexedDbDisk implements DeviceStore {
   }
 
   /**
-   * Requests of a transaction are carried out in the order they are made. Nobody listens to each: what fails aborts the transaction,
-   * and the transaction says why.
+   * Requests in a transaction run in order and are not awaited individually. A failure aborts the transaction, which
+   * reports the cause.
    */
   private async write(transaction: Writing, plan: BatchPlan, batch: DeviceBatch): Promise<void> {
     try {
@@ -146,7 +148,7 @@ class IndexedDbDisk implements DeviceStore {
       const fileCount = countAfter(this.table, plan);
       const state: StateRow = { flushSequence: batch.flushSequence, atUs: batch.atUs, nextIno, fileCount, dataBytes };
       stores.objectStore('state').put(state, [this.branch]);
-      // Nothing more is to come: the browser need not wait until each answer was heard.
+      // Commit explicitly, so that the browser does not wait for each request's success event.
       stores.commit();
     } catch (error) {
       abort(transaction);
@@ -154,10 +156,10 @@ class IndexedDbDisk implements DeviceStore {
     }
   }
 
-  /** Removes a file's stored bytes from `end` on; the row that holds it is written again, without its tail. */
+  /** Removes a file's stored bytes from `end` on, and shortens the row that contains `end`. */
   private async cutExtents(transaction: Writing, ino: number, end: number): Promise<void> {
     const extents = transaction.objectStore('extents');
-    // No row begins before zero, and IndexedDB refuses to look between a key and itself.
+    // No row starts before zero, and IndexedDB rejects an empty key range.
     const before =
       end === 0
         ? null
@@ -172,7 +174,7 @@ class IndexedDbDisk implements DeviceStore {
     await extents.delete(this.extentsFrom(ino, end));
   }
 
-  /** For a device that is written to before it is read: where its files end is told by their last rows alone. */
+  /** Reads the inode table for a write that precedes any load. Only the last extent of each file is read. */
   private async readTable(): Promise<InodeTable> {
     const transaction: Reading = this.database.transaction(STORES, 'readonly');
     const [rows, stored] = await Promise.all([
@@ -201,7 +203,7 @@ class IndexedDbDisk implements DeviceStore {
     ]);
     const state = stateOf(stored);
     for (const row of rows) checkEntry(row);
-    // File by file, and without the keys: asking for those would read everything a second time.
+    // Read file by file and without keys, because fetching the keys would read everything twice.
     const contents = await Promise.all(rows.map((row) => extents.getAll(this.extentsFrom(row.ino, 0))));
     await transaction.done;
     const files = rows.map((row, i) => fileOf(row, contents[i] ?? []));
@@ -212,7 +214,7 @@ class IndexedDbDisk implements DeviceStore {
     return { files, flushSequence: state.flushSequence, atUs: state.atUs };
   }
 
-  /** An array sorts after every number and string, so this covers each key that begins with the branch. */
+  /** Arrays sort after numbers and strings, so this range covers every key of the branch. */
   private wholeBranch(): IDBKeyRange {
     return IDBKeyRange.bound([this.branch], [this.branch, []]);
   }
@@ -222,7 +224,7 @@ class IndexedDbDisk implements DeviceStore {
   }
 }
 
-/** What is stored may be anything: only numbers are taken for numbers. */
+/** Validates the stored state row, which is untrusted. */
 function stateOf(stored: unknown): StateRow {
   if (stored === undefined) return EMPTY_STATE;
   if (!hasNumbers(stored, ['flushSequence', 'atUs', 'nextIno', 'fileCount', 'dataBytes']))
@@ -248,7 +250,7 @@ function countAfter(table: InodeTable | null, plan: BatchPlan): number {
   return count;
 }
 
-/** The rows of a file come in order of their places. */
+/** Builds a file from its extents, which are in offset order. */
 function fileOf(row: InodeRow, extents: readonly unknown[]): DeviceFile {
   for (const extent of extents)
     if (!(extent instanceof Uint8Array)) throw corrupt(`an extent of ${row.path} is no bytes`);
@@ -258,7 +260,7 @@ function fileOf(row: InodeRow, extents: readonly unknown[]): DeviceFile {
   return { path: row.path, bytes, sizeBytes: Math.max(row.leastSizeBytes, bytes.length) };
 }
 
-/** Rows that got lost, of a file or with one, are missed in the sums of the state. */
+/** Detects missing rows by comparing the files with the totals in the state row. */
 function checkState(state: StateRow, files: readonly DeviceFile[]): void {
   if (files.length !== state.fileCount)
     throw corrupt(`it has ${files.length} files, its state says ${state.fileCount}`);
@@ -271,7 +273,7 @@ function corrupt(what: string): StorageError {
   return new StorageError({ kind: 'corrupt', message: `The stored disk contradicts itself: ${what}.` });
 }
 
-/** Waits for both and throws the cause: requests of a transaction that could not commit only say that it was aborted. */
+/** Waits for both promises and throws the root cause in preference to an `AbortError`. */
 async function settled(work: Promise<void>, done: Promise<void>): Promise<void> {
   const failures: unknown[] = [];
   for (const result of await Promise.allSettled([work, done]))
@@ -284,7 +286,7 @@ function abort(transaction: Writing): void {
   try {
     transaction.abort();
   } catch {
-    // It has been aborted already by the request that failed.
+    // The failed request has already aborted the transaction.
   }
 }
 

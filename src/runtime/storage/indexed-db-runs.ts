@@ -25,7 +25,7 @@ const SCHEMA_VERSION = 1;
 export const RUNS_DATABASE = 'highwater-runs';
 
 interface RunsSchema extends DBSchema {
-  /** Numbered by the store itself: a number is never used again. */
+  /** Keys are auto-incremented and never reused. */
   runs: { key: number; value: RunRow };
   /** [run, branch] */
   branches: { key: [number, number]; value: BranchRow };
@@ -35,14 +35,14 @@ interface RunsSchema extends DBSchema {
   marks: { key: [number, number]; value: RunMark };
 }
 
-/** Without `open` it is as it was opened. */
+/** A missing `open` means the root branch with its initial disks. */
 type RunRow = Omit<RunRecord, 'id'> & { readonly open?: OpenBranch };
 
 type Database = IDBPDatabase<RunsSchema>;
 type StoreName = 'runs' | 'branches' | 'commands' | 'marks';
 const STORES: StoreName[] = ['runs', 'branches', 'commands', 'marks'];
 
-/** Opens, or creates, the list of runs. Whoever calls holds the lock that keeps other tabs away. */
+/** Opens or creates the runs database. The caller must hold the lock that excludes other tabs. */
 export async function openIndexedDbRuns(name: string = RUNS_DATABASE): Promise<Opened<RunsStore>> {
   const opened = await openDatabase<RunsSchema>((callbacks) =>
     openDB<RunsSchema>(name, SCHEMA_VERSION, {
@@ -217,7 +217,7 @@ async function removeRun(storeOf: (name: StoreName) => Removable, id: RunId): Pr
   for (const store of ['branches', 'commands', 'marks'] as const) await storeOf(store).delete(startsWith(id));
 }
 
-/** All keys that begin with these numbers: an array sorts after every number. */
+/** Returns the range of all keys with this prefix. Arrays sort after all numbers. */
 function startsWith(...numbers: number[]): IDBKeyRange {
   return IDBKeyRange.bound(numbers, [...numbers, []]);
 }
@@ -231,7 +231,7 @@ interface CommandRow {
   readonly branch: number;
 }
 
-/** A branch's commands: the first ones of the branch it grew from, then its own. */
+/** Returns the commands that a branch inherits from its parent, followed by its own. */
 function commandsOf(branches: readonly BranchRow[], rows: readonly CommandRow[], branch: number): IssuedCommand[] {
   const row = branches.find((one) => one.branch === branch);
   if (row === undefined)

@@ -13,8 +13,8 @@ const files = resizeFile(
 );
 const left = { ...newMachine(files).disk, flushSequence: 7 };
 
-describe('a disk whose machine has no power', () => {
-  test('its content stays in the database, and the next boot gets from there what was left', async () => {
+describe('the disk of a powered-off machine', () => {
+  test('restores its content from the database on the next boot', async () => {
     await (
       await keepDevice({ kind: 'indexeddb', database: 'dark', fresh: true }, { files, flushSequence: 7, atUs: 5 })
     ).close();
@@ -29,7 +29,7 @@ describe('a disk whose machine has no power', () => {
     expect(booted.recentDevices).toEqual([{ flushSequence: 7, step: 0, device: booted.device }]);
   });
 
-  test('anything else is refused with the place of the difference', () => {
+  test('rejects different content and names the difference', () => {
     const { disk, hashes } = withoutContent(left);
     const index = { path: 'index', bytes: new Uint8Array(0), sizeBytes: 10_485_760 };
     const image = (bytes: Uint8Array, flushSequence = 7) => ({

@@ -5,12 +5,15 @@ import { emptyMap, mapEntries, mapSet } from '../../engine/kernel/persistent-map
 import type { DiskState } from '../../engine/machine/contract.ts';
 import { StorageError, type DeviceImage } from './contract.ts';
 
-/** A hash of each file's data by path: what a stored device must have, once its content travels no longer with the machine. */
+/**
+ * The hash of each file's data by path. It verifies the stored device when the content is no longer held in the
+ * machine's state.
+ */
 export type ContentHashes = Readonly<Record<string, number>>;
 
 /**
- * The disk of a machine that was switched off, without its content: sizes and generations stay, the bytes are where the device
- * is kept. Page cache and device are one then.
+ * Strips the file content from a powered-off machine's disk, leaving sizes and generations. The bytes remain in the
+ * device store, and the page cache equals the device.
  */
 export function withoutContent(disk: DiskState): { readonly disk: DiskState; readonly hashes: ContentHashes } {
   const hashes: Record<string, number> = {};
@@ -19,7 +22,10 @@ export function withoutContent(disk: DiskState): { readonly disk: DiskState; rea
   return { disk: onDevice(disk, outline), hashes };
 }
 
-/** Puts what was stored back into the disk. Throws a `StorageError` of kind `corrupt` where it is not what was left there. */
+/**
+ * Restores a disk's content from the stored image. Throws a `StorageError` of kind `corrupt` if it does not match the
+ * hashes.
+ */
 export function withContent(disk: DiskState, hashes: ContentHashes, image: DeviceImage): DiskState {
   if (image.flushSequence !== disk.flushSequence)
     throw corrupt(`it stands at flush ${image.flushSequence}, the machine left it at ${disk.flushSequence}`);
@@ -50,7 +56,7 @@ function mapFiles(tree: FileTree, change: (path: string, file: FileImage) => Fil
   return changed;
 }
 
-/** FNV-1a over bytes. */
+/** Returns the FNV-1a hash of the bytes. */
 function contentHash(bytes: Uint8Array): number {
   let hash = 0x811c9dc5 | 0;
   for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);

@@ -19,7 +19,7 @@ import {
   type DeviceWrite,
 } from './contract.ts';
 
-/** What a memory disk leaves behind when it is closed, and finds when it is opened again. */
+/** The content of a memory disk, which survives closing and reopening. */
 export interface MemoryDevice {
   files: FileTree;
   flushSequence: number;
@@ -30,7 +30,7 @@ export function newMemoryDevice(): MemoryDevice {
   return { files: emptyTree(), flushSequence: 0, atUs: 0 };
 }
 
-/** A device for tests, headless runs and pages without storage: it lives as long as the page. */
+/** An in-memory device store for tests, headless runs and pages without storage. */
 export class MemoryDisk implements DeviceStore {
   private readonly device: MemoryDevice;
   private open = true;

@@ -31,7 +31,7 @@ interface MemoryRun {
   open: OpenBranch;
 }
 
-/** What a memory store leaves behind when it is closed. */
+/** The content of a memory store, which survives closing and reopening. */
 export interface MemoryRunsContent {
   runs: MemoryRun[];
   nextId: RunId;
@@ -41,7 +41,7 @@ export function newMemoryRunsContent(): MemoryRunsContent {
   return { runs: [], nextId: 1 };
 }
 
-/** Runs that live as long as the page: without storage, in a second tab, in tests. */
+/** An in-memory runs store for tests, second tabs and pages without storage. */
 export class MemoryRuns implements RunsStore {
   private readonly content: MemoryRunsContent;
   private open = true;

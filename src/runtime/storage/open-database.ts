@@ -2,19 +2,18 @@ import type { IDBPDatabase, OpenDBCallbacks } from 'idb';
 import { StorageError, type Opened } from './contract.ts';
 import { problemOf } from './problem.ts';
 
-/** An open database and the news that it is no longer ours. */
+/** An open database with a notification for connection loss. */
 export interface Watched<Database> {
   readonly database: Database;
-  /** Told at most once; at once if it happened before. */
+  /** Calls the listener at most once, and immediately if the connection is already lost. */
   onLost(told: (error: StorageError) => void): void;
 }
 
-/** Private windows and broken profiles leave a request unanswered for ever. */
+/** In private windows and broken profiles, an open request may never complete. */
 const PATIENCE_MS = 6000;
 
 /**
- * Opens a database with the ways in which that can go wrong as values: no IndexedDB at all, refused by the browser's settings,
- * waiting for another tab that holds an older version open, or no answer at all.
+ * Opens a database. Returns an error value if IndexedDB is missing, denied, blocked by another tab or does not respond.
  */
 export function openDatabase<Schema>(
   open: (callbacks: OpenDBCallbacks<Schema>) => Promise<IDBPDatabase<Schema>>,
@@ -53,7 +52,7 @@ export function openDatabase<Schema>(
           },
         });
       },
-      // Another tab wants to delete or upgrade: holding on would block it for ever.
+      // Another tab wants to delete or upgrade the database, and would be blocked by this connection.
       blocking() {
         lose('Another tab has taken over the database.');
         database?.close();
@@ -62,13 +61,13 @@ export function openDatabase<Schema>(
         lose('The browser closed the database.');
       },
     };
-    // Where storage is forbidden even the call may throw.
+    // The call can throw synchronously if storage is forbidden.
     Promise.resolve()
       .then(() => open(callbacks))
       .then(
         (opened) => {
           clearTimeout(patience);
-          // Too late: whoever asked was told that it is blocked.
+          // The caller has already received a `blocked` error.
           if (given) return opened.close();
           database = opened;
           const onLost = (listener: (error: StorageError) => void): void => {

@@ -10,9 +10,9 @@ export interface Locks {
 }
 
 export interface OpenRunsOptions {
-  /** `navigator.locks`; undefined where the browser has none (no secure context). */
+  /** `navigator.locks`, which is undefined outside a secure context. */
   readonly locks: Locks | undefined;
-  /** How long the page that was here before may take to go away, in milliseconds of wall time. */
+  /** How long to wait for the previous page to release the lock, in wall time. */
   readonly graceMs?: number;
   readonly database?: string;
 }
@@ -20,8 +20,8 @@ export interface OpenRunsOptions {
 const DEFAULT_GRACE_MS = 500;
 
 /**
- * Opens the list of runs for this tab alone: a Web Lock is held until the store is closed or the page goes away. The problem is
- * of kind `otherTab` when another tab has it.
+ * Opens the runs store exclusively, holding a Web Lock until the store or page closes. Fails with `otherTab` if another
+ * tab holds the lock.
  */
 export async function openRuns(options: OpenRunsOptions): Promise<Opened<RunsStore>> {
   const database = options.database ?? RUNS_DATABASE;
@@ -41,7 +41,7 @@ export async function openRuns(options: OpenRunsOptions): Promise<Opened<RunsSto
   return { ok: true, store: releasingOnClose(opened.store, release) };
 }
 
-/** As `openRuns`, or else runs in memory, with the reason to tell. */
+/** Like `openRuns`, but falls back to a memory store and returns the reason. */
 export async function openRunsOrMemory(
   options: OpenRunsOptions,
 ): Promise<{ readonly store: RunsStore; readonly problem: StorageProblem | null }> {
@@ -53,7 +53,7 @@ function refused(message: string): Opened<RunsStore> {
   return { ok: false, problem: { kind: 'refused', message } };
 }
 
-/** A function that gives the lock back, or null when somebody else keeps it for longer than the grace. */
+/** Acquires the lock and returns its release function, or null if it is not available within `graceMs`. */
 function takeLock(locks: Locks, name: string, graceMs: number): Promise<(() => void) | null> {
   return new Promise((resolve) => {
     const controller = new AbortController();
@@ -89,8 +89,7 @@ function releasingOnClose(store: RunsStore, release: () => void): RunsStore {
 }
 
 /**
- * Deletes the disks of a run, but for those of the machines it has now, if it goes on. Disks that somebody still holds open stay behind until they are
- * deleted next time.
+ * Deletes a run's disk databases, except those in `but`. Databases that are still open remain until the next cleanup.
  */
 export async function destroyMachineDatabases(run: RunId, but: readonly string[] = []): Promise<void> {
   if (typeof indexedDB === 'undefined' || typeof indexedDB.databases !== 'function') return;

@@ -1,6 +1,6 @@
 import { StorageError, type StorageProblem } from './contract.ts';
 
-/** What a failure of IndexedDB means to a person. */
+/** Converts an IndexedDB exception to a user-facing storage failure. */
 export function problemOf(error: unknown): StorageProblem {
   if (error instanceof StorageError) return error.problem;
   const name = nameOf(error);
@@ -21,7 +21,7 @@ export function problemOf(error: unknown): StorageProblem {
   }
 }
 
-/** `problemOf` as an error to throw. */
+/** Wraps an exception in a `StorageError`. */
 export function storageError(error: unknown): StorageError {
   return error instanceof StorageError ? error : new StorageError(problemOf(error));
 }

@@ -17,7 +17,7 @@ function rows(plan: BatchPlan): [number, number, number][] {
 }
 
 describe('planning a batch', () => {
-  test('a write is one row behind those that are there; the entry of the file stays as it is', () => {
+  test('adds one row for an append and leaves the inode unchanged', () => {
     const table = emptyInodeTable();
     commit(table, append(1_000_000));
     const plan = commit(table, append(100));
@@ -25,7 +25,7 @@ describe('planning a batch', () => {
     expect([plan.cuts, plan.droppedInos, plan.entries]).toEqual([[], [], []]);
   });
 
-  test('writes of one batch behind one another share rows, of at most 64 KiB each', () => {
+  test('merges consecutive appends of a batch into rows of at most 64 KiB', () => {
     const table = emptyInodeTable();
     expect(rows(commit(table, append(10), append(20), append(100, 'other'), append(30)))).toEqual([
       [1, 0, 60],
@@ -37,13 +37,13 @@ describe('planning a batch', () => {
     ]);
   });
 
-  test('rows are buffers of their own, however large the one they were cut from', () => {
+  test('copies each row into its own buffer', () => {
     const large = new Uint8Array(1_000_000);
     const plan = planBatch(emptyInodeTable(), [{ op: 'append', path: 'log', bytes: large.subarray(5, 25) }]);
     expect(plan.extents.map(({ bytes }) => bytes.buffer.byteLength)).toEqual([20]);
   });
 
-  test('what a batch writes and replaces again is never stored', () => {
+  test('never stores data that the same batch replaces', () => {
     const plan = planBatch(emptyInodeTable(), [
       append(50),
       { op: 'put', path: 'log', bytes: new Uint8Array(10) },
@@ -54,7 +54,7 @@ describe('planning a batch', () => {
     expect([plan.extents, plan.droppedInos, plan.cuts, plan.entries, plan.dataBytes]).toEqual([[], [], [], [], 0]);
   });
 
-  test('a cut keeps what is stored below it, and bytes of the same batch never were', () => {
+  test('truncation keeps the stored prefix and drops pending bytes beyond it', () => {
     const table = emptyInodeTable();
     commit(table, append(100));
     const plan = commit(
@@ -68,7 +68,7 @@ describe('planning a batch', () => {
     expect(rows(commit(table, append(50), { op: 'resize', path: 'log', sizeBytes: 60 }))).toEqual([[1, 47, 13]]);
   });
 
-  test('a replaced, renamed-over or deleted file gives up all its rows; a rename moves none', () => {
+  test('drops the rows of a replaced or deleted file, and moves none on rename', () => {
     const table = emptyInodeTable();
     commit(table, append(10, 'a'), append(20, 'b'), append(30, 'c'));
     expect(commit(table, { op: 'rename', from: 'a', to: 'b' })).toMatchObject({ droppedInos: [2], extents: [] });
@@ -80,7 +80,7 @@ describe('planning a batch', () => {
     expect([...table.inodes.keys(), table.dataBytes]).toEqual(['b', 1]);
   });
 
-  test('a table that was planned from does not change until the plan is accepted', () => {
+  test('leaves the table unchanged until the plan is accepted', () => {
     const table = emptyInodeTable();
     commit(table, append(100));
     const before = structuredClone(table);

@@ -1,13 +1,13 @@
 import { concatBytes } from '../../engine/kernel/bytes.ts';
 import type { DeviceWrite } from './contract.ts';
 
-/** A file's bytes lie in rows of at most this, each with one write; a row is named by where it starts in the file. */
+/** The maximum size of an extent row. Rows are keyed by their offset in the file. */
 export const EXTENT_BYTES = 65536;
 
-/** A file as its device knows it. Its extents are found by its number, so that this is as small for a large file as for a small one. */
+/** A file's metadata. Extents are found by inode number, so its size does not depend on the file's. */
 export interface Inode {
   readonly ino: number;
-  /** The size is this, or the end of the data where that lies beyond. */
+  /** The file size is the greater of this and `dataEnd`. */
   readonly leastSizeBytes: number;
   readonly dataEnd: number;
 }
@@ -16,7 +16,7 @@ export interface Inode {
 export interface InodeTable {
   readonly inodes: Map<string, Inode>;
   nextIno: number;
-  /** Over all files, so that a row that got lost is missed. */
+  /** The total over all files, used to detect missing rows. */
   dataBytes: number;
 }
 
@@ -24,22 +24,22 @@ export function emptyInodeTable(): InodeTable {
   return { inodes: new Map(), nextIno: 1, dataBytes: 0 };
 }
 
-/** What one transaction must do, in this order. */
+/** The operations of one transaction, in order. */
 export interface BatchPlan {
-  /** Files of which all stored extents go. */
+  /** Files whose stored extents are all deleted. */
   readonly droppedInos: readonly number[];
-  /** Files of which the stored bytes from `end` on go. */
+  /** Files whose stored bytes are deleted from `end` on. */
   readonly cuts: readonly { readonly ino: number; readonly end: number }[];
   readonly extents: readonly { readonly ino: number; readonly start: number; readonly bytes: Uint8Array }[];
-  /** Files by path, where their entry changed; null: the entry goes. An append changes no entry. */
+  /** The changed inode rows by path; null deletes the row. An append changes none. */
   readonly entries: readonly { readonly path: string; readonly inode: Inode | null }[];
-  /** What the table becomes once the transaction is durable. */
+  /** The changes to apply to the table once the transaction is durable. */
   readonly changes: readonly { readonly path: string; readonly inode: Inode | null }[];
   readonly nextIno: number;
   readonly dataBytes: number;
 }
 
-/** The content of a file in the making: what remains of the stored bytes, and what comes behind them. */
+/** A file's content during planning: the remaining stored bytes and the pending bytes after them. */
 interface Content {
   readonly existed: boolean;
   storedEnd: number;
@@ -49,7 +49,7 @@ interface Content {
 
 interface Draft {
   readonly table: InodeTable;
-  /** Paths that this batch touched, as they are now. */
+  /** The current inode of each path that this batch touched. */
   readonly paths: Map<string, Inode | null>;
   readonly contents: Map<number, Content>;
   readonly dropped: number[];
@@ -57,7 +57,7 @@ interface Draft {
   dataBytes: number;
 }
 
-/** Works out a batch without touching storage. An append is rows of its own: nothing that is stored is read or written again. */
+/** Plans a batch without accessing storage. An append only adds rows and never reads or rewrites stored data. */
 export function planBatch(table: InodeTable, writes: readonly DeviceWrite[]): BatchPlan {
   const draft: Draft = {
     table,
@@ -84,7 +84,7 @@ export function planBatch(table: InodeTable, writes: readonly DeviceWrite[]): Ba
   };
 }
 
-/** Brings the table to what the plan made of the device. */
+/** Applies a committed plan to the table. */
 export function acceptPlan(table: InodeTable, plan: BatchPlan): void {
   for (const { path, inode } of plan.changes) {
     if (inode === null) table.inodes.delete(path);
@@ -145,7 +145,7 @@ function contentOf(draft: Draft, inode: Inode): Content {
   return content;
 }
 
-/** Rows behind one another that this batch makes become one, as long as they fit. */
+/** Appends bytes, merging them into this batch's last row while it has space. */
 function append(draft: Draft, path: string, inode: Inode, bytes: Uint8Array): void {
   const { pending } = contentOf(draft, inode);
   let at = 0;
@@ -192,7 +192,7 @@ function drop(draft: Draft, inode: Inode | null): void {
   draft.contents.delete(inode.ino);
 }
 
-/** A buffer of its own: storing a view would store the whole buffer behind it. */
+/** Returns the bytes in an exactly sized buffer, because storing a view would store its entire buffer. */
 function freshBytes(parts: readonly Uint8Array[]): Uint8Array {
   const [only] = parts;
   return parts.length === 1 && only !== undefined && only.byteLength === only.buffer.byteLength

@@ -3,84 +3,92 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 
-/** Rises with each run of this browser and is never used again, so it is the order of creation too. */
+/** A run id. Ids increase in creation order and are never reused. */
 export type RunId = number;
 
-/** What a run is, with its commands: all that is needed to play it again. */
+/** The definition of a run. Together with its commands, it is enough to replay the run. */
 export interface RunRecord {
   readonly id: RunId;
   readonly engineVersion: number;
   readonly seed: number;
   readonly scenario: Scenario;
-  /** What the run does by itself, in order of time; the scenario's commands when absent. */
+  /** The automatic commands in time order. Defaults to the scenario's commands. */
   readonly script?: readonly Pick<IssuedCommand, 'atUs' | 'command'>[];
 }
 
-/** A moment at which every machine agreed with the history, and which device flush each had reached. */
+/** A time at which all machines matched the history, with the flush that each device had reached. */
 export interface RunMark {
   readonly atUs: InstantUs;
-  /** By host. */
+  /** Keyed by host. */
   readonly flushSequences: Readonly<Record<string, number>>;
-  /** Trace lanes of each machine by host, 16 hex digits. */
+  /** Each machine's trace hash as 16 hex digits, keyed by host. */
   readonly hashes?: Readonly<Record<string, string>>;
 }
 
 /** A run with all its branches. */
 export interface StoredRun {
   readonly run: RunRecord;
-  /** The branch that was gone on with last, and which of its machines' disks are its own. */
+  /** The branch that was last open, and the generation of its disks. */
   readonly open: OpenBranch;
-  /** Ascending by number. */
+  /** In ascending order of branch number. */
   readonly branches: readonly StoredBranch[];
 }
 
-/** Branch 0 is the run as it was lived first. */
+/** A persisted branch. Branch 0 is the original run. */
 export interface StoredBranch extends BranchFacts {
   readonly branch: number;
   readonly parent: number | null;
-  /** The first ones are its parent's. */
+  /** The number of leading commands inherited from the parent. */
   readonly commandCount: number;
-  /** In order, those of earlier branches it grew from included. */
+  /** All commands in order, including inherited ones. */
   readonly commands: readonly IssuedCommand[];
-  /** The latest mark of this branch. */
+  /** The latest sync point of this branch. */
   readonly mark: RunMark | null;
 }
 
-/** What a run knows of a branch besides its commands. */
+/** The metadata of a branch. */
 export interface BranchFacts {
   readonly forkUs: InstantUs;
-  /** As the reader named it. */
+  /** The name chosen by the user. */
   readonly name: string;
-  /** What the scenario does up to then belongs to the past of another branch. */
+  /** Scripted commands up to this time belong to the history of another branch. */
   readonly scriptFromUs: InstantUs;
 }
 
 export interface OpenBranch {
   readonly branch: number;
-  /** Each time a branch is gone on with, its machines get new databases, of this number. */
+  /** The generation number of the machine databases, which increases on every branch switch. */
   readonly disks: number;
 }
 
 /**
- * The port behind which runs are kept. Calls take effect in the order they are made and resolve when they are durable; all
- * reject with a `StorageError` when the storage fails.
+ * The storage interface for runs. Calls take effect in order and resolve when durable, or reject with a `StorageError`.
  */
 export interface RunsStore {
-  /** Begins a run. Past `GREATEST_RUN_COUNT` the oldest are forgotten; their ids come back, so that their disks can go too. */
+  /**
+   * Creates a run. Beyond the maximum count, the oldest runs are evicted and their ids returned, so that the caller can
+   * delete their disks.
+   */
   createRun(run: Omit<RunRecord, 'id'>): Promise<{ readonly run: RunRecord; readonly forgotten: readonly RunId[] }>;
-  /** Newest first. */
+  /** Lists the runs, newest first. */
   listRuns(): Promise<readonly RunRecord[]>;
   loadRun(id: RunId): Promise<StoredRun | null>;
-  /** Adds commands, all or none; their numbers (`id`) must be the next ones. A machine may see them only after this resolves. */
+  /**
+   * Appends commands atomically. Their ids must continue the sequence, and machines may see them only after this
+   * resolves.
+   */
   appendCommands(at: BranchOfRun, issued: readonly IssuedCommand[]): Promise<void>;
-  /** Only the latest mark of a branch is kept. */
+  /** Replaces the branch's sync point. */
   putMark(at: BranchOfRun, mark: RunMark): Promise<void>;
-  /** A new branch that shares the first `commandCount` commands with the branch it grows from. Its number is the greatest there is, and one more. */
+  /**
+   * Creates a branch that shares its parent's first `commandCount` commands. Its number is one more than the highest in
+   * use.
+   */
   fork(from: BranchOfRun, commandCount: number, facts: BranchFacts): Promise<BranchOfRun>;
   renameBranch(at: BranchOfRun, name: string): Promise<void>;
-  /** Nothing may have grown from it. */
+  /** Deletes a branch, which must have no children. */
   deleteBranch(at: BranchOfRun): Promise<void>;
-  /** A reload goes on with this branch, on those disks. */
+  /** Records the branch and disks that a reload resumes. */
   openBranch(run: RunId, open: OpenBranch): Promise<void>;
   deleteRun(id: RunId): Promise<void>;
   close(): Promise<void>;
@@ -93,7 +101,7 @@ export interface BranchOfRun {
 
 export const GREATEST_RUN_COUNT = 20;
 
-/** How one branch grew: the commands before `commandCount` are its parent's. */
+/** The stored row of a branch. The first `commandCount` commands belong to its parent. */
 export interface BranchRow extends BranchFacts {
   readonly run: RunId;
   readonly branch: number;
@@ -101,13 +109,13 @@ export interface BranchRow extends BranchFacts {
   readonly commandCount: number;
 }
 
-/** The part of a store that a running run writes to. */
+/** The part of the store that a live run writes to. */
 export interface RunJournal {
   appendCommands(issued: readonly IssuedCommand[]): Promise<void>;
   mark(mark: RunMark): Promise<void>;
 }
 
-/** Commands are numbered without a gap. */
+/** Asserts that the command ids are consecutive from `next`. */
 export function demandNext(issued: readonly IssuedCommand[], next: number): void {
   issued.forEach(({ id }, i) => assert(id === next + i, `command ${next + i} to come next, got ${id}`));
 }
@@ -119,7 +127,7 @@ export function journalOf(store: RunsStore, at: BranchOfRun): RunJournal {
 export const FIRST_BRANCH: BranchFacts = { forkUs: 0, name: '', scriptFromUs: 0 };
 export const OPENED_AS_IT_WAS: OpenBranch = { branch: 0, disks: 0 };
 
-/** The database in which a machine's device is kept for a run. */
+/** Returns the name of the database that holds a machine's device in a run. */
 export function machineDatabaseName(run: RunId, host: string, disks = 0): string {
   return `${machineDatabasePrefix(run)}${disks === 0 ? '' : `${disks}/`}${host}`;
 }

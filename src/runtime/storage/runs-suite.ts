@@ -12,7 +12,7 @@ import {
   type StoredRun,
 } from './runs-contract.ts';
 
-/** One kind of runs store under test. Each `open` of a name finds what earlier ones of that name left. */
+/** A runs store implementation under test. Opening the same name again restores its content. */
 export interface RunsHarness {
   open(name: string): Promise<RunsStore>;
 }
@@ -54,13 +54,13 @@ function timesOf(stored: StoredRun | null, branch: number): number[] | undefined
   return stored?.branches.find((one) => one.branch === branch)?.commands.map((issued) => issued.atUs);
 }
 
-/** Every rule of the `RunsStore` port, for any store behind it. */
+/** Defines the contract tests for a `RunsStore`. */
 export function describeRunsContract(kind: string, harness: RunsHarness): void {
   let number = 0;
   const freshName = (): string => `${kind}-${++number}`;
 
-  describe(`${kind} as a list of runs`, () => {
-    test('a run, its commands and its latest mark are there after reopening', async () => {
+  describe(`${kind} as a runs store`, () => {
+    test('restores a run, its commands and its latest sync point after reopening', async () => {
       const name = freshName();
       const store = await harness.open(name);
       const { run } = await store.createRun(RUN);
@@ -88,7 +88,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await again.close();
     });
 
-    test('runs are listed newest first, and a number is never used again', async () => {
+    test('lists runs newest first and never reuses an id', async () => {
       const store = await harness.open(freshName());
       const first = (await store.createRun(RUN)).run;
       const second = (await store.createRun({ ...RUN, seed: 8 })).run;
@@ -100,7 +100,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.close();
     });
 
-    test('commands come in order, none twice and none left out', async () => {
+    test('rejects commands whose ids are not consecutive', async () => {
       const store = await harness.open(freshName());
       const { run } = await store.createRun(RUN);
       await store.appendCommands({ run: run.id, branch: 0 }, [issuedCommand(0)]);
@@ -113,7 +113,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.close();
     });
 
-    test('a branch shares the commands it grew from and goes its own way, as does its parent', async () => {
+    test('shares inherited commands between branches and keeps later ones separate', async () => {
       const store = await harness.open(freshName());
       const { run } = await store.createRun(RUN);
       const trunk = { run: run.id, branch: 0 };
@@ -145,7 +145,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.close();
     });
 
-    test('a branch can be named, gone on with on disks of its own, and deleted once nothing grows from it', async () => {
+    test('renames and opens a branch, and deletes it once it has no children', async () => {
       const store = await harness.open(freshName());
       const { run } = await store.createRun(RUN);
       const first = await store.fork({ run: run.id, branch: 0 }, 0, FIRST_BRANCH);
@@ -164,7 +164,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.close();
     });
 
-    test('past the greatest number of runs the oldest is forgotten, with all that belongs to it', async () => {
+    test('evicts the oldest run and its data beyond the maximum count', async () => {
       const store = await harness.open(freshName());
       const first = (await store.createRun(RUN)).run;
       await store.appendCommands({ run: first.id, branch: 0 }, [issuedCommand(0)]);
@@ -178,13 +178,13 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       });
     });
 
-    test('a closed store refuses, with a StorageError', async () => {
+    test('rejects with a StorageError after closing', async () => {
       const store = await harness.open(freshName());
       await store.close();
       await expect(store.listRuns()).rejects.toMatchObject({ name: 'StorageError', problem: { kind: 'lost' } });
     });
 
-    test('any forks and commands give what a naive model gives', async () => {
+    test('matches a naive model for any forks and commands', async () => {
       const step = fc.record({ branch: fc.nat(5), fork: fc.boolean(), keep: fc.nat(10) });
       await fc.assert(
         fc.asyncProperty(fc.array(step, { maxLength: 20 }), async (steps) => {

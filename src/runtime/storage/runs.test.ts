@@ -25,7 +25,7 @@ describeRunsContract('IndexedDbRuns', {
   },
 });
 
-/** One origin's locks, as several tabs share them. */
+/** Fakes the Web Locks that the tabs of one origin share. */
 function sharedLocks(): Locks {
   const tails = new Map<string, Promise<void>>();
   return {
@@ -43,7 +43,7 @@ function sharedLocks(): Locks {
 }
 
 describe('one tab at a time', () => {
-  test('a second tab is told, and runs in memory', async () => {
+  test('reports the conflict to a second tab, which runs in memory', async () => {
     const locks = sharedLocks();
     const first = await openRuns({ locks, graceMs: 5, database: 'tabs' });
     expect(first.ok).toBe(true);
@@ -57,7 +57,7 @@ describe('one tab at a time', () => {
     if (first.ok) await first.store.close();
   });
 
-  test('a tab that closes gives the list to the next, also to one that waits for it', async () => {
+  test('passes the lock to a waiting tab when the first closes', async () => {
     const locks = sharedLocks();
     const first = await openRuns({ locks, graceMs: 5, database: 'handover' });
     if (!first.ok) throw new Error(first.problem.message);
@@ -70,11 +70,11 @@ describe('one tab at a time', () => {
     await second.store.close();
   });
 
-  test('a page that cannot lock says so, and runs in memory', async () => {
+  test('reports that storage is denied without Web Locks', async () => {
     expect(await openRuns({ locks: undefined })).toMatchObject({ ok: false, problem: { kind: 'refused' } });
   });
 
-  test('the disks of a forgotten run go, those of others stay', async () => {
+  test('deletes the disks of one run and keeps those of others', async () => {
     for (const name of [machineDatabaseName(1, 'b1'), machineDatabaseName(1, 'zk1'), machineDatabaseName(11, 'b1')]) {
       const opened = await openIndexedDbDisk(name);
       if (opened.ok) await opened.store.close();

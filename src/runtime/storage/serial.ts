@@ -3,8 +3,8 @@ import { StorageError } from './contract.ts';
 import { storageError } from './problem.ts';
 
 /**
- * Runs asynchronous work one after another, in order of the calls. After one failure everything later fails alike, so that a
- * reader never meets a store whose middle is missing; a broken rule of our own passes as it is.
+ * Runs asynchronous operations sequentially. After a failure all later operations fail too, so the store never has a
+ * gap. Assertion errors propagate unchanged.
  */
 export class Serial {
   private last: Promise<unknown> = Promise.resolve();
@@ -25,13 +25,13 @@ export class Serial {
     return result;
   }
 
-  /** Waits for what was asked so far; whatever comes later fails with `problem`. */
+  /** Waits for the queued operations and makes later ones fail with `message`. */
   async end(message: string): Promise<void> {
     await this.last;
     this.broken ??= new StorageError({ kind: 'lost', message });
   }
 
-  /** Fails everything later at once, as when the connection went away by itself. */
+  /** Makes all later operations fail, for example after the connection is lost. */
   fail(error: StorageError): void {
     this.broken ??= error;
   }

@@ -20,9 +20,9 @@ import type {
 } from './messages.ts';
 import { MachineFailure, Seat, type BootFacts } from './seat.ts';
 
-/** What of a run must outlive the page: see `host/storage`. */
+/** Persists the parts of a run that must survive a page reload. */
 export interface RunJournal {
-  /** Durable before it resolves: a machine sees the command only then. */
+  /** Resolves once the commands are durable. Machines see them only after that. */
   appendCommands(issued: readonly IssuedCommand[]): Promise<void>;
   mark(mark: { readonly atUs: InstantUs; readonly flushSequences: Readonly<Record<string, number>> }): Promise<void>;
 }
@@ -32,7 +32,7 @@ export interface ConductorOptions {
   spawn(host: string, rank: MachineRank): Port<ToMachine, FromMachine>;
   readonly journal: RunJournal;
   storageOf(host: string): MachineStorage;
-  /** A mark is written, and hashes compared, each time so much virtual time has passed. */
+  /** The virtual time between sync points, at which hashes are also compared. */
   readonly markEveryUs: number;
   failed(failure: RunFailure): void;
 }
@@ -42,11 +42,11 @@ export interface RunFailure {
   readonly where: string;
   readonly message: string;
   readonly atUs: InstantUs;
-  /** The kind of the storage problem; null when storage has nothing to do with it. */
+  /** The kind of storage failure, or null if storage is not the cause. */
   readonly problem: StorageProblem['kind'] | null;
 }
 
-/** What a replay came to: the commands that made sense, in order. */
+/** The result of a replay, with the accepted commands in order. */
 export interface OpenedRun {
   readonly hash: string;
   readonly commands: readonly IssuedCommand[];
@@ -56,14 +56,14 @@ export interface OpenedRun {
 export interface OpenRun {
   readonly scenario: Scenario;
   readonly seed: number;
-  /** In order of time; one that makes no sense when its time comes is passed over. */
+  /** The commands in time order. Rejected ones are skipped. */
   readonly commands: readonly { readonly atUs: InstantUs; readonly command: Command }[];
   readonly atUs: InstantUs;
-  /** The number of its line of commands; 0 unless told otherwise. */
+  /** The branch number. Defaults to 0. */
   readonly line?: number;
 }
 
-/** A line of commands, by a number that its owner chose, and how far it goes. */
+/** A branch to switch to: its number, its commands and its head. */
 export interface LineTarget {
   readonly line: number;
   readonly commands: readonly IssuedCommand[];
@@ -72,8 +72,8 @@ export interface LineTarget {
 }
 
 /**
- * Drives the machines' Workers through windows in which none can affect another, routes what they sent, and keeps the
- * history Worker one step behind. One thing at a time: `advanceTo` and `command` wait for each other.
+ * Drives the machine Workers through time windows in which none can affect another, routes their packets and keeps the
+ * history Worker one step behind. Operations are serialised, so `advanceTo` and `command` wait for each other.
  */
 export class Conductor {
   /** The virtual time that the machines have reached and the history has been sent to. */
@@ -90,9 +90,9 @@ export class Conductor {
   private usesZstd = false;
   private busy: Promise<unknown> = Promise.resolve();
   private broken = false;
-  /** The machines are to be booted again before any other work gets its turn. */
+  /** True if the machines must be rebooted before the next operation. */
   private mustReseat = false;
-  /** Set once the history has failed, also between two questions. */
+  /** Set once the history Worker has failed, even if no request was pending. */
   private historyFailure: string | null = null;
 
   constructor(options: ConductorOptions) {
@@ -133,22 +133,22 @@ export class Conductor {
   }
 
   /**
-   * Boots every machine again from the history, at the moment up to which all of them were right, and goes on; the storage that
-   * `storageOf` names by then is taken. The way on after real storage has failed: work that waits already is done after it, not refused.
+   * Reboots all machines from the history at the last consistent time, using the current `storageOf`. This recovers
+   * from a storage failure, and queued operations run afterwards.
    */
   reseat(): Promise<void> {
     this.mustReseat = true;
     return this.settled();
   }
 
-  /** Resolves when all that has been asked for is done. */
+  /** Resolves when all queued operations have finished. */
   settled(): Promise<void> {
     return this.exclusively(() => Promise.resolve());
   }
 
   /**
-   * Leaves the present and goes on with another line of the same run: its machines are booted anew. `prepare` comes before they are. Refused when
-   * `trial`, a command to be given there, makes no sense at that moment; then everything stays as it was.
+   * Switches to another branch, calls `prepare` and reboots the machines. If the `trial` command would be rejected
+   * there, it fails and changes nothing.
    */
   goTo(
     target: LineTarget,
@@ -167,22 +167,22 @@ export class Conductor {
     });
   }
 
-  /** Every machine there is. */
+  /** Returns the host names of all machines. */
   hosts(): readonly string[] {
     return this.seats.map((seat) => seat.host);
   }
 
-  /** Shows another line beside the open one. */
+  /** Shows another branch beside the open one. */
   compare(other: Extract<ToHistory, { type: 'compare' }>['with']): void {
     this.options.history.post({ type: 'compare', with: other });
   }
 
-  /** Lets a line go that nobody will go on with. */
+  /** Releases a deleted branch's history. */
   forgetLine(line: number): void {
     this.options.history.post({ type: 'forgetLine', line });
   }
 
-  /** Runs every event before `untilUs`, however many windows that takes. */
+  /** Runs all events before `untilUs`, in as many windows as needed. */
   advanceTo(untilUs: InstantUs): Promise<void> {
     return this.exclusively(async () => {
       while (this.nowUs < untilUs && !this.broken) {
@@ -193,7 +193,7 @@ export class Conductor {
     });
   }
 
-  /** Gives a command at the present moment. Refused commands change nothing. */
+  /** Issues a command at the current time. A rejected command changes nothing. */
   command(
     command: Command,
   ): Promise<{ readonly ok: true; readonly issued: IssuedCommand } | { readonly ok: false; readonly reason: string }> {
@@ -205,13 +205,13 @@ export class Conductor {
       if (!outcome.ok) return outcome;
       await this.options.journal.appendCommands([outcome.issued]);
       this.usesZstd ||= namesZstd(command);
-      // From here on the command is part of the run, whatever becomes of the machines.
+      // The command is now part of the run, even if delivering it fails.
       await this.handOver(outcome).catch((error: unknown) => this.failWith(error));
       return { ok: true, issued: outcome.issued };
     });
   }
 
-  /** The instant just after the next interesting event of those, or null when none comes within the horizon. */
+  /** Returns the time just after the next matching event, or null if there is none within the horizon. */
   findNext(horizonUs: number, of: EventsOf = ANY_EVENT): Promise<InstantUs | null> {
     return this.exclusively(async () => {
       const found = await this.ask({ type: 'findNext', request: this.nextRequest++, horizonUs, of });
@@ -220,7 +220,7 @@ export class Conductor {
     });
   }
 
-  /** Every machine's running hash at the present moment, by rank, and the run's. Rejects when the run has stopped. */
+  /** Returns the current trace hash of the run and of each machine by rank. Rejects if the run has stopped. */
   hashes(): Promise<{ readonly atUs: InstantUs; readonly lanes: readonly TraceLanes[]; readonly hash: string }> {
     return this.exclusively(async () => {
       if (this.broken) throw new Error('The run has stopped.');
@@ -229,7 +229,7 @@ export class Conductor {
     });
   }
 
-  /** Waits for what is under way and ends every Worker. */
+  /** Waits for pending operations and terminates all Workers. */
   async close(): Promise<void> {
     this.broken = true;
     await this.busy.catch(() => undefined);
@@ -313,7 +313,7 @@ export class Conductor {
     };
   }
 
-  /** Workers of `before` that still run take the same machine up again; the others end. */
+  /** Boots all machines, reusing the Workers in `before` that still run the same machine and terminating the rest. */
   private async seatAll(world: Extract<FromHistory, { type: 'opened' }>, before: readonly Seat[] = []): Promise<void> {
     this.seats = [];
     this.surroundings = world.surroundings;
@@ -334,7 +334,7 @@ export class Conductor {
     return seat.boot(machine, this.facts());
   }
 
-  /** Brings an accepted command to the machines it concerns. */
+  /** Delivers an accepted command to the affected machines. */
   private async handOver(accepted: Extract<CommandChecked, { ok: true }>): Promise<void> {
     this.lookaheadUs = accepted.lookaheadUs;
     this.surroundings = accepted.surroundings;

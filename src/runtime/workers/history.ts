@@ -20,33 +20,36 @@ import { Line } from '../history/line.ts';
 import { KEEPING_LIMITS, newMoments, thin } from '../history/moments.ts';
 import type { CommandChecked, FromHistory, Port, ToHistory } from './messages.ts';
 
-/** Who draws from the shadow world: told of each trace event and of each step forward. */
+/**
+ * Observes the history Worker's copy of the simulation. It is called for each trace event and each time the clock
+ * advances.
+ */
 export interface HistoryObserver {
   /**
-   * What comes is of this line. `from`: it shares its past with that one, up to the moment it stands at; null: it begins at virtual zero, or is one that was opened before.
-   * One that begins at virtual zero is run to `shownUs` before anybody looks.
+   * Announces the branch that later calls refer to. `from` is the branch it was forked from, or null if it starts at
+   * time zero or was opened before. A branch that starts at time zero is first displayed at `shownUs`.
    */
   opened(line: Line, from: Line | null, shownUs?: InstantUs): void;
   traced(record: TraceRecord): void;
   advanced(world: World): void;
-  /** Everything that machines have sent, as it leaves. */
+  /** Called with all packets as the machines send them. */
   sent?(world: World, packets: readonly Packet[]): void;
-  /** The world stands at a multiple of this, whatever frames there are. */
+  /** Samples the world at every multiple of `everyUs`, regardless of frame timing. */
   readonly samples?: { readonly everyUs: InstantUs; take(world: World): void };
   failed(message: string): void;
-  /** Another line is to be shown beside the open one, or none any more. */
+  /** Sets the branch shown beside the open one. Null ends the comparison. */
   compared?(line: Line | null, upcoming: readonly { readonly atUs: InstantUs; readonly command: Command }[]): void;
 }
 
 const FIND_STEP_US = 250_000;
 
 /**
- * The history Worker: the whole world once more in one thread, over the same commands, up to what the conductor committed.
- * It checks commands and, at marks, that every machine's hash is the same here and in its Worker.
+ * Implements the history Worker, which reruns the entire simulation in one thread up to the time that the conductor
+ * committed. It validates commands, and at each sync point compares every machine's hash with that of its Worker.
  */
 export function serveHistory(port: Port<FromHistory, ToHistory>, observer: HistoryObserver, codecs: Codecs): void {
   let line: Line | null = null;
-  /** Every line of this run that somebody may go on with, by its number. */
+  /** The branches that can be resumed, by number. */
   let lines = new Map<number, Line>();
   const sink = {
     trace: (record: TraceRecord): void => observer.traced(record),
@@ -55,7 +58,7 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
   const open = (): Line => needed(line);
   const running = (): World => open().world;
   const run = (toUs: InstantUs): void => runSampled(open(), toUs, sink, observer.samples);
-  /** Makes a line the open one and brings it to where it should stand. */
+  /** Opens a branch and advances it to the target time. */
   const goTo = ({ line: number, commands, atUs }: LineAt): void => {
     line?.forgetNear();
     const known = lines.get(number);
@@ -73,7 +76,7 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
     }
     run(atUs);
   };
-  /** A line as it was left, while the open one stays open. */
+  /** Returns another branch at its head without changing the open one. */
   const lineAt = (target: LineAt): Line => {
     const known = lines.get(target.line);
     if (known !== undefined && known.world.nowUs === target.atUs) return known;
@@ -93,7 +96,7 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
           observer.opened(line, null, message.atUs);
           for (const { atUs, command } of message.commands) {
             run(atUs);
-            // Of a link that somebody made up, a command may make no sense; in a run of ours all do.
+            // A hand-written link may contain invalid commands, which are skipped.
             issueCommand(running(), command);
           }
           run(message.atUs);
@@ -141,7 +144,7 @@ function newLine({ scenario, seed, atUs }: Extract<ToHistory, { type: 'open' }>,
   return new Line(world, newMoments(world, KEEPING_LIMITS, atUs));
 }
 
-/** Runs to a moment, standing at each even instant on the way for who takes samples. */
+/** Runs to `toUs`, pausing at each sampling time. */
 function runSampled(line: Line, toUs: InstantUs, sink: WorldSink, samples: HistoryObserver['samples']): void {
   if (samples !== undefined) {
     for (
@@ -168,12 +171,12 @@ function needed(line: Line | null): Line {
 
 type LineAt = Pick<Extract<ToHistory, { type: 'goTo' }>, 'line' | 'commands' | 'atUs'>;
 
-/** The line that shares most with one of these commands. */
+/** Returns the branch that shares the longest history with these commands. */
 function nearestLine(lines: readonly Line[], commands: readonly IssuedCommand[]): Line {
   return lines.reduce((best, one) => (one.agreesUntil(commands) > best.agreesUntil(commands) ? one : best));
 }
 
-/** Lines that nobody goes on with now keep fewer moments. */
+/** Reduces the checkpoints of the branches that are not open. */
 function shareMemory(lines: readonly Line[], open: Line): void {
   for (const { moments } of lines) if (moments !== open.moments) thin(moments, moments.limits.bytes / 2 / lines.length);
 }
@@ -217,7 +220,7 @@ function compareLanes(world: World, lanes: Extract<ToHistory, { type: 'mark' }>[
   return { type: 'markChecked', atUs: world.nowUs, equal: differing.length === 0, differing };
 }
 
-/** The instant just after the next marker event, found by running a copy ahead. */
+/** Returns the time just after the next marker event, found by running a copy of the world ahead. */
 function findNext(
   world: World,
   { horizonUs, of }: Pick<Extract<ToHistory, { type: 'findNext' }>, 'horizonUs' | 'of'>,

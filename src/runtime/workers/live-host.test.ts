@@ -24,23 +24,23 @@ interface Live {
   readonly failures: RunFailure[];
   readonly journal: IssuedCommand[];
   readonly marks: number[];
-  /** Hosts in order of the Workers started for them, and of those ended from outside. */
+  /** The hosts whose Workers were started, and those terminated, in order. */
   readonly started: string[];
   readonly ended: string[];
-  /** All that any machine was told. */
+  /** All messages posted to any machine. */
   readonly posted: ToMachine[];
   hash(): string;
 }
 
 interface Hindrances {
-  /** This machine is booted with a wrong hash. */
+  /** This machine boots with a wrong hash. */
   readonly corrupt?: string;
   readonly journalling?: () => Promise<void> | void;
-  /** No machine is booted before this resolves. */
+  /** No machine boots before this resolves. */
   readonly booting?: Promise<void>;
 }
 
-/** The live host with every Worker in this thread: the same code, messages cloned as between Workers. */
+/** Creates the Worker runtime in this thread, with messages cloned as they are between Workers. */
 function unopened({ corrupt, journalling, booting }: Hindrances = {}): Live {
   const failures: RunFailure[] = [];
   const journal: IssuedCommand[] = [];
@@ -104,7 +104,7 @@ async function live(seed: number, hindrances?: Hindrances): Promise<Live> {
   return run;
 }
 
-/** A run that is replayed, and whose machines boot when `letBoot` is called. */
+/** Opens a replayed run whose machines boot when `letBoot` is called. */
 async function whileBooting(seed: number, hindrances?: Hindrances): Promise<Live & { letBoot(): Promise<unknown> }> {
   let release = (): void => undefined;
   const run = unopened({ ...hindrances, booting: new Promise((resolve) => (release = resolve)) });
@@ -123,7 +123,7 @@ const STORY: readonly [number, Command][] = [
 ];
 const END_US = 42_000_000;
 
-/** Gives the commands at their times to the Workers, and to a run in one thread: both come to the same. */
+/** Issues the commands to the Workers and to a single-threaded run, and expects the same result. */
 async function expectAsInOneThread(
   run: Live,
   seed: number,
@@ -142,8 +142,8 @@ async function expectAsInOneThread(
   expect((await run.conductor.hashes()).hash).toBe(hashOf(player));
 }
 
-describe('live host', () => {
-  test('windows over Workers give the same hashes as one thread, whatever the frames, and history agrees at every mark', async () => {
+describe('Worker runtime', () => {
+  test('matches the single-threaded hashes for any frame timing, and the history at every sync point', async () => {
     for (const seed of [3, 4]) {
       const run = await live(seed);
       let frame = 0;
@@ -169,7 +169,7 @@ describe('live host', () => {
     }
   });
 
-  test('a command that makes no sense is refused in plain words and changes nothing', async () => {
+  test('rejects an invalid command with a reason and changes nothing', async () => {
     const run = await live(1);
     expect(await run.conductor.command({ type: 'killProcess', machine: 'b9' })).toEqual({
       ok: false,
@@ -179,14 +179,14 @@ describe('live host', () => {
     expect(run.journal).toEqual([]);
   });
 
-  test('a machine that differs from the history stops the run as a bug', async () => {
+  test('stops the run if a machine diverges from the history', async () => {
     const run = await live(1, { corrupt: 'b2' });
     await run.conductor.advanceTo(23_000_000);
     await run.conductor.findNext(1);
     expect(run.failures.map((failure) => [failure.kind, failure.where])).toEqual([['divergence', 'b2']]);
   });
 
-  test('the run leaves for another line of commands and back, and the machines agree with the history on both', async () => {
+  test('keeps the machines consistent with the history when switching branches and back', async () => {
     const run = await live(6);
     await run.conductor.advanceTo(23_000_000);
     await run.conductor.command({ type: 'killProcess', machine: 'b1' });
@@ -224,7 +224,7 @@ describe('live host', () => {
     expect(run.failures).toEqual([]);
   });
 
-  test('a kill leaves the Worker; power off ends it, and a start, or a bit that flips on its disk, brings a new one that goes on as one thread would', async () => {
+  test('keeps the Worker on a kill, ends it on power-off, and starts a new one on start or disk corruption', async () => {
     const run = await live(5);
     const machines = run.started.length;
     const story: readonly [number, Command][] = [
@@ -242,7 +242,7 @@ describe('live host', () => {
     expect(run.ended).toEqual(['b1', 'b1']);
   });
 
-  test('a client that is removed ends its Worker, and the next one of its name brings a new one', async () => {
+  test("ends a removed client's Worker and starts a new one when the name is reused", async () => {
     const run = await live(7);
     const machines = run.started.length;
     const config = { configs: {}, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 10 };
@@ -254,7 +254,7 @@ describe('live host', () => {
     expect([run.ended, run.started.slice(machines)]).toEqual([['consumer-1'], ['consumer-1']]);
   });
 
-  test('no machine hears of a command, and no time passes, before the journal has it', async () => {
+  test('neither delivers a command nor advances time before the command is journalled', async () => {
     const held: (() => void)[] = [];
     let holds = false;
     const run = await live(6, {
@@ -269,7 +269,7 @@ describe('live host', () => {
       const { nowUs } = run.conductor;
       run.posted.length = 0;
       const done = Promise.all([run.conductor.command(command), run.conductor.advanceTo(nowUs + 1000)]);
-      // Ports speak in microtasks: by then all has happened that can.
+      // Ports deliver in microtasks, so all messages have been handled by then.
       await new Promise((resolve) => setImmediate(resolve));
       expect([held.length, run.posted, run.conductor.nowUs]).toEqual([1, [], nowUs]);
       held.pop()?.();
@@ -279,7 +279,7 @@ describe('live host', () => {
     expect(run.failures).toEqual([]);
   });
 
-  test('after its storage failed a run goes on from the history, where it stood, with the command that met the failure', async () => {
+  test('resumes from the history after a storage failure, including the command that hit it', async () => {
     let full = false;
     const journalling = (): void => {
       if (full) throw new StorageError({ kind: 'quota', message: 'no room' });
@@ -302,7 +302,7 @@ describe('live host', () => {
   });
 });
 
-describe('while machines are booted', () => {
+describe('while machines are booting', () => {
   test('time does not advance until they run', async () => {
     const run = await whileBooting(3);
     const far = run.conductor.advanceTo(30_000_000);
@@ -311,7 +311,7 @@ describe('while machines are booted', () => {
     expect([run.conductor.nowUs, run.failures]).toEqual([30_000_000, []]);
   });
 
-  test('a command waits for them, and time with it', async () => {
+  test('holds a command and the clock until the machines have booted', async () => {
     const run = await whileBooting(3);
     const given = [run.conductor.command({ type: 'killProcess', machine: 'b1' }), run.conductor.advanceTo(21_000_000)];
     await Promise.all([run.letBoot(), ...given]);
@@ -319,7 +319,7 @@ describe('while machines are booted', () => {
   });
 });
 
-test('an event from the past is refused by a machine that has just booted', async () => {
+test('a freshly booted machine rejects an event from the past', async () => {
   const player = newPlayer(scenario);
   playUntil(player, 1000);
   const { runners, surroundings, nowUs: atUs } = player.world;

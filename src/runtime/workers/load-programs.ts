@@ -8,7 +8,7 @@ const LOAD: Readonly<Record<MachineRole, () => Promise<Programs>>> = {
   client: async () => (await import('../../engine/machine/programs/clients.ts')).CLIENT_PROGRAMS,
 };
 
-/** Fetches the code of one kind of machine, and of no other. */
+/** Loads only the code for one kind of machine. */
 export function loadPrograms(role: MachineRole): Promise<Programs> {
   return LOAD[role]().catch((cause: unknown) => {
     throw new Error(NOT_STARTED, { cause });

@@ -1,6 +1,6 @@
 import type { Port } from './messages.ts';
 
-/** Two ends of a channel within one thread: messages are handed over by reference, in later microtasks. */
+/** Creates an in-thread channel that passes messages by reference in microtasks. */
 export function localPorts<A, B>(): [Port<A, B>, Port<B, A>] {
   const handlers: { left: ((message: B) => void) | null; right: ((message: A) => void) | null } = {
     left: null,

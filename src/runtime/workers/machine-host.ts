@@ -21,25 +21,25 @@ import { withoutContent } from '../storage/kept-content.ts';
 import type { DarkMachine, FromMachine, OutboundPackets, Port, ToMachine } from './messages.ts';
 import { needsDevice } from './needs-device.ts';
 
-/** Keeps a machine's device somewhere real, behind the model that decides when. */
+/** Persists a machine's device. The simulation decides when changes reach it. */
 export interface DeviceKeeper {
   /** Commits the changes of one window in one transaction; resolves when they are durable. */
   commit(changes: readonly DeviceChange[], atUs: InstantUs): Promise<void>;
   close(): Promise<void>;
 }
 
-/** A device that is open, and the disk to boot with, content included. */
+/** An open device writer and the disk to boot from, including its content. */
 export interface OpenedDevice {
   readonly keeper: DeviceKeeper;
   readonly disk: DiskState;
 }
 
-/** The codecs that a machine boots with; once this has been answered for a run that uses zstd, they have that too. */
+/** Returns the codecs for a machine. Once it has resolved for a run that uses zstd, the codecs include zstd. */
 export type CodecsFor = (run: { readonly usesZstd: boolean }) => Promise<Codecs>;
 
 export type OpenDevice = (boot: Extract<ToMachine, { type: 'boot' }>) => Promise<OpenedDevice>;
 
-/** What a machine gets from where it runs. */
+/** The dependencies that the host environment provides to a machine. */
 export interface Equipment {
   readonly openDevice: OpenDevice;
   readonly codecsFor: CodecsFor;
@@ -47,9 +47,9 @@ export interface Equipment {
 }
 
 /**
- * The inside of a machine's Worker: one runner and one device. A window's device changes are committed before the window is
- * answered, so the conductor holds everything else meanwhile: a slow device slows the run and never changes it. A machine that
- * loses its power writes what survived, closes its device, and answers all that is left of it: its Worker may end.
+ * Implements a machine Worker with one runner and one device. Device changes are committed before a window completes,
+ * so slow storage slows the run but never changes it. On power loss the machine writes the surviving data, closes its
+ * device and returns its checkpoint, so that its Worker can end.
  */
 export function serveMachine(
   port: Port<FromMachine, ToMachine>,
@@ -113,7 +113,7 @@ function needed<T>(value: T | null): T {
   return value;
 }
 
-/** What a page can show of an error that ended the run. */
+/** Converts a fatal error to a message for the page. */
 function failure(error: unknown): FromMachine {
   const whole = error instanceof Error ? error : new Error(String(error));
   const problem = whole instanceof StorageError ? whole.problem.kind : null;
@@ -126,7 +126,7 @@ function failure(error: unknown): FromMachine {
   };
 }
 
-/** Switched off, and not about to be started. */
+/** Returns whether the machine is powered off with no pending event that needs its disk. */
 function isDark(runner: Runner): boolean {
   return runner.state.power === 'off' && !runner.heap.items.some(({ input }) => needsDevice(input));
 }
@@ -173,7 +173,7 @@ async function answerWindow(
   );
 }
 
-/** Packets by receiver, each list one fresh buffer. */
+/** Encodes the packets into one new buffer per receiver. */
 function outbound(packets: readonly Packet[]): OutboundPackets[] {
   const byReceiver = new Map<MachineRank, Packet[]>();
   for (const packet of packets) {

@@ -5,7 +5,7 @@ import type { FromMachine, ToMachine } from './messages.ts';
 import { openDevice } from './open-device.ts';
 import { portOf, type MessageEnd } from './worker-port.ts';
 
-/** Entry of one machine's Worker: its runner, and its device in a database of its own. */
+/** The entry point of a machine Worker, which owns one runner and its device database. */
 const scope = self as unknown as MessageEnd & { close(): void };
 
 serveMachine(

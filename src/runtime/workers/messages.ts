@@ -9,7 +9,7 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import type { EventsOf } from '../../engine/world/markers.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 
-/** What the conductor tells the Worker of one machine. */
+/** A message from the conductor to a machine Worker. */
 export type ToMachine =
   | {
       readonly type: 'boot';
@@ -19,10 +19,10 @@ export type ToMachine =
       readonly checkpoint: RunnerCheckpoint;
       readonly atUs: InstantUs;
       readonly storage: MachineStorage;
-      /** Somebody in this run may compress by zstd from now on. */
+      /** True if the run may use zstd from now on. */
       readonly usesZstd: boolean;
     }
-  /** Run every event before `endUs`; `packets` are encoded, each buffer one sender's. */
+  /** Runs all events before `endUs`. Each buffer in `packets` holds one sender's encoded packets. */
   | {
       readonly type: 'window';
       readonly endUs: InstantUs;
@@ -32,17 +32,17 @@ export type ToMachine =
       readonly usesZstd: boolean;
     }
   | { readonly type: 'lanes' }
-  /** The whole machine as it stands, with one more event to come. */
+  /** Requests a checkpoint of the machine with one more event queued. */
   | { readonly type: 'checkpoint'; readonly event: MachineEvent }
   | { readonly type: 'close' };
 
-/** Where a machine's device is kept: its own database, or nowhere. */
+/** Where a machine's device is persisted, if at all. */
 export type MachineStorage =
   | { readonly kind: 'memory' }
-  /** `fresh`: what an earlier run left is thrown away and the checkpoint's device written; else the database must hold that device already. */
+  /** With `fresh`, the database is overwritten with the checkpoint's device. Otherwise it must already match it. */
   | { readonly kind: 'indexeddb'; readonly database: string; readonly fresh: true }
   | { readonly kind: 'indexeddb'; readonly database: string; readonly fresh: false; readonly flushSequence: number }
-  /** The machine was switched off and left its content there: it is read, and must have these hashes. */
+  /** The machine was powered off, so its content is read from the database and verified against these hashes. */
   | { readonly kind: 'left'; readonly database: string; readonly hashes: ContentHashes };
 
 export type FromMachine =
@@ -57,7 +57,7 @@ export type FromMachine =
     }
   | { readonly type: 'checkpoint'; readonly checkpoint: RunnerCheckpoint }
   | { readonly type: 'lanes'; readonly lanes: TraceLanes; readonly stepCount: number }
-  /** `problem`: what kind of storage problem it is, when it is one. */
+  /** For a storage failure, the message includes its kind. */
   | {
       readonly type: 'failed';
       readonly kind: 'assertion' | 'storage';
@@ -66,23 +66,23 @@ export type FromMachine =
       readonly stack: string;
     };
 
-/** A machine that is switched off: it has closed its device and needs its Worker no longer. */
+/** A powered-off machine, which has closed its device and no longer needs a Worker. */
 export interface DarkMachine {
   readonly checkpoint: RunnerCheckpoint;
-  /** Null when the content of its disk is in the checkpoint, because nothing else keeps it. */
+  /** Null if the disk content is in the checkpoint because it is not persisted. */
   readonly hashes: ContentHashes | null;
 }
 
-/** One window's packets from one machine for another; the buffer is transferred. */
+/** The packets that one machine sent to another in a window. The buffer is transferred. */
 export interface OutboundPackets {
   readonly to: MachineRank;
   readonly firstArrivalUs: InstantUs;
   readonly buffer: ArrayBuffer;
 }
 
-/** What the conductor tells the history Worker. Messages are handled in order. */
+/** A message from the conductor to the history Worker. Messages are handled in order. */
 export type ToHistory =
-  /** Opens a run: replays `commands` up to `atUs`. They are the line of that number. */
+  /** Opens a run by replaying `commands` up to `atUs` as the given branch. */
   | {
       readonly type: 'open';
       readonly request: number;
@@ -94,15 +94,15 @@ export type ToHistory =
     }
   /** The machines have handled all events before `toUs`. */
   | { readonly type: 'advance'; readonly toUs: InstantUs }
-  /** The machines' hashes at the moment of the last `advance`. */
+  /** The machines' hashes at the time of the last `advance`. */
   | { readonly type: 'mark'; readonly lanes: readonly TraceLanes[] }
-  /** Checks a command at the moment of the last `advance` and, if it makes sense, applies it there. */
+  /** Validates a command at the time of the last `advance` and applies it if it is valid. */
   | { readonly type: 'command'; readonly request: number; readonly command: Command }
-  /** The whole world at the moment of the last `advance`, to boot machines from; answered like `open`. */
+  /** Requests a checkpoint of the world at the last `advance`, for booting machines. The response is `opened`. */
   | { readonly type: 'checkpoint'; readonly request: number }
   /**
-   * Goes on with another line of the same run, at a moment: with these commands, all of them before it. A line that is at hand is taken up, else it is
-   * computed from where it parts from one that is. Answered like `open`, or, when `trial` would make no sense there, like `command`, and nothing changes.
+   * Switches to a branch at `atUs`; all `commands` precede that time. A cached branch is reused, and any other is
+   * replayed from its fork. The response is `opened`, or `commandChecked` with no change if `trial` would be rejected.
    */
   | {
       readonly type: 'goTo';
@@ -112,7 +112,7 @@ export type ToHistory =
       readonly atUs: InstantUs;
       readonly trial: Command | null;
     }
-  /** Shows that line beside the open one; beyond its edge these commands come. Null: none any more. */
+  /** Shows a branch beside the open one, running `upcoming` beyond its head. Null ends the comparison. */
   | {
       readonly type: 'compare';
       readonly with: {
@@ -122,9 +122,9 @@ export type ToHistory =
         readonly upcoming: readonly { readonly atUs: InstantUs; readonly command: Command }[];
       } | null;
     }
-  /** Nobody will go on with that line. */
+  /** Releases a deleted branch. */
   | { readonly type: 'forgetLine'; readonly line: number }
-  /** When is the next interesting event after the last `advance`? Looks ahead in a copy. */
+  /** Finds the next matching event after the last `advance` by running a copy ahead. */
   | { readonly type: 'findNext'; readonly request: number; readonly horizonUs: number; readonly of: EventsOf };
 
 export type FromHistory =
@@ -160,7 +160,7 @@ export type CommandChecked =
       readonly lookaheadUs: number;
     };
 
-/** A typed end of a message channel; `transfer` lists buffers whose ownership goes along. */
+/** A typed end of a message channel. `transfer` lists buffers whose ownership moves with the message. */
 export interface Port<Out, In> {
   post(message: Out, transfer?: Transferable[]): void;
   onMessage(handle: (message: In) => void): void;

@@ -1,6 +1,6 @@
 import type { MachineEvent } from '../../engine/machine/contract.ts';
 
-/** What a machine without power cannot take while its disk is put away: a start, and a bit that flips on it. */
+/** Returns whether an input needs the disk content of a powered-off machine, as a start or a page corruption does. */
 export function needsDevice(input: MachineEvent['input']): boolean {
   return input.type === 'command' && (input.command.type === 'start' || input.command.type === 'corruptPage');
 }

@@ -1,2 +1,2 @@
-/** What is told of a Worker whose code did not come, or that the browser would not run: no mistake of the engine. */
+/** The error message for a Worker that failed to load or start, which is not an engine bug. */
 export const NOT_STARTED = 'A Worker could not be loaded or started.';

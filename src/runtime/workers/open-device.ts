@@ -3,7 +3,7 @@ import { withContent } from '../storage/kept-content.ts';
 import { StorageError } from '../storage/contract.ts';
 import type { OpenDevice } from './machine-host.ts';
 
-/** Opens the device that a machine boots with: in memory, in a database of its own, or as it was left when the power went. */
+/** Opens the device that a machine boots from: in memory, in its own database, or as it was left at power-off. */
 export const openDevice: OpenDevice = async ({ checkpoint, storage, atUs }) => {
   const { disk } = checkpoint.state;
   if (storage.kind === 'left') {

@@ -19,7 +19,7 @@ import type { WireMessage } from '../../engine/protocol/wire.ts';
 import { decodeZooKeeperMessage, encodeZooKeeperMessage } from '../../engine/protocol/zookeeper-messages.ts';
 import type { Packet } from '../../engine/machine/contract.ts';
 
-/** Numbers of kinds are places in these lists. */
+/** A kind is encoded as its index in this list. */
 const PACKET_KINDS: readonly Packet['kind'][] = ['syn', 'synAck', 'data', 'fin', 'rst'];
 const NO_MESSAGE = 0;
 const KAFKA_REQUEST = 1;
@@ -27,7 +27,7 @@ const KAFKA_RESPONSE = 2;
 const ZOOKEEPER = 3;
 
 const COUNT_BYTES = 4;
-/** kind, message kind, six int32, three float64, API key, version, message length. */
+/** The header holds the packet kind, message kind, six int32s, three float64s, API key, version and message length. */
 const HEADER_BYTES = 1 + 1 + 6 * 4 + 3 * 8 + 2 + 2 + 4;
 
 const API_OF_KEY: ReadonlyMap<number, ApiName> = new Map(
@@ -35,8 +35,8 @@ const API_OF_KEY: ReadonlyMap<number, ApiName> = new Map(
 );
 
 /**
- * Packets of one window for one receiver, as one buffer of their own that may be transferred. Kafka messages travel as the bytes
- * that Kafka would send, so a field that its version does not carry does not arrive.
+ * Encodes one window's packets for one receiver into a transferable buffer. Kafka messages use Kafka's wire format, so
+ * fields that their version lacks are dropped.
  */
 export function encodePackets(packets: readonly Packet[]): ArrayBuffer {
   const messages = packets.map((packet) => encodeMessage(packet.message));
@@ -90,7 +90,10 @@ function messageKindOf(message: WireMessage | null): number {
   return message.kind === 'response' ? KAFKA_RESPONSE : ZOOKEEPER;
 }
 
-/** What `encodePackets` wrote, in order. Record batches are views of the buffer. Throws `DecodeError` for anything else. */
+/**
+ * Decodes the output of `encodePackets`. Record batches are views into the buffer. Throws `DecodeError` on invalid
+ * input.
+ */
 export function decodePackets(buffer: ArrayBuffer): Packet[] {
   const reader = newReader(new Uint8Array(buffer));
   const packets: Packet[] = [];

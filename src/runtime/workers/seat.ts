@@ -7,7 +7,7 @@ import type { StorageProblem } from '../storage/contract.ts';
 import type { DarkMachine, FromMachine, MachineStorage, Port, ToMachine } from './messages.ts';
 import { needsDevice } from './needs-device.ts';
 
-/** What every machine is told when it boots. */
+/** The parameters that every machine receives at boot. */
 export interface BootFacts {
   readonly seed: number;
   readonly epochMs: number;
@@ -21,7 +21,7 @@ export interface SeatOptions {
   storageOf(host: string): MachineStorage;
 }
 
-/** A machine's Worker could not go on. */
+/** A fatal error in a machine Worker. */
 export class MachineFailure extends Error {
   readonly kind: 'assertion' | 'storage';
   readonly host: string;
@@ -39,9 +39,8 @@ export class MachineFailure extends Error {
 type WindowDone = Extract<FromMachine, { type: 'windowDone' }>;
 
 /**
- * One machine as the conductor knows it: its Worker, when it is next due, what waits to be handed to it. While the power is off
- * there is no Worker: what can still happen to a dark machine (packets fall on it) is handled here, and its disk stays where it
- * is kept until the next start boots from there.
+ * The conductor's handle for one machine: its Worker, its next event time and its queued input. A powered-off machine
+ * has no Worker. Its incoming packets are handled in this thread, and its disk stays in storage until the next start.
  */
 export class Seat {
   readonly rank: MachineRank;
@@ -54,9 +53,9 @@ export class Seat {
   private surroundings: Surroundings | null = null;
   private port: Port<ToMachine, FromMachine>;
   private dark: DarkMachine | null = null;
-  /** The one question under way. */
+  /** The single request in flight. */
   private asked: { answer(message: FromMachine): void } | null = null;
-  /** Set once the Worker failed, also between two questions. */
+  /** Set once the Worker has failed, even if no request was pending. */
   private failed: Extract<FromMachine, { type: 'failed' }> | null = null;
 
   constructor(machine: RunnerCheckpoint, options: SeatOptions) {
@@ -78,12 +77,12 @@ export class Seat {
     if (booted.dark !== null) await this.goDark(booted.dark, facts);
   }
 
-  /** Its Worker runs, and can take another machine up. */
+  /** Returns whether the Worker is running and can be reused. */
   isAwake(): boolean {
     return this.dark === null && this.failed === null;
   }
 
-  /** The same machine at another moment, in the Worker that is there. */
+  /** Reboots the machine from another checkpoint in the existing Worker. */
   bootAgain(checkpoint: RunnerCheckpoint, facts: BootFacts): Promise<void> {
     this.packets = [];
     this.events = [];
@@ -92,13 +91,16 @@ export class Seat {
     return this.boot(checkpoint, facts);
   }
 
-  /** Hands over a buffer of packets with the next window. */
+  /** Queues a buffer of packets for the next window. */
   takePackets(buffer: ArrayBuffer, firstArrivalUs: InstantUs): void {
     this.packets.push(buffer);
     this.nextUs = Math.min(this.nextUs, firstArrivalUs);
   }
 
-  /** Hands over a command's event with the next window. A dark machine gets a new Worker first where that needs its disk. */
+  /**
+   * Queues a command's event for the next window. A powered-off machine first gets a new Worker if the event needs its
+   * disk.
+   */
   async takeEvent(event: MachineEvent, facts: BootFacts): Promise<void> {
     if (this.dark !== null && needsDevice(event.input)) return this.wake(event, facts, this.dark);
     this.events.push(event);
@@ -131,12 +133,12 @@ export class Seat {
     return answer.lanes;
   }
 
-  /** Lets the machine close its device and end its Worker by itself. */
+  /** Shuts the Worker down gracefully after it closes its device. */
   retire(): void {
     this.port.post({ type: 'close' });
   }
 
-  /** Ends the Worker now, whatever it is doing. */
+  /** Terminates the Worker immediately. */
   terminate(): void {
     this.asked = null;
     this.port.close();
@@ -144,7 +146,7 @@ export class Seat {
 
   private async goDark(dark: DarkMachine, facts: BootFacts): Promise<void> {
     this.port.close();
-    // The engine, which nobody else here needs.
+    // Imported lazily, because nothing else in this Worker needs the engine.
     const { serveDark } = await import('./serve-dark.ts');
     this.port = this.connect(serveDark());
     const booted = await this.ask({ type: 'boot', ...facts, checkpoint: dark.checkpoint, storage: { kind: 'memory' } });
@@ -170,7 +172,7 @@ export class Seat {
 
   private connect(port: Port<ToMachine, FromMachine>): Port<ToMachine, FromMachine> {
     port.onMessage((message) => {
-      // A Worker that was ended may have said something still.
+      // Ignore late messages from a terminated Worker.
       if (this.port !== port) return;
       if (message.type === 'failed') this.failed = message;
       const { asked } = this;
@@ -180,7 +182,7 @@ export class Seat {
     return port;
   }
 
-  /** Asks the machine one question; its failure is thrown. */
+  /** Sends a request to the machine. Rejects if the machine has failed. */
   private ask(message: ToMachine, transfer: Transferable[] = []): Promise<FromMachine> {
     return new Promise((resolve, reject) => {
       if (this.failed !== null) return reject(new MachineFailure(this.host, this.failed));

@@ -4,7 +4,7 @@ import { localPorts } from './local-port.ts';
 import { serveMachine } from './machine-host.ts';
 import type { FromMachine, Port, ToMachine } from './messages.ts';
 
-/** A machine without power, in this thread: packets can still fall on it, and nothing of it is kept anywhere. */
+/** Runs a powered-off machine in this thread. It still receives packets but persists nothing. */
 export function serveDark(): Port<ToMachine, FromMachine> {
   const [port, end] = localPorts<ToMachine, FromMachine>();
   serveMachine(end, {

@@ -1,6 +1,6 @@
 import type { Port } from './messages.ts';
 
-/** Two ends of a channel in one thread; messages are cloned, and handled in later microtasks, as between Workers. */
+/** Creates an in-thread channel that clones messages and delivers them in microtasks, to imitate Workers. */
 export function portPair<A, B>(): [Port<A, B>, Port<B, A>] {
   const handlers: { left: ((message: B) => void) | null; right: ((message: A) => void) | null } = {
     left: null,

@@ -1,13 +1,13 @@
 import type { Port } from './messages.ts';
 import { NOT_STARTED } from './not-started.ts';
 
-/** What a Worker, a MessagePort and a Worker's own global scope have in common. */
+/** The interface shared by a Worker, a MessagePort and a Worker's global scope. */
 export interface MessageEnd {
   postMessage(message: unknown, transfer: Transferable[]): void;
   onmessage: ((event: MessageEvent) => void) | null;
 }
 
-/** A typed port over a real message channel. `end` says what closing means for it. */
+/** Wraps a message channel in a typed port. `close` implements closing it. */
 export function portOf<Out, In>(end: MessageEnd, close: () => void): Port<Out, In> {
   return {
     post: (message, transfer = []) => end.postMessage(message, transfer),
@@ -18,7 +18,7 @@ export function portOf<Out, In>(end: MessageEnd, close: () => void): Port<Out, I
   };
 }
 
-/** What a Worker died of. It is told by whoever asks this; the page would only hear of it again. */
+/** Returns the reason for a Worker's crash, and stops the error from also propagating to the page. */
 export function deathOf(event: ErrorEvent): string {
   event.preventDefault();
   return event.message === '' || event.message === undefined ? NOT_STARTED : event.message;

@@ -15,8 +15,9 @@ function send(atMs: number, value: string): TimedCommand {
 }
 
 /**
- * Acknowledged by the leader alone, and lost with it: the recorded timeline `acks1-divergence` in classroom timing. The fetch of
- * the stopped follower is parked at the leader, so the first of the two records still reaches the follower's socket buffer.
+ * A record that only the leader acknowledged is lost with it. This is the recorded timeline `acks1-divergence` with
+ * `classroom` timing. The stopped follower's fetch is waiting at the leader, so the first of the two records still
+ * reaches its socket buffer.
  */
 export const acks1LosesData: Scenario = {
   format: 1,
@@ -65,13 +66,13 @@ export const acks1LosesData: Scenario = {
     ].join('\n\n'),
   },
   claims: [
-    // Five times told "it is kept", while the follower is still in the ISR and lacks two.
+    // Five records are acknowledged, while the follower is still in the ISR and lacks two.
     { type: 'acknowledged', atMs: KILLED_MS, ...payments0, acks: 1, atLeast: 5, atMost: 5 },
     { type: 'isr', atMs: KILLED_MS, ...payments0, isr: [1, 2] },
     { type: 'replica', atMs: KILLED_MS, ...payments0, brokerId: 1, role: 'leader', highWatermark: 3, logEndOffset: 5 },
     { type: 'replica', atMs: KILLED_MS, ...payments0, brokerId: 2, role: 'follower', logEndOffset: 3 },
     { type: 'highWatermarkUnchanged', fromMs: FOLLOWER_STOPS_MS, atMs: KILLED_MS, ...payments0 },
-    // Two logs that part at offset 4; the dead broker's is on its disk.
+    // The logs diverge at offset 4. The dead broker's log is read from its disk.
     {
       type: 'logEquals',
       atMs: KILLED_MS + 2000,

@@ -10,7 +10,10 @@ const END_MS = 80_000;
 const orders0 = { topic: 'orders', partition: 0 } as const;
 const orders1 = { topic: 'orders', partition: 1 } as const;
 
-/** A fourth broker, and partitions that move to it: the recorded timeline `reassign`, once with a leader that stays and once with one that goes. */
+/**
+ * Adds a fourth broker and reassigns partitions to it. This is the recorded timeline `reassign`, once keeping the
+ * leader and once replacing it.
+ */
 export const addABroker: Scenario = {
   format: 1,
   name: 'add-a-broker',
@@ -42,11 +45,11 @@ export const addABroker: Scenario = {
     ].join('\n\n'),
   },
   claims: [
-    // It is there, and has nothing.
+    // The new broker is registered but has no replicas.
     { type: 'liveBrokers', atMs: FIRST_MS, brokerIds: [1, 2, 3, 4] },
     { type: 'traceCount', atMs: FIRST_MS, event: 'BecameFollower', where: { brokerId: 4 }, atMost: 0 },
     { type: 'isr', atMs: FIRST_MS, ...orders0, isr: [1, 2, 3] },
-    // Three epochs; the leader stays.
+    // The reassignment takes three leader epochs and keeps the leader.
     {
       type: 'inOrder',
       sinceMs: FIRST_MS,
@@ -71,7 +74,7 @@ export const addABroker: Scenario = {
     },
     { type: 'leader', atMs: SECOND_MS, ...orders0, leader: 1, leaderEpoch: 3 },
     { type: 'replica', atMs: SECOND_MS, ...orders0, brokerId: 4, role: 'follower', leader: 1, leaderEpoch: 3 },
-    // Three epochs; the leader goes.
+    // The reassignment takes three leader epochs and replaces the leader.
     {
       type: 'inOrder',
       sinceMs: SECOND_MS,

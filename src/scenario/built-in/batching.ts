@@ -25,7 +25,7 @@ function alter(
   };
 }
 
-/** So many requests carry the records of a span: one acknowledgement each. */
+/** Returns a claim on the number of produce requests in an interval, counted by acknowledgments. */
 function requests(
   sinceMs: number,
   atMs: number,
@@ -41,7 +41,7 @@ function requests(
   };
 }
 
-/** The same records in many requests, in few, and in as many as a batch has room for. */
+/** Sends the same records in many requests, in few, and in batches limited by size. */
 export const batching: Scenario = {
   format: 1,
   name: 'batching',
@@ -77,7 +77,7 @@ export const batching: Scenario = {
     ].join('\n\n'),
   },
   claims: [
-    // One a second, each alone.
+    // One record per second, each in its own request.
     requests(30_000, LINGERS_MS, { atLeast: 13, atMost: 17 }),
     {
       type: 'traceCount',

@@ -4,7 +4,7 @@ import { recordsOfReplica } from '../../projection/facts.ts';
 import { beforeLeaderEpochs } from './before-leader-epochs.ts';
 import { scenarioAsChosen } from './chosen-scenario.ts';
 
-test('by the rules of 3.9 the very same faults lose nothing, as the lesson says', () => {
+test('loses nothing under the same faults with Kafka 3.9 behaviour', () => {
   const player = newPlayer(scenarioAsChosen(beforeLeaderEpochs, { byTodaysRules: true }));
   playUntil(player, beforeLeaderEpochs.untilMs);
   const logs = [1, 2, 3].map((id) =>

@@ -3,7 +3,7 @@ import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { consumerOf, producerByHand, threeBrokers } from '../format/building-blocks.ts';
 
 const SENT_MS = 30_000;
-/** Acknowledged, and the followers have not heard of it yet. */
+/** The record is acknowledged, but the followers do not yet know that it is committed. */
 const LEADER_DIES_MS = SENT_MS + 2100;
 const NEXT_DIES_MS = LEADER_DIES_MS + 10_400;
 const BACK_MS = NEXT_DIES_MS + 13_000;
@@ -17,7 +17,10 @@ function send(atMs: number, value: string): TimedCommand {
   return { atMs, command };
 }
 
-/** KIP-101's first scenario with three replicas: two clean elections lose a record that all had, as a follower cuts its log to its high watermark. */
+/**
+ * The first scenario of KIP-101 with three replicas. Two clean elections lose a fully replicated record, because a
+ * follower truncates to its high watermark.
+ */
 export const beforeLeaderEpochs: Scenario = {
   format: 1,
   name: 'before-leader-epochs',
@@ -25,7 +28,7 @@ export const beforeLeaderEpochs: Scenario = {
   seed: 3,
   cluster: threeBrokers({
     features: { truncation: 'highWatermark', fencesLeaderEpochs: false, holdsBelowMinIsr: false },
-    // Broker 2 comes first, so that it is the controller: the other two die.
+    // Broker 2 starts first and becomes the controller, because the other two are killed.
     brokers: [{ brokerId: 1, startMs: 4000 }, { brokerId: 2 }, { brokerId: 3, startMs: 4000 }],
     topics: [
       {

@@ -17,7 +17,7 @@ import { transactions } from './transactions.ts';
 import { zombieController } from './zombie-controller.ts';
 import { zookeeperMajority } from './zookeeper-majority.ts';
 
-/** Every scenario that comes with the page, in the order in which it offers them. Links name them, so a name once given stays. */
+/** All built-in scenarios in menu order. Links refer to them by name, so names must not change. */
 export const builtInScenarios: readonly Scenario[] = [
   firstLook,
   killTheLeader,

@@ -3,7 +3,7 @@ import { scenarioAsChosen } from './chosen-scenario.ts';
 import { firstLook } from './first-look.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 
-test('groups of a scenario may be played by the next generation protocol, those who join later included', () => {
+test('switches all groups to the consumer protocol, including members added later', () => {
   const config: ConsumerSpec = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'billing' };
   const { group: _, ...alone } = config;
   const scenario = {

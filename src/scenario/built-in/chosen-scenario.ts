@@ -3,17 +3,20 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { zooKeeperHost } from '../../engine/metadata/hosts.ts';
 
-/** What a reader may choose otherwise than the scenario has it, before a run begins. */
+/** The scenario settings that the user can override before a run starts. */
 export interface ClusterChoice {
   readonly timing?: Scenario['cluster']['timing'];
   readonly zookeeperServers?: number;
-  /** All as in Kafka 3.9, though the scenario asks for what older versions did. */
+  /** Uses Kafka 3.9 behaviour even if the scenario selects legacy behaviour. */
   readonly byTodaysRules?: boolean;
-  /** Every group by the next generation protocol (KIP-848), which brokers with ZooKeeper refuse unless a run allows it. */
+  /**
+   * Makes every group use the consumer protocol (KIP-848), which ZooKeeper-mode brokers reject unless the run enables
+   * it.
+   */
   readonly groupProtocol?: 'consumer';
 }
 
-/** The scenario with the cluster that was chosen. Commands for servers that a smaller ensemble has not are left out. */
+/** Applies the overrides to a scenario. Commands for servers that a smaller ensemble lacks are removed. */
 export function scenarioAsChosen(
   chosen: Scenario,
   { timing, zookeeperServers, byTodaysRules, groupProtocol }: ClusterChoice,

@@ -10,7 +10,7 @@ function price(atMs: number, key: string, value: string | null): TimedCommand {
   return { atMs, command: { type: 'produce', client: 'prices', topic: 'prices', partition: 0, key, value } };
 }
 
-/** Prices of five things, again and again; one thing is taken out of the catalogue for good. */
+/** Repeatedly updates the prices of five items, one of which is eventually deleted. */
 function prices(): readonly TimedCommand[] {
   const sent: TimedCommand[] = [];
   for (let i = 0; i < 60; i++) sent.push(price(20_500 + i * 1200, `thing-${i % 5}`, `${i % 5} costs ${10 + i}`));
@@ -18,7 +18,7 @@ function prices(): readonly TimedCommand[] {
   return sent.sort((a, b) => a.atMs - b.atMs);
 }
 
-/** Two ways for old records to go: by age in one topic, by newer ones in the other. */
+/** Removes old records by retention time in one topic and by compaction in the other. */
 export const compaction: Scenario = {
   format: 1,
   name: 'compaction',
@@ -75,7 +75,7 @@ export const compaction: Scenario = {
     { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: { ...prices0, brokerId: 1 }, atLeast: 3 },
     { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: { ...prices0, brokerId: 2 }, atLeast: 3 },
     { type: 'traceCount', atMs: END_MS, event: 'LogCleaned', where: { ...prices0, brokerId: 3 }, atLeast: 3 },
-    // The tombstone outlives a cleaning, and then it is gone with what it deleted.
+    // The tombstone survives one cleaning and is then removed, like the record that it deleted.
     {
       type: 'traceCount',
       atMs: END_MS,

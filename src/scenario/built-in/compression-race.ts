@@ -4,7 +4,7 @@ import { threeBrokers } from '../format/building-blocks.ts';
 const END_MS = 90_000;
 const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 
-/** What web servers write all day: much of each line is in every other one. */
+/** Returns repetitive web server log lines. */
 function logLines(): readonly string[] {
   const paths = ['/orders', '/orders/17', '/cart', '/checkout', '/login', '/static/app.js', '/api/v1/items?page=2'];
   return Array.from({ length: 2000 }, (_, i) => {
@@ -16,7 +16,9 @@ function logLines(): readonly string[] {
 
 const LINES = logLines();
 
-/** Five producers send the same lines, each by another codec, to a topic of its own: its log tells what stays of them. */
+/**
+ * Five producers send the same lines to separate topics with different codecs, so that the log sizes can be compared.
+ */
 export const compressionRace: Scenario = {
   format: 1,
   name: 'compression-race',
@@ -27,7 +29,7 @@ export const compressionRace: Scenario = {
       topic: `lines-${codec}`,
       partitionCount: 1,
       replicationFactor: 2,
-      // Small segments, so that the number of files shows the bytes.
+      // Segments are small, so that the file count reflects the size.
       configs: { 'segment.bytes': '16384' },
       assignment: { 0: [1, 2] },
     })),

@@ -7,7 +7,7 @@ const TYPO_MS = 70_000;
 const MENDED_MS = TYPO_MS + 5200;
 const END_MS = 100_000;
 
-/** One sends as producers did by default before Kafka 3.0, one as they do now; all else is the same. */
+/** The producers differ only in that one uses the defaults from before Kafka 3.0 and the other the current ones. */
 const SENDERS = ['careless', 'careful'] as const;
 
 function sendBoth(atMs: number, value: string): readonly TimedCommand[] {
@@ -21,7 +21,10 @@ function both(atMs: number, command: (client: string) => TimedCommand['command']
   return SENDERS.map((client) => ({ atMs, command: command(client) }));
 }
 
-/** An answer that is lost, and a refusal that comes while the next record is on its way: what a retry does then, with idempotence and without. */
+/**
+ * Shows retries with and without idempotence, after a lost response and after an error while the next record is in
+ * flight.
+ */
 export const duplicatesAndIdempotence: Scenario = {
   format: 1,
   name: 'duplicates-and-idempotence',
@@ -56,7 +59,7 @@ export const duplicatesAndIdempotence: Scenario = {
     ...sendBoth(LOST_ANSWER_MS + 200, 'paid'),
     ...both(HEALED_MS, (client) => ({ type: 'healLink', from: 'b1', to: client, oneWay: true })),
     { atMs: TYPO_MS - 22_000, command: { type: 'killProcess', machine: 'b3' } },
-    // A slow link, so that there is time to see two records under way at once.
+    // A slow link leaves time to see two records in flight.
     ...both(TYPO_MS - 8000, (client) => ({ type: 'slowLink', from: client, to: 'b1', latencyMs: 3000 })),
     ...SENDERS.map((topic): TimedCommand => ({
       atMs: TYPO_MS - 5000,

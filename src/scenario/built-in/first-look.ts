@@ -2,7 +2,7 @@ import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
 
-/** A healthy cluster, and nothing happens to it. */
+/** A healthy cluster without faults. */
 export const firstLook: Scenario = {
   format: 1,
   name: 'first-look',
@@ -56,7 +56,10 @@ export const firstLook: Scenario = {
   untilMs: 40_000,
 };
 
-/** The first record of orders-0: appended by the leader, fetched by a follower, under water, promised. And it was read once it was under water. */
+/**
+ * Claims that the first record of orders-0 is appended, fetched by a follower, committed and acknowledged, and consumed
+ * only after the commit.
+ */
 function recordPath(by: { readonly follower: 2 | 3 }): Claim {
   const first = { topic: 'orders', partition: 0, baseOffset: 0 };
   return {

@@ -8,7 +8,7 @@ const END_MS = 80_000;
 
 const orders0 = { topic: 'orders', partition: 0 } as const;
 
-/** SIGKILL to the leader of orders-0, its return as a follower, and the preferred election that gives leadership back. */
+/** Kills the leader of orders-0, restarts it as a follower, and restores its leadership with a preferred election. */
 export const killTheLeader: Scenario = {
   format: 1,
   name: 'kill-the-leader',
@@ -39,11 +39,11 @@ export const killTheLeader: Scenario = {
     ].join('\n\n'),
   },
   claims: [
-    // The lesson needs a controller that lives on, whoever it is. Should broker 1 be elected one day, another seed will do.
+    // The scenario needs the controller to survive. If broker 1 ever becomes the controller, choose another seed.
     { type: 'controller', atMs: END_MS, epoch: 1 },
     { type: 'leader', atMs: KILLED_MS, ...orders0, leader: 1, leaderEpoch: 0 },
     { type: 'isr', atMs: KILLED_MS, ...orders0, isr: [1, 2, 3] },
-    // Dead, and nobody knows: registered, leader, in the ISR.
+    // The failure is not detected yet, so the broker is still registered, the leader and in the ISR.
     { type: 'process', atMs: KILLED_MS + 3000, machine: 'b1', is: 'killed' },
     { type: 'liveBrokers', atMs: KILLED_MS + 3000, brokerIds: [1, 2, 3] },
     { type: 'leader', atMs: KILLED_MS + 3000, ...orders0, leader: 1, leaderEpoch: 0 },

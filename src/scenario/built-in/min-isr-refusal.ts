@@ -13,7 +13,7 @@ function send(atMs: number, client: string, value: string): TimedCommand {
   return { atMs, command: { type: 'produce', client, topic: 'orders', partition: 0, key: null, value } };
 }
 
-/** min.insync.replicas at work: the recorded timeline of the same name in classroom timing. */
+/** Shows min.insync.replicas. This is the recorded timeline of the same name with `classroom` timing. */
 export const minIsrRefusal: Scenario = {
   format: 1,
   name: 'min-isr-refusal',
@@ -66,7 +66,7 @@ export const minIsrRefusal: Scenario = {
     { type: 'isr', atMs: ALONE_MS, ...orders0, isr: [1] },
     { type: 'leader', atMs: ALONE_MS, ...orders0, leader: 1, leaderEpoch: 2 },
     { type: 'traceCount', atMs: ALONE_MS, event: 'BrokerStopped', where: { clean: true }, atLeast: 2, atMost: 2 },
-    // acks=all is refused, tried again twice, and refused for good; nothing was written.
+    // The acks=all record is rejected, retried twice and fails. Nothing is written.
     { type: 'refused', sinceMs: ALONE_MS, atMs: BACK_MS, error: 'NOT_ENOUGH_REPLICAS', client: 'producer-all' },
     {
       type: 'traceCount',
@@ -86,7 +86,7 @@ export const minIsrRefusal: Scenario = {
       atMost: 1,
     },
     { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 1 },
-    // acks=1 is served, and the water stands still.
+    // The acks=1 record is accepted, but the high watermark does not advance.
     {
       type: 'acknowledged',
       sinceMs: ALONE_MS,

@@ -9,14 +9,14 @@ const BACK_MS = 80_000;
 const GROW_MS = 96_000;
 const END_MS = 120_000;
 
-/** New partitions are heard of within seconds; by default it takes up to five minutes. */
+/** Consumers discover new partitions within seconds instead of the default five minutes. */
 const MEMBER: ConsumerSpec = {
   configs: { 'auto.offset.reset': 'earliest', 'metadata.max.age.ms': '5000' },
   topic: 'orders',
   group: 'billing',
 };
 
-/** What the members were last given before `atMs`, by their numbers. */
+/** Returns claims on each member's last assignment before `atMs`, keyed by member number. */
 function given(
   sinceMs: number,
   atMs: number,
@@ -32,7 +32,7 @@ function given(
   }));
 }
 
-/** A group with more members than the topic has partitions: one is idle, until it is needed. */
+/** A group has more members than the topic has partitions, so one is idle until it is needed. */
 export const oneConsumerTooMany: Scenario = {
   format: 1,
   name: 'one-consumer-too-many',
@@ -67,7 +67,7 @@ export const oneConsumerTooMany: Scenario = {
     ...given(0, FOURTH_JOINS_MS, { 1: ['orders-0'], 2: ['orders-1'], 3: ['orders-2'] }),
     ...given(FOURTH_JOINS_MS, KILL_MS, { 1: ['orders-0'], 2: ['orders-1'], 3: ['orders-2'], 4: [] }),
     { type: 'traceCount', atMs: KILL_MS, event: 'RecordsConsumed', where: { client: 'consumer-4' }, atMost: 0 },
-    // Nobody reads on while the session of the dead one lasts.
+    // The partition is not consumed until the dead member's session expires.
     {
       type: 'traceCount',
       sinceMs: KILL_MS,

@@ -7,11 +7,16 @@ const HEALED_MS = 51_000;
 const STOPPED_MS = 53_000;
 const END_MS = 84_000;
 
-/** On broker 1, the first to be told, orders-0 and orders-2 come to lie in the first log dir, and orders-1 and orders-3 in the second. */
+/**
+ * Broker 1, which is notified first, places orders-0 and orders-2 in its first log dir and orders-1 and orders-3 in its
+ * second.
+ */
 const onFirst = { topic: 'orders', partition: 0 } as const;
 const onSecond = { topic: 'orders', partition: 1 } as const;
 
-/** A broker with two log dirs loses one of its disks: it goes on with the other, and only what lay on the bad one moves. */
+/**
+ * A broker with two log dirs loses one disk and continues on the other. Only the partitions on the failed disk move.
+ */
 export const oneDiskOfTwo: Scenario = {
   format: 1,
   name: 'one-disk-of-two',

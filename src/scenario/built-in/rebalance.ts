@@ -19,10 +19,10 @@ function member(group: Group, work: Partial<ConsumerSpec> = {}): ConsumerSpec {
   };
 }
 
-/** The second member of each group takes its time: up to six seconds between two polls. */
+/** The second member of each group is slow, with up to six seconds between polls. */
 const SLOW: Partial<ConsumerSpec> = { processingMs: 1500 };
 
-/** Names that find room on a client's box. */
+/** The names are short enough to fit in a client's box. */
 const NAMES = { eager: 'eager', cooperative: 'coop' } as const;
 
 function membersOf(group: Group): { name: string; config: ConsumerSpec }[] {
@@ -32,7 +32,10 @@ function membersOf(group: Group): { name: string; config: ConsumerSpec }[] {
   ];
 }
 
-/** The same happens to two groups: a third member joins. One stops altogether until all have joined, the other goes on reading. */
+/**
+ * A third member joins each of two groups. The eager group stops until all members have rejoined, while the cooperative
+ * group keeps consuming.
+ */
 export const rebalance: Scenario = {
   format: 1,
   name: 'rebalance',
@@ -63,7 +66,7 @@ export const rebalance: Scenario = {
   },
   claims: [
     ...movedBy('eager', { revocations: { atLeast: 2, atMost: 2 }, generations: 2 }),
-    // One partition of one member, and two more generations instead of one.
+    // Only one partition is revoked, at the cost of two new generations instead of one.
     ...movedBy('cooperative', { revocations: { atLeast: 1, atMost: 1 }, generations: 3 }),
     {
       type: 'traceCount',
@@ -97,7 +100,7 @@ export const rebalance: Scenario = {
         { event: 'PartitionsAssigned', where: { client: 'coop-3', partitions: ['orders-3'] } },
       ],
     },
-    // While one fast member has nothing and waits for the slow one, the other reads on.
+    // While the fast eager member waits for the slow one, the fast cooperative member keeps consuming.
     {
       type: 'inOrder',
       sinceMs: JOIN_MS,

@@ -4,7 +4,7 @@ import { playScenario } from '../../runtime/in-process/play-scenario.ts';
 import { steadyProducer } from '../format/building-blocks.ts';
 import { rollingRestart } from './rolling-restart.ts';
 
-/** The lesson with another timing and a busier producer; the times of its own claims are those of the classroom. */
+/** Returns the scenario with different timing and a higher produce rate. Its own claims assume `classroom` timing. */
 function rolled(timing: 'classroom' | 'kafka', recordsPerSecond: number): Scenario {
   const { cluster, untilMs } = rollingRestart;
   return {
@@ -33,7 +33,7 @@ test.each([
   ['kafka', 30, 2],
   ['classroom', 30, 3],
 ] as const)(
-  'no record is refused or lost while the whole cluster is restarted: %s timing, %i records a second, seed %i',
+  'rejects and loses no record during a rolling restart: %s timing, %i records per second, seed %i',
   (timing, rate, seed) => {
     const run = playScenario(rolled(timing, rate), { seed });
     expect(run.claims.map(({ claim, judgement }) => [claim.type, judgement?.holds, judgement?.found.en])).toEqual(

@@ -4,13 +4,13 @@ import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format
 
 const BROKERS = [1, 2, 3] as const;
 const FIRST_MS = 24_000;
-/** From one broker's SIGTERM to the next one's: it stops, starts, catches up and is back in every ISR. */
+/** The time between two brokers' SIGTERMs, in which one stops, restarts, catches up and rejoins every ISR. */
 const TURN_MS = 24_000;
 const DOWN_MS = 8000;
 const PREFERRED_MS = FIRST_MS + BROKERS.length * TURN_MS;
 const END_MS = PREFERRED_MS + 12_000;
 
-/** One broker's turn, in the order in which an operator does it: stop, look that it is down, start, wait for every ISR to be whole. */
+/** Returns the operator's steps for one broker: stop it, confirm that it is down, start it and wait for full ISRs. */
 function turnOf(brokerId: number): readonly TimedCommand[] {
   const machine = `b${brokerId}`;
   return [
@@ -39,7 +39,7 @@ function claimsOf(brokerId: number): readonly Claim[] {
       atLeast: 1,
       atMost: 1,
     },
-    // Nobody waits for it: records are taken, committed and read while it is away.
+    // Records are still accepted, committed and consumed while the broker is down.
     { type: 'acknowledged', sinceMs: downMs, atMs: nextMs, topic: 'orders', acks: -1, atLeast: 40 },
     {
       type: 'traceCount',
@@ -60,7 +60,7 @@ function claimsOf(brokerId: number): readonly Claim[] {
   ];
 }
 
-/** The whole cluster restarted under load, broker after broker: the recorded timeline `controlled-shutdown` three times over. */
+/** Restarts every broker in turn under load. This repeats the recorded timeline `controlled-shutdown` three times. */
 export const rollingRestart: Scenario = {
   format: 1,
   name: 'rolling-restart',
@@ -91,7 +91,7 @@ export const rollingRestart: Scenario = {
   },
   claims: [
     ...BROKERS.flatMap(claimsOf),
-    // Leadership was handed over each time; nobody was elected because somebody had died.
+    // Every election was a controlled handover, not the result of a failure.
     { type: 'traceCount', atMs: END_MS, event: 'LeaderElected', where: { strategy: 'controlledShutdown' }, atLeast: 3 },
     { type: 'traceCount', atMs: END_MS, event: 'LeaderElected', where: { strategy: 'offline' }, atMost: 0 },
     { type: 'controller', atMs: END_MS, epochAtLeast: 2 },
@@ -103,7 +103,7 @@ export const rollingRestart: Scenario = {
       partition,
       leader: partition + 1,
     })),
-    // Not one record refused to the application, none lost.
+    // No record fails or is lost.
     { type: 'traceCount', atMs: END_MS, event: 'RecordsFailed', atMost: 0 },
     { type: 'acknowledged', atMs: END_MS, topic: 'orders', acks: -1, atLeast: 300 },
     ...[0, 1, 2].map((partition): Claim => ({ type: 'logsAgree', atMs: END_MS, topic: 'orders', partition })),

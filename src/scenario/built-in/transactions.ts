@@ -15,7 +15,7 @@ function act(atMs: number, type: 'beginTransaction' | 'commitTransaction' | 'abo
   return { atMs, command: { type, client: 'transfer' } };
 }
 
-/** One transfer takes from one account and gives to another: two records in two topics. */
+/** A transfer debits one account and credits another, as two records in two topics. */
 function transfer(atMs: number, name: string, client = 'transfer'): readonly TimedCommand[] {
   return ['debits', 'credits'].map((topic) => ({
     atMs,
@@ -23,7 +23,7 @@ function transfer(atMs: number, name: string, client = 'transfer'): readonly Tim
   }));
 }
 
-/** A transfer is in both topics or in none; what it means for readers; and a producer that comes back from the dead. */
+/** Shows atomic transfers across two topics, their visibility to consumers, and the fencing of a zombie producer. */
 export const transactions: Scenario = {
   format: 1,
   name: 'transactions',
@@ -81,7 +81,7 @@ export const transactions: Scenario = {
     ].join('\n\n'),
   },
   claims: [
-    // Open: in the log, and read by one consumer of two.
+    // The open transaction is in the log, but only one of the two consumers reads it.
     { type: 'logEquals', atMs: FIRST_MS + 15_000, ...debits0, records: ['transfer-1'] },
     { type: 'consumed', atMs: FIRST_MS + 15_000, ...credits0, client: 'uncommitted', atLeast: 1 },
     { type: 'consumed', atMs: FIRST_MS + 15_000, ...credits0, client: 'committed', atMost: 0 },
@@ -96,7 +96,7 @@ export const transactions: Scenario = {
         { event: 'TransactionStateChanged', where: { transactionalId: 'payments-app', state: 'CompleteCommit' } },
       ],
     },
-    // The record, and the marker behind it.
+    // The two offsets are the record and its transaction marker.
     { type: 'consumed', atMs: ABORTED_MS, ...credits0, client: 'committed', atLeast: 2, atMost: 2 },
     {
       type: 'traceCount',
@@ -130,7 +130,7 @@ export const transactions: Scenario = {
       atMost: 0,
     },
     { type: 'consumed', atMs: OPEN_MS, ...credits0, client: 'committed', atLeast: 4, atMost: 4 },
-    // The old producer is fenced, and its open transfer aborted.
+    // The old producer is fenced and its open transfer is aborted.
     {
       type: 'traceCount',
       sinceMs: ZOMBIE_MS,

@@ -2,7 +2,10 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
 
 const CREATED_MS = 24_000;
-/** In the midst of telling everybody of the new topic: LeaderAndIsr is on its way, UpdateMetadata waits for the answer. */
+/**
+ * The controller is paused while announcing the new topic: LeaderAndIsr is in flight and UpdateMetadata waits for its
+ * response.
+ */
 const FROZEN_MS = 26_700;
 const CUT_MS = 43_000;
 const THAWED_MS = 44_000;
@@ -12,7 +15,10 @@ const END_MS = 74_000;
 const orders0 = { topic: 'orders', partition: 0 } as const;
 const payments0 = { topic: 'payments', partition: 0 } as const;
 
-/** A controller that sleeps through its own end and goes on giving orders: the recorded timeline `controller-failover`, with one that was not dead. */
+/**
+ * A paused controller is replaced, then resumes and keeps sending requests. This is the recorded timeline
+ * `controller-failover` with a pause instead of a kill.
+ */
 export const zombieController: Scenario = {
   format: 1,
   name: 'zombie-controller',
@@ -60,12 +66,12 @@ export const zombieController: Scenario = {
         { event: 'LeaderElected', where: { ...orders0, leader: 2, leaderEpoch: 2, controllerEpoch: 2 } },
       ],
     },
-    // Frozen, and still the controller in its own mind.
+    // The paused broker still considers itself the controller.
     { type: 'liveBrokers', atMs: CUT_MS, brokerIds: [2, 3] },
     { type: 'activeControllers', atMs: CUT_MS, count: 2, brokerId: 1 },
     { type: 'controller', atMs: CUT_MS, epoch: 2 },
     { type: 'leader', atMs: CUT_MS, ...payments0, leader: 2, leaderEpoch: 0 },
-    // Awake: it speaks, and both refuse it.
+    // After it resumes, both other brokers reject its requests.
     { type: 'traceCount', atMs: THAWED_MS, event: 'ControlRequestRefused', atMost: 0 },
     {
       type: 'traceCount',
@@ -91,7 +97,7 @@ export const zombieController: Scenario = {
     },
     { type: 'process', atMs: HEALED_MS, machine: 'b1', is: 'running' },
     { type: 'activeControllers', atMs: HEALED_MS, count: 2, brokerId: 1 },
-    // Two leaders in two epochs: what broker 1 believes, and what is.
+    // There are two leaders in two epochs, because broker 1 has stale metadata.
     { type: 'replica', atMs: HEALED_MS, ...orders0, brokerId: 1, role: 'leader', leaderEpoch: 0 },
     { type: 'replica', atMs: HEALED_MS, ...orders0, brokerId: 2, role: 'leader', leaderEpoch: 2 },
     { type: 'leader', atMs: HEALED_MS, ...orders0, leader: 2, leaderEpoch: 2 },

@@ -13,7 +13,10 @@ function send(atMs: number, partition: number, value: string): TimedCommand {
   return { atMs, command: { type: 'produce', client: 'producer-1', topic: 'orders', partition, key: null, value } };
 }
 
-/** Two of three ZooKeeper servers gone: data flows on, decisions stop. The recorded timeline of the same name in classroom timing. */
+/**
+ * Two of three ZooKeeper servers are down, so data still flows but metadata cannot change. This is the recorded
+ * timeline of the same name with `classroom` timing.
+ */
 export const zookeeperMajority: Scenario = {
   format: 1,
   name: 'zookeeper-majority',
@@ -53,7 +56,7 @@ export const zookeeperMajority: Scenario = {
   claims: [
     { type: 'zooKeeperQuorum', atMs: LOST_MS, holds: true },
     { type: 'zooKeeperQuorum', atMs: LOST_MS + 4000, holds: false },
-    // Records flow on.
+    // Records are still acknowledged.
     {
       type: 'traceCount',
       sinceMs: LOST_MS + 4000,
@@ -64,7 +67,7 @@ export const zookeeperMajority: Scenario = {
       atMost: 1,
     },
     { type: 'consumed', atMs: BROKER_KILLED_MS, ...orders0, client: 'consumer-1', atLeast: 2, atMost: 2 },
-    // Nothing is decided: the leader is dead, and all that ZooKeeper knows is as it was.
+    // The leader is dead, but no election happens and ZooKeeper's state is unchanged.
     { type: 'zooKeeperQuorum', atMs: MAJORITY_MS, holds: false },
     { type: 'process', atMs: MAJORITY_MS, machine: 'b1', is: 'killed' },
     { type: 'leader', atMs: MAJORITY_MS, ...orders0, leader: 1, leaderEpoch: 0 },

@@ -3,7 +3,7 @@ import { unreachable } from '../../engine/kernel/assert.ts';
 import { keyOf } from './evidence.ts';
 import { listOf, patternText } from './values.ts';
 
-/** A claim in one English sentence. */
+/** Describes a claim in one English sentence. */
 export function claimInEnglish(claim: Claim): string {
   const at = `At ${seconds(claim.atMs)}`;
   switch (claim.type) {

@@ -21,7 +21,7 @@ const PROCESSES = {
   off: '전원이 꺼져 있습니다',
 } as const;
 
-/** A claim in one Korean sentence. */
+/** Describes a claim in one Korean sentence. */
 export function claimInKorean(claim: Claim): string {
   const at = `${seconds(claim.atMs)}에`;
   switch (claim.type) {

@@ -3,7 +3,7 @@ import { both, type Both } from './both.ts';
 import { claimInEnglish } from './claim-words-en.ts';
 import { claimInKorean } from './claim-words-ko.ts';
 
-/** What a claim says, in one sentence. */
+/** Describes a claim in one sentence per language. */
 export function claimWords(claim: Claim): Both {
   return both(claimInEnglish(claim), claimInKorean(claim));
 }

@@ -18,13 +18,13 @@ function withClaims(scenario: Scenario, claims: readonly Claim[]): Scenario {
   return { ...scenario, claims };
 }
 
-/** What each claim came to, in a run of the lesson in which a record is lost. */
+/** Returns whether each claim holds, by default in the scenario that loses a record. */
 function judged(claims: readonly Claim[], scenario: Scenario = acks1LosesData): boolean[] {
   return playScenario(withClaims(scenario, claims)).claims.map(({ judgement }) => judgement?.holds === true);
 }
 
-describe('when a claim is judged', () => {
-  test('a claim stands just before its instant: a kill at that instant has not happened, a microsecond later it has', () => {
+describe('claim evaluation time', () => {
+  test('evaluates a claim just before the events at its time', () => {
     const killed = { type: 'process', machine: 'b1' } as const;
     const count = { type: 'traceCount', event: 'ProcessKilled', where: { host: 'b1' } } as const;
     expect(
@@ -39,7 +39,7 @@ describe('when a claim is judged', () => {
     ).toEqual([true, true, true, true, true, true]);
   });
 
-  test('claims in any order of time are judged each at its own, and change nothing of the run', () => {
+  test('evaluates unordered claims at their own times without affecting the run', () => {
     const plain = playScenario(withClaims(acks1LosesData, []));
     const many = playScenario(
       withClaims(acks1LosesData, [
@@ -116,12 +116,12 @@ describe('a false claim', () => {
     expect(run.claims[i]?.judgement?.found.ko).not.toBe('');
   });
 
-  test('one of them is enough for the run to fail', () => {
+  test('fails the run', () => {
     expect(passed(run)).toBe(false);
   });
 });
 
-describe('claims of safety', () => {
+describe('safety claims', () => {
   function evidenceAtEnd(ghosts: Evidence['ghosts']): Evidence {
     const player = newPlayer(acks1LosesData);
     playUntil(player, 1000);
@@ -130,7 +130,7 @@ describe('claims of safety', () => {
   }
   const at = { atUs: 1, machine: 0, step: 1 };
 
-  test('a broken invariant and a voided promise are seen', () => {
+  test('detects an invariant violation and a voided guarantee', () => {
     const broken = evidenceAtEnd({
       breaches: [{ invariant: 'one-leader-an-epoch', at, detail: 'two leaders' }],
       losses: [{ at, kind: 'unclean election', partition: 'payments-0', fromOffset: 4, recordCount: 1 }],
@@ -153,7 +153,7 @@ describe('claims of safety', () => {
     ).toBe(true);
   });
 
-  test('a breach or a claim not reached fails the run', () => {
+  test('fails the run on a violation or an unreached claim', () => {
     const run = playScenario(withClaims(minIsrRefusal, [{ type: 'invariantsHold', atMs: 2000 }]), { untilMs: 3000 });
     expect(passed(run)).toBe(true);
     expect(passed({ ...run, breaches: [{ invariant: 'committed-prefix', at, detail: 'x' }] })).toBe(false);
@@ -163,7 +163,7 @@ describe('claims of safety', () => {
   });
 });
 
-describe('refused commands', () => {
+describe('rejected commands', () => {
   const refusals: Scenario = {
     ...minIsrRefusal,
     commands: [
@@ -173,7 +173,7 @@ describe('refused commands', () => {
     untilMs: 40_000,
   };
 
-  test('a refusal that no claim speaks of fails the run, in our words or in Kafka’s', () => {
+  test('fails the run on an unexpected rejection by the world or by Kafka', () => {
     const run = playScenario(withClaims(refusals, []));
     expect(run.unexpected.map((one) => [one.command, one.reason])).toEqual([
       ['resumeProcess', expect.stringContaining('only a paused process can be resumed')],
@@ -182,7 +182,7 @@ describe('refused commands', () => {
     expect(passed(run)).toBe(false);
   });
 
-  test('one that a claim speaks of is part of the lesson', () => {
+  test('passes if a claim expects the rejection', () => {
     const run = playScenario(
       withClaims(refusals, [
         { type: 'commandRefused', atMs: 2000, command: 'resumeProcess', because: 'paused' },

@@ -6,26 +6,26 @@ import type { World } from '../../engine/world/world-state.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { PartitionView, ReplicaView, TraceEvent, View } from '../../projection/view.ts';
 
-/** All that a claim may be judged by, at one instant of a run. */
+/** The state of a run at one time, against which claims are evaluated. */
 export interface Evidence {
   readonly world: World;
   readonly view: View;
-  /** The view at an earlier instant that a claim of this scenario names (see `momentsOf`). */
+  /** Returns the view at an earlier time that one of the scenario's claims names. */
   readonly viewAt: (ms: number) => View;
-  /** Events of the types that claims look at (see `eventsOf`), from the start, all before this instant. */
+  /** All earlier events of the types that the claims use. */
   readonly trace: readonly TraceRecord[];
   readonly ghosts: Pick<Ghosts, 'breaches' | 'losses' | 'cleanedBelow'>;
   readonly refusals: readonly Refusal[];
 }
 
-/** The instants at which a claim looks at state. */
+/** Returns the times at which a claim inspects state. */
 export function momentsOf(claim: Claim): readonly number[] {
   return claim.type === 'highWatermarkUnchanged' ? [claim.fromMs, claim.atMs] : [claim.atMs];
 }
 
 type EventType = TraceEvent['type'];
 
-/** The event types that a claim looks at. */
+/** Returns the event types that a claim uses. */
 export function eventsOf(claim: Claim): readonly string[] {
   switch (claim.type) {
     case 'traceCount':
@@ -62,7 +62,7 @@ export function replicaOf(view: View, brokerId: number, key: string): ReplicaVie
   return view.brokers.find((broker) => broker.brokerId === brokerId)?.replicas.find((replica) => replica.key === key);
 }
 
-/** Events of one type within a claim's span. */
+/** Returns the events of one type within a claim's interval. */
 export function eventsWithin<Type extends EventType>(
   evidence: Evidence,
   span: { readonly sinceMs?: number; readonly atMs: number },

@@ -1,9 +1,6 @@
 import type { Bounds, Claim } from '../../engine/world/claim.ts';
 
-/**
- * The same claim made false, for a run in which it is true: none of these may hold. Null for a claim without parameters to bend
- * (another run must show that it can fail).
- */
+/** Returns a false variant of a true claim, or null if the claim has no parameter to change. */
 export function falseVersion(claim: Claim): Claim | null {
   switch (claim.type) {
     case 'leader':
@@ -63,7 +60,7 @@ export function falseVersion(claim: Claim): Claim | null {
   }
 }
 
-/** More than there can be when it is bounded from below only, one more than the most otherwise. */
+/** Returns bounds that exclude the actual value: above the maximum, or impossibly high if there is none. */
 function beyond({ atMost }: Bounds): Bounds {
   return { atLeast: atMost === undefined ? 1_000_000 : atMost + 1 };
 }

@@ -8,7 +8,7 @@ import type { Evidence } from './evidence.ts';
 import type { Judgement } from './judgement.ts';
 import { listOf } from './values.ts';
 
-/** Claims of the cluster as a whole: its controller, who is registered, the ensemble, machines. */
+/** Evaluates claims about the controller, broker registrations, the ensemble and machines. */
 export function judgeCluster(claim: ClusterClaim, { view }: Evidence): Judgement {
   switch (claim.type) {
     case 'controller':

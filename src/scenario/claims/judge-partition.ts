@@ -7,7 +7,7 @@ import { eventsWithin, keyOf, partitionOf, replicaOf, type Evidence } from './ev
 import type { Judgement } from './judgement.ts';
 import { inBounds, listOf } from './values.ts';
 
-/** Claims of one partition: ZooKeeper's truth about it, one broker's belief, the water. */
+/** Evaluates claims about a partition's committed metadata, a replica's state and the high watermark. */
 export function judgePartition(claim: PartitionClaim, evidence: Evidence): Judgement {
   const part = partitionOf(evidence.view, claim);
   if (part === undefined) return { holds: false, found: noPartition(claim) };
@@ -78,7 +78,7 @@ interface Water {
   readonly brokerId?: number;
 }
 
-/** Of the broker named, else of the broker that leads; null when there is none. */
+/** Returns the high watermark on the named broker, or else on the leader. Null if there is no such replica. */
 function highWatermarkAt(view: View, water: Water): number | null {
   const brokerId = water.brokerId ?? partitionOf(view, water)?.leader ?? -1;
   return replicaOf(view, brokerId, keyOf(water))?.highWatermark ?? null;

@@ -9,7 +9,7 @@ import type { Judgement } from './judgement.ts';
 import { noPartition } from './judge-partition.ts';
 import { inBounds } from './values.ts';
 
-/** Claims of records: what logs hold, what producers were promised, what consumers read. */
+/** Evaluates claims about log contents, acknowledgments and consumed records. */
 export function judgeRecords(claim: RecordClaim, evidence: Evidence): Judgement {
   switch (claim.type) {
     case 'logEquals':
@@ -84,7 +84,7 @@ function judgeLogsAgree(claim: ClaimOf<'logsAgree'>, evidence: Evidence): Judgem
   return { holds: problems.length === 0, found: listBoth(problems) };
 }
 
-/** Not running, or short of what the leader has below its high watermark. */
+/** Reports a replica that is not running or is behind the leader's high watermark. */
 function lacksCommitted(part: PartitionView, brokerId: number, { view }: Evidence): Both[] {
   if (view.brokers.find((broker) => broker.brokerId === brokerId)?.process !== 'running')
     return [

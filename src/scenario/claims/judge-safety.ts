@@ -7,7 +7,7 @@ import { both, same, type Both } from './both.ts';
 import { eventsWithin, keyOf, partitionOf, replicaOf, type Evidence } from './evidence.ts';
 import type { Judgement } from './judgement.ts';
 
-/** Claims of what must never happen, and of promises that faults made void. */
+/** Evaluates claims about safety properties and guarantees voided by faults. */
 export function judgeSafety(claim: SafetyClaim, evidence: Evidence): Judgement {
   switch (claim.type) {
     case 'noAcknowledgedRecordLost':
@@ -32,7 +32,7 @@ export function judgeSafety(claim: SafetyClaim, evidence: Evidence): Judgement {
   }
 }
 
-/** Judged by the logs themselves, apart from the invariant of the same meaning. */
+/** Checks the logs directly, independently of the equivalent invariant. */
 function judgeNothingLost(claim: ClaimOf<'noAcknowledgedRecordLost'>, evidence: Evidence): Judgement {
   const told = eventsWithin(evidence, claim, 'RecordsAcknowledged').filter(
     (event) =>
@@ -52,13 +52,15 @@ function judgeNothingLost(claim: ClaimOf<'noAcknowledgedRecordLost'>, evidence: 
       return { holds: false, found: both(`lost (${what})`, `잃음 (${what})`) };
     }
   }
-  // A claim about nothing says nothing.
+  // The claim must not hold vacuously.
   return told.length === 0
     ? { holds: false, found: both('nothing was acknowledged', '승인된 레코드가 없습니다') }
     : { holds: true, found: both('all are there', '모두 있습니다') };
 }
 
-/** Another record in its place is always a loss; none at all is not where the log begins later, or where the cleaner has been. */
+/**
+ * A different record at the offset is always a loss. A missing record is not, if retention or compaction removed it.
+ */
 function isLost(log: HeldLog, offset: number, value: string): boolean {
   const held = log.values.get(offset);
   return held === undefined ? offset >= Math.max(log.startOffset, log.cleanedBelow) : (held ?? '') !== value;
@@ -70,7 +72,7 @@ interface HeldLog {
   readonly values: ReadonlyMap<number, string | null>;
 }
 
-/** The log that counts: the leader's, or while nobody leads that of the first in the ISR, who may lead next. */
+/** Returns the authoritative log: the leader's or, without a leader, that of the first ISR member. */
 function heldLog(
   { world, view, ghosts }: Evidence,
   where: { readonly topic: string; readonly partition: number },

@@ -7,7 +7,7 @@ import type { Judgement } from './judgement.ts';
 import { refusedCommands } from './refused-commands.ts';
 import { inBounds, matches, patternText } from './values.ts';
 
-/** Claims over the trace: what happened, how often, in which order, who was refused. */
+/** Evaluates claims about the count and order of trace events, and about errors. */
 export function judgeTrace(claim: TraceClaim, evidence: Evidence): Judgement {
   switch (claim.type) {
     case 'traceCount': {
@@ -63,7 +63,7 @@ function judgeOrder(claim: ClaimOf<'inOrder'>, evidence: Evidence): Judgement {
   };
 }
 
-/** The errors that an event told to a client (or to the one named); followers are no clients. */
+/** Returns the errors that an event reported to any client, or to the named one. Followers do not count as clients. */
 function toldErrors({ event }: TraceRecord, client: string | undefined): string[] {
   switch (event.type) {
     case 'RequestRefused':

@@ -16,8 +16,8 @@ import { judgeTrace } from './judge-trace.ts';
 import type { Judgement } from './judgement.ts';
 
 /**
- * Whether a claim holds at this instant. The evidence must be of `claim.atMs`, exactly: the world stands there, no event at or after
- * it has been handled. What cannot be established (no such partition, no such log) does not hold.
+ * Evaluates a claim. The context must be at exactly `claim.atMs`, before any event at that time. A claim about a
+ * missing partition or log does not hold.
  */
 export function judge(claim: Claim, evidence: Evidence): Judgement {
   switch (claim.type) {

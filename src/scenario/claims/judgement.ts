@@ -1,8 +1,8 @@
 import type { Both } from './both.ts';
 
-/** Whether a claim holds. */
+/** The result of evaluating a claim. */
 export interface Judgement {
   readonly holds: boolean;
-  /** What was found, as short as it can be said; it is of interest when the claim does not hold. */
+  /** A short description of the actual state, shown when the claim fails. */
   readonly found: Both;
 }

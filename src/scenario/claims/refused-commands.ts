@@ -2,18 +2,18 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Evidence } from './evidence.ts';
 
-/** A command that changed nothing: because it made no sense where it was given, or because Kafka said so. */
+/** A command that had no effect, because the world or Kafka rejected it. */
 export interface RefusedCommand {
   readonly atUs: InstantUs;
-  /** Its type; `createTopic` for a topic of the scenario's own set-up. */
+  /** The command type. It is `createTopic` for a topic in the scenario's setup. */
   readonly command: string;
-  /** A plain sentence, or Kafka's error with its message. */
+  /** The world's reason, or Kafka's error and message. */
   readonly reason: string;
-  /** Kafka's error name; null for a plain sentence. */
+  /** Kafka's error name, or null if the world rejected the command. */
   readonly error: string | null;
 }
 
-/** All refusals so far, in order of time. */
+/** Returns all rejected commands so far, in time order. */
 export function refusedCommands({
   refusals,
   trace,
@@ -40,7 +40,7 @@ export function refusedCommands({
   return [...plain, ...byKafka].sort((a, b) => a.atUs - b.atUs);
 }
 
-/** True when a claim speaks of this refusal, so that the lesson means it. */
+/** Returns whether a claim expects this rejection. */
 export function isExpected(refused: RefusedCommand, claims: readonly Claim[]): boolean {
   return claims.some((claim) => {
     if (claim.type === 'commandRefused')

@@ -14,7 +14,7 @@ const GOLDEN = JSON.parse(readFileSync(new URL('../golden-hashes.json', import.m
 const RENEW = 'If the engine is meant to behave otherwise now: npm run goldens';
 
 describe.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as const))('%s', (name, scenario) => {
-  test('keeps every claim, and its trace hash is the recorded one', () => {
+  test('satisfies every claim and matches the golden trace hash', () => {
     const run = playScenario(scenario);
     const broken = run.claims
       .filter(({ judgement }) => judgement?.holds !== true)
@@ -24,7 +24,7 @@ describe.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as co
     expect(run.traceHash, `the trace hash of ${name}. ${RENEW}`).toBe(GOLDEN.traceHashes[name]);
   });
 
-  test('none of its claims, made false, would hold', () => {
+  test('fails the false variant of every claim', () => {
     const opposites = scenario.claims.map(falseVersion).filter((claim): claim is Claim => claim !== null);
     expect(opposites.length).toBeGreaterThan(10);
     const run = playScenario({ ...scenario, claims: opposites });
@@ -33,7 +33,7 @@ describe.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as co
     ).toEqual([]);
   });
 
-  test('says each claim in both languages, in one sentence, without a hole', () => {
+  test('describes each claim in one complete sentence in both languages', () => {
     for (const claim of scenario.claims) {
       const { en, ko } = claimWords(claim);
       expect(en).toMatch(/^(At|By|From|Up to) .*\.$/);
@@ -43,7 +43,7 @@ describe.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as co
   });
 });
 
-test('hashes are recorded for the scenarios that are shipped, for this engine version', () => {
+test('has golden hashes for all built-in scenarios at this engine version', () => {
   expect(Object.keys(GOLDEN.traceHashes).toSorted()).toEqual(
     builtInScenarios.map((scenario) => scenario.name).toSorted(),
   );

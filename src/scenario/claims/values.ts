@@ -4,12 +4,12 @@ export function inBounds(value: number, bounds: Bounds): boolean {
   return value >= (bounds.atLeast ?? -Infinity) && value <= (bounds.atMost ?? Infinity);
 }
 
-/** `1, 2, 3`, or a dash for nothing. */
+/** Formats a list as `1, 2, 3`, or a dash if it is empty. */
 export function listOf(items: readonly (string | number)[]): string {
   return items.length === 0 ? '–' : items.join(', ');
 }
 
-/** True when the event is of this type and every field named is as asked; a list field may be asked for one of its items. */
+/** Returns whether an event has the pattern's type and fields. A list field also matches any one of its items. */
 export function matches(
   record: { readonly host: string; readonly event: { readonly type: string } },
   pattern: EventPattern,
@@ -25,7 +25,7 @@ function fieldMatches(field: unknown, asked: PatternValue): boolean {
   return field.includes(asked);
 }
 
-/** `LeaderElected (topic=orders, leader=2)`. */
+/** Formats a pattern as `LeaderElected (topic=orders, leader=2)`. */
 export function patternText(pattern: EventPattern): string {
   const fields = Object.entries(pattern.where ?? {}).map(
     ([name, value]) => `${name}=${typeof value === 'object' ? `[${value.join(', ')}]` : value}`,

@@ -1,11 +1,11 @@
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fields.ts';
 
-/** 14 November 2023, 22:13:20 UTC: virtual zero of the built-in scenarios, as in the recorded timelines. */
-/** When virtual time begins, by the clock on the wall. */
+/** 14 November 2023, 22:13:20 UTC, as in the recorded timelines. */
+/** The wall clock time at virtual time zero. */
 export const EPOCH_MS = 1_700_000_000_000;
 
-/** Three ZooKeeper servers and brokers 1, 2, 3 in classroom timing; the rest as given. */
+/** Returns a cluster that defaults to three ZooKeeper servers, brokers 1 to 3 and `classroom` timing. */
 export function threeBrokers(
   parts: Pick<ClusterSpec, 'topics' | 'producers' | 'consumers'> & Partial<ClusterSpec>,
 ): ClusterSpec {
@@ -20,14 +20,14 @@ export function threeBrokers(
   };
 }
 
-/** These brokers, the first of which is the controller on every seed: the others are switched on when it has registered, or is about to. */
+/** Returns brokers of which the first becomes the controller on every seed, because the others start later. */
 export function controllerFirst(controller: number, ...others: readonly number[]): ClusterSpec['brokers'] {
   return [{ brokerId: controller }, ...others.map((brokerId) => ({ brokerId, startMs: 6000 }))].toSorted(
     (a, b) => a.brokerId - b.brokerId,
   );
 }
 
-/** One broker and one ZooKeeper server, for what needs no replicas; the rest as given. */
+/** Returns a cluster that defaults to one broker and one ZooKeeper server. */
 export function oneBroker(parts: Parameters<typeof threeBrokers>[0]): ClusterSpec {
   return threeBrokers({
     zookeeperServers: 1,
@@ -37,7 +37,7 @@ export function oneBroker(parts: Parameters<typeof threeBrokers>[0]): ClusterSpe
   });
 }
 
-/** Topic `orders` with its first replicas on brokers 1, 2, 3 in turn, so that a lesson can name them. */
+/** Returns the topic `orders` with preferred leaders 1, 2 and 3 in turn, so that lessons can name them. */
 export function ordersTopic(partitionCount: 1 | 2 | 3): ClusterSpec['topics'][number] {
   const assignment: Record<string, readonly number[]> = {};
   for (let partition = 0; partition < partitionCount; partition++)
@@ -45,12 +45,12 @@ export function ordersTopic(partitionCount: 1 | 2 | 3): ClusterSpec['topics'][nu
   return { topic: 'orders', partitionCount, replicationFactor: 3, configs: { 'min.insync.replicas': '2' }, assignment };
 }
 
-/** Sends keyed records to `orders` by itself. */
+/** Returns a producer that sends keyed records to `orders` at a constant rate. */
 export function steadyProducer(recordsPerSecond: number): ProducerSpec {
   return { configs: { acks: 'all' }, topic: 'orders', recordsPerSecond, keyCount: 12, valueBytes: 24 };
 }
 
-/** Sends only what it is told to, at once. */
+/** Returns a producer that sends only on command, without lingering. */
 export function producerByHand(topic: string, configs: Readonly<Record<string, string>>): ProducerSpec {
   return { configs: { 'linger.ms': '0', ...configs }, topic, recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };
 }

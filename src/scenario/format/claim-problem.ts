@@ -4,7 +4,7 @@ import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 type Problem = { readonly path: string; readonly reason: string } | null;
 
-/** Names that a run of this scenario can come to have. */
+/** The names that can exist in a run of the scenario. */
 interface Known {
   readonly untilMs: number;
   readonly topics: ReadonlySet<string>;
@@ -13,7 +13,10 @@ interface Known {
   readonly clients: ReadonlySet<string>;
 }
 
-/** Why a claim of this scenario could never be judged, or would hold whatever happens: a time outside the run, a name that nothing bears. */
+/**
+ * Returns an error for a claim that is unreachable or vacuous, because its time is outside the run or it uses an
+ * unknown name.
+ */
 export function claimProblem(scenario: Scenario): Problem {
   const known = knownOf(scenario);
   for (const [i, claim] of scenario.claims.entries()) {

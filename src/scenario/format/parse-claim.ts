@@ -52,7 +52,7 @@ const patternValue: Parser<PatternValue> = v.union(
 const where = optional(record(patternValue, MOST_FIELDS));
 const pattern: Parser<EventPattern> = demanding(object({ event, where }), patternProblem);
 
-/** One parser a claim; each is of a kind that the evaluation knows. */
+/** One parser per claim type. */
 const CLAIM_PARSERS = {
   leader: object({ type: oneOf('leader'), ...onPartition, leader: brokerIdOrNone, leaderEpoch: optional(count) }),
   isr: object({ type: oneOf('isr'), ...onPartition, isr: brokerIds, anyOrder: optional(always) }),
@@ -167,7 +167,10 @@ const CLAIM_PARSERS = {
   invariantsHold: object({ type: oneOf('invariantsHold'), atMs }),
 } satisfies { readonly [Type in Claim['type']]: Parser<ClaimOf<Type>> };
 
-/** A claim from outside. An event, a field or a value that no event can have is refused, as such a claim would say nothing. */
+/**
+ * Parses an untrusted claim. Unknown events and fields and impossible values are rejected, because they would make the
+ * claim vacuous.
+ */
 export const claimParser: Parser<Claim> = tagged('a claim', CLAIM_PARSERS);
 
 function bounded<T extends { readonly atLeast?: number; readonly atMost?: number }>(parser: Parser<T>): Parser<T> {
@@ -198,7 +201,7 @@ export function patternProblem(asked: EventPattern): { path: string; reason: str
   return null;
 }
 
-/** What the field would have to be, when it can never be `value`. */
+/** Returns the expected type if the field can never equal `value`, otherwise null. */
 function fieldProblem(field: TraceField, value: PatternValue): string | null {
   const every = (type: 'string' | 'number'): boolean =>
     Array.isArray(value) ? value.every((item) => typeof item === type) : typeof value === type;

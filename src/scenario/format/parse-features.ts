@@ -1,7 +1,7 @@
 import { featureProblem, type FeatureSwitches } from '../../engine/protocol/features.ts';
 import { demanding, flag, object, oneOf, optional, type Parser } from './schema.ts';
 
-/** `cluster.features`: what is to be as in older versions of Kafka. */
+/** Parses `cluster.features`, which selects the behaviour of older Kafka versions. */
 export const featuresParser: Parser<FeatureSwitches> = demanding(
   object({
     truncation: optional(oneOf('highWatermark', 'epochEnd', 'commonEpoch', 'fetch')),

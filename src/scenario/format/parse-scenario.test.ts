@@ -7,7 +7,7 @@ import { firstLook } from '../built-in/first-look.ts';
 import { parseCommand } from './parse-command.ts';
 import { parseScenario, parseScenarioText } from './parse-scenario.ts';
 
-describe('a command from outside', () => {
+describe('parsing commands', () => {
   test.each<Command>([
     { type: 'siteReload', flushSequences: { b1: 3, zk1: 0 } },
     { type: 'killProcess', machine: 'b1' },
@@ -36,7 +36,7 @@ describe('a command from outside', () => {
     },
     { type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 },
     { type: 'produce', client: 'producer-1', topic: 'orders', partition: null, key: null, value: '한글' },
-  ])('$type comes back as it was', (command) => {
+  ])('round-trips $type', (command) => {
     expect(parseCommand(structuredClone(command))).toEqual({ ok: true, value: command });
   });
 
@@ -66,12 +66,12 @@ describe('a command from outside', () => {
       'configs["retention.ms"]',
       /expected text/,
     ],
-  ])('%j is refused at "%s"', (value, path, reason) => {
+  ])('rejects %j at "%s"', (value, path, reason) => {
     const parsed = parseCommand(value);
     expect(parsed).toMatchObject({ ok: false, path, reason: expect.stringMatching(reason) });
   });
 
-  test('a field named __proto__ is a field like any other, never a prototype', () => {
+  test('treats __proto__ as an ordinary field name', () => {
     const parsed = parseCommand(JSON.parse('{"type":"createTopic","topic":"t","configs":{"__proto__":"x"}}'));
     expect(parsed.ok && parsed.value.type === 'createTopic' && Object.keys(parsed.value.configs ?? {})).toEqual([
       '__proto__',
@@ -82,7 +82,7 @@ describe('a command from outside', () => {
     });
   });
 
-  test('any JSON is refused or taken whole, never half', () => {
+  test('either rejects arbitrary JSON or accepts all of it', () => {
     const types = Object.keys(COMMANDS);
     const near = fc
       .tuple(
@@ -104,9 +104,9 @@ describe('a command from outside', () => {
   });
 });
 
-describe('a scenario from outside', () => {
+describe('parsing scenarios', () => {
   test.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as const))(
-    '%s is a scenario that may come from outside',
+    'accepts the built-in scenario %s',
     (name, scenario) => {
       expect(parseScenarioText(JSON.stringify(scenario))).toEqual({ ok: true, value: scenario });
       expect(builtInScenario(name)).toBe(scenario);
@@ -114,7 +114,7 @@ describe('a scenario from outside', () => {
   );
 
   test.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as const))(
-    '%s names machines that are there, in order of time, and claims within its length',
+    '%s uses existing machines, ordered commands and claims within its duration',
     (_, scenario) => {
       const { cluster } = scenario;
       const hosts = [
@@ -137,7 +137,7 @@ describe('a scenario from outside', () => {
     },
   );
 
-  test('built-in scenarios have names of their own', () => {
+  test('built-in scenarios have unique names', () => {
     expect(new Set(builtInScenarios.map((scenario) => scenario.name)).size).toBe(builtInScenarios.length);
   });
 
@@ -305,13 +305,13 @@ describe('a scenario from outside', () => {
       'cluster.consumers[0].name',
       /another machine/,
     ],
-  ])('%s is refused where it stands', (_, spoil, path, reason) => {
+  ])('rejects %s with its path', (_, spoil, path, reason) => {
     const scenario: Record<string, unknown> = { ...structuredClone(firstLook) };
     spoil(scenario);
     expect(parseScenario(scenario)).toMatchObject({ ok: false, path, reason: expect.stringMatching(reason) });
   });
 
-  test('text that is no JSON, too long or as deep as the sea is refused', () => {
+  test('rejects invalid, oversized or deeply nested JSON', () => {
     expect(parseScenarioText('{"format": 1,')).toMatchObject({ ok: false, reason: expect.stringContaining('no JSON') });
     expect(parseScenarioText(' '.repeat(2_000_001))).toMatchObject({
       ok: false,

@@ -33,7 +33,7 @@ import {
 
 const MOST_MACHINES = 50;
 export const MOST_COMMANDS = 10_000;
-/** Of a scenario file, in characters. */
+/** The maximum length of a scenario file. */
 export const MOST_SCENARIO_CHARS = 2_000_000;
 
 const inBothLanguages = (most: number): Parser<{ readonly en: string; readonly ko: string }> =>
@@ -74,7 +74,7 @@ export const clusterParser: Parser<ClusterSpec> = demanding(
       : (machineProblem(cluster) ?? configsProblem(cluster)),
 );
 
-/** Machines are named by host, so no two may share a name, and clients may not take the names of servers. */
+/** Checks that host names are unique and that clients do not use server names. */
 function machineProblem(cluster: ClusterSpec): { path: string; reason: string } | null {
   const taken = new Set(['admin']);
   for (let myid = 1; myid <= cluster.zookeeperServers; myid++) taken.add(zooKeeperHost(myid));
@@ -93,7 +93,7 @@ function machineProblem(cluster: ClusterSpec): { path: string; reason: string } 
   return null;
 }
 
-/** What brokers and clients would refuse to start with, in Kafka's words. */
+/** Returns Kafka's error for a config that would stop a broker or client from starting. */
 function configsProblem(cluster: ClusterSpec): { path: string; reason: string } | null {
   const profile = timingProfile(cluster.timing);
   const broker = configProblem('broker', cluster.brokerConfigs, profile.brokerConfigs);
@@ -137,12 +137,12 @@ export const scenarioParser: Parser<Scenario> = demanding(
   claimProblem,
 );
 
-/** A scenario from outside, checked whole. Whether the cluster can be built so is Kafka's to say, when it runs. */
+/** Parses and validates an untrusted scenario. Kafka's own checks happen at run time. */
 export function parseScenario(value: unknown): Parsed<Scenario> {
   return parseWith(scenarioParser, value);
 }
 
-/** A scenario as a file holds it. */
+/** Parses the text of a scenario file. */
 export function parseScenarioText(source: string): Parsed<Scenario> {
   if (source.length > MOST_SCENARIO_CHARS)
     return refuse('', `the file has ${source.length} characters, at most ${MOST_SCENARIO_CHARS} are allowed`);

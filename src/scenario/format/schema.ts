@@ -198,7 +198,7 @@ function kindOf(value: unknown): string {
   return typeof value;
 }
 
-/** A short text of a plain value for a message; never of an object, which might be as deep as an attacker likes. */
+/** Formats a primitive for an error message. Objects are excluded, because untrusted ones can be arbitrarily deep. */
 function shown(value: string | number | boolean): string {
   const json = JSON.stringify(value);
   return json.length <= 60 ? json : `${json.slice(0, 57)}...`;

@@ -99,7 +99,7 @@ const changes: fc.Arbitrary<Change[]> = fc.array(
   { minLength: 1, maxLength: 4 },
 );
 
-/** A value somewhere in the JSON is replaced, left out, or gets a neighbour. */
+/** A mutation that replaces, removes or adds a value somewhere in the JSON. */
 interface Edit {
   readonly at: number;
   readonly how: 'replace' | 'remove' | 'add';
@@ -142,11 +142,11 @@ const edits: fc.Arbitrary<Edit[]> = fc.array(
   { minLength: 1, maxLength: 2 },
 );
 
-/** Samples are drawn from a seed, so that what they must cover is always covered. */
+/** Samples use a fixed seed, so that their coverage is stable. */
 const SEED = 1;
 
-describe('links from anywhere', () => {
-  test('any run comes back as it was, with everything that was looked at', () => {
+describe('arbitrary links', () => {
+  test('round-trips any run with its UI state', () => {
     fc.assert(
       fc.property(runArbitrary, (run) => {
         const encoded = encodeLink(run);
@@ -156,7 +156,7 @@ describe('links from anywhere', () => {
     );
   });
 
-  test('10,000 links, each changed in some way, are read whole or refused with a place inside them; what is made of them has no markup', () => {
+  test('accepts 10,000 mutated links without markup or rejects them with a valid position', () => {
     fc.assert(
       fc.property(runArbitrary, fc.array(changes, { minLength: 20, maxLength: 20 }), (run, damages) => {
         const encoded = encodeLink(run);
@@ -167,14 +167,14 @@ describe('links from anywhere', () => {
     );
   });
 
-  test('so are 800 whose JSON was changed behind a right checksum; of those that are read, 16 are played', () => {
+  test('handles 800 links with mutated JSON and a valid checksum, and plays 16 accepted ones', () => {
     const links = fc
       .sample(fc.tuple(runArbitrary, fc.boolean(), fc.array(edits, { minLength: 20, maxLength: 20 })), {
         numRuns: 40,
         seed: SEED,
       })
       .flatMap(([run, isWhole, damages]) => {
-        // Claims would draw most of the changes, and nothing is played by them.
+        // Remove the claims, which would attract most mutations but do not affect playback.
         const json = unpackJson(writePacked(run, isWhole ? { ...run.scenario, claims: [] } : run.scenario.name), 0);
         return damages.map((damage) => `#/1/~${packJson(edited(json, damage))}`);
       });
@@ -187,7 +187,7 @@ describe('links from anywhere', () => {
     }
   });
 
-  test('links to lessons, changed in their text or behind their checksum, are read whole or refused; of those that are read, 8 are played', () => {
+  test('handles mutated lesson links, and plays 8 accepted ones', () => {
     const own = { ...highWatermark, id: 'mine' };
     const texts = fc.sample(fc.tuple(fc.constantFrom(...ALL_LESSONS), fc.nat(9), changes), {
       numRuns: 1000,
@@ -246,12 +246,12 @@ function placesIn(holder: unknown): (readonly [holder: object, key: string])[] {
   return Object.entries(holder).flatMap(([key, value]) => [[holder, key] as const, ...placesIn(value)]);
 }
 
-/** So many, evenly from all. */
+/** Returns `count` evenly spaced items. */
 function someOf<T>(all: readonly T[], count: number): T[] {
   return all.filter((_, i) => (i * count) % all.length < count);
 }
 
-/** The cluster starts, is given all commands at once, and goes on with them for a while. */
+/** Starts the cluster, issues all commands at once and runs briefly. */
 function playALittle(run: SharedRun): void {
   const world = newWorld(run.scenario, run.seed, { codecs });
   runUntil(world, 3_000_000);
@@ -259,7 +259,7 @@ function playALittle(run: SharedRun): void {
   runUntil(world, 4_000_000);
 }
 
-/** Null when a link is read whole and comes out safe, or is refused with its place. */
+/** Returns null if the link is either accepted and safe, or rejected with a valid position. */
 function problemOf(link: string): string | null {
   const decoded = decodeLink(link);
   if (decoded.ok) {

@@ -2,7 +2,7 @@ import { LinkProblem } from './shared-run.ts';
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
-/** RFC 4648 section 5, without padding. */
+/** Encodes base64url (RFC 4648 section 5) without padding. */
 export function toBase64Url(bytes: Uint8Array): string {
   let encoded = '';
   for (let i = 0; i < bytes.length; i += 3) {
@@ -14,7 +14,7 @@ export function toBase64Url(bytes: Uint8Array): string {
   return encoded;
 }
 
-/** The bytes of `encoded`; only the one spelling of them is accepted. `start` is its position in the link. Throws `LinkProblem`. */
+/** Decodes canonical base64url and throws on anything else. `start` is the text's position in the link. */
 export function fromBase64Url(encoded: string, start: number): Uint8Array {
   if (encoded.length % 4 === 1) throw new LinkProblem(start + encoded.length, 'the link has been cut off');
   const bytes = new Uint8Array(Math.floor((encoded.length * 3) / 4));

@@ -4,12 +4,12 @@ import { builtInScenario } from '../built-in/built-in-scenarios.ts';
 import type { SharedRun } from './shared-run.ts';
 import { commandText } from './write-command.ts';
 
-/** What a link carries, for whoever is about to send it. */
+/** A summary of a link's content for the share dialog. */
 export interface LinkContents {
   readonly isBuiltIn: boolean;
-  /** How many commands were given up to the moment. */
+  /** The number of commands up to the link's time. */
   readonly given: number;
-  /** How many come after the moment, those of the scenario's script among them. */
+  /** The number of later commands, including scripted ones. */
   readonly toCome: number;
   readonly last: { readonly atUs: InstantUs; readonly text: string } | null;
 }

@@ -3,7 +3,7 @@ import type { SharedCommand, SharedRun } from './shared-run.ts';
 
 const AFTERWARDS_MS = 10_000;
 
-/** Every command of a run in order of time, those of its scenario among them unless they were replaced. */
+/** Returns all commands of a run in time order, including the scenario's unless they were replaced. */
 export function commandsOfRun({ scenario, script, commands }: SharedRun): readonly SharedCommand[] {
   const own =
     script === 'played'
@@ -13,8 +13,7 @@ export function commandsOfRun({ scenario, script, commands }: SharedRun): readon
 }
 
 /**
- * A run as a scenario: whoever plays it comes to the same trace hash at every moment. Claims were made for what the scenario did by itself, so they stay only
- * where nothing was changed.
+ * Converts a run to a scenario with the same trace. The claims are kept only if the commands and seed are unchanged.
  */
 export function scenarioOfRun(run: SharedRun): Scenario {
   const { scenario, seed, momentUs } = run;
@@ -32,7 +31,7 @@ export function scenarioOfRun(run: SharedRun): Scenario {
   };
 }
 
-/** As a file holds it, for people to read and change. */
+/** Formats a scenario as indented JSON for a file. */
 export function scenarioText(scenario: Scenario): string {
   return `${JSON.stringify(scenario, null, 2)}\n`;
 }

@@ -35,7 +35,7 @@ const RUN: SharedRun = {
   look: {},
 };
 
-/** How a link writes a command that is given after a second, and what comes back of it. */
+/** Returns the link syntax of a command at one second, and the command decoded from it. */
 function throughLink(command: Command): readonly [string, Command | undefined] {
   const encoded = encodeLink({ ...RUN, commands: [{ atUs: 1_000_000, command }] });
   const link = encoded.ok ? encoded.link : '';
@@ -44,7 +44,7 @@ function throughLink(command: Command): readonly [string, Command | undefined] {
 }
 
 describe('readable links', () => {
-  test('the rules of an older Kafka travel with the scenario that asks for them', () => {
+  test("preserves a scenario's legacy behaviour switches", () => {
     const { cluster } = firstLook;
     const run: SharedRun = {
       ...RUN,
@@ -57,7 +57,7 @@ describe('readable links', () => {
     expect(encoded.ok && decodeLink(encoded.link)).toEqual({ ok: true, run });
   });
 
-  test('a short run is a link that a person can read, and it comes back as it was', () => {
+  test('round-trips a short run as a readable link', () => {
     const encoded = encodeLink(RUN);
     expect(encoded).toEqual({
       ok: true,
@@ -66,7 +66,7 @@ describe('readable links', () => {
     expect(encoded.ok && decodeLink(encoded.link)).toEqual({ ok: true, run: RUN });
   });
 
-  test('configs are written name by name', () => {
+  test('writes configs as name:value pairs', () => {
     const commands: readonly (readonly [Command, string])[] = [
       [
         { type: 'alterConfig', broker: 1, set: { 'log.retention.ms': '1000', a: 'b,c:d' }, remove: ['x.y', 'z'] },
@@ -82,7 +82,7 @@ describe('readable links', () => {
       expect(throughLink(command)).toEqual([`${command.type}(${written})`, command]);
   });
 
-  test('what a person does with clients is written in words, offsets partition by partition', () => {
+  test('writes client commands readably, with offsets per partition', () => {
     const offsets = [
       { topic: 'orders', partition: 0, offset: 12 },
       { topic: 'a-b', partition: 10, offset: 0 },
@@ -107,7 +107,7 @@ describe('readable links', () => {
     ).toMatchObject({ ok: false });
   });
 
-  test('what is left out has its default, so a link can be typed', () => {
+  test('applies defaults for omitted fields', () => {
     expect(decodeLink('#/1/first-look')).toEqual({
       ok: true,
       run: {
@@ -128,7 +128,7 @@ describe('readable links', () => {
     });
   });
 
-  test('a link ends with a letter or digit, so that no reader of messages cuts off its end', () => {
+  test('ends with a letter or digit, so that chat apps do not truncate it', () => {
     for (const run of [RUN, { ...RUN, traceHash: null }, { ...RUN, traceHash: null, engineVersion: null }]) {
       const encoded = encodeLink(run);
       expect(encoded.ok && encoded.link).toMatch(/[a-z0-9]$/);
@@ -185,11 +185,11 @@ describe('readable links', () => {
     ['#/1/first-look?why=god:orders-0', 19, /no a question named "god"/],
     ['#/1/first-look?branch=what-if&t=9s', 22, /such as what-if@12.5s/],
     ['#/1/first-look?branch=what-if@10s&t=9s', 22, /begins after the moment/],
-  ])('%s is refused at %i', (link, position, reason) => {
+  ])('rejects %s at %i', (link, position, reason) => {
     expect(decodeLink(link)).toEqual({ ok: false, position, reason: expect.stringMatching(reason) });
   });
 
-  test('any instant within a day is written exactly', () => {
+  test('round-trips any time within a day exactly', () => {
     fc.assert(
       fc.property(fc.maxSafeNat(), (drawn) => {
         const instantUs = drawn % (LINK_LIMITS.instantUs + 1);
@@ -213,20 +213,20 @@ describe('compressed links', () => {
     scenario: { ...firstLook, name: 'my-own', text: { en: 'Mine', ko: '내 것' } },
   };
 
-  test('a long run is compressed and comes back as it was', () => {
+  test('compresses and round-trips a long run', () => {
     const encoded = encodeLink(long);
     expect(encoded.ok && encoded.link).toMatch(/^#\/1\/~[A-Za-z0-9_-]{100,2000}$/);
     expect(encoded.ok && decodeLink(encoded.link)).toEqual({ ok: true, run: long });
   });
 
-  test("a scenario of one's own travels whole, also one that only has the name of a built-in one", () => {
+  test('embeds a custom scenario, even if it has a built-in name', () => {
     for (const run of [own, { ...own, scenario: { ...own.scenario, name: 'first-look' } }]) {
       const encoded = encodeLink(run);
       expect(encoded.ok && decodeLink(encoded.link)).toEqual({ ok: true, run });
     }
   });
 
-  test('commands that cannot be written in words make a compressed link', () => {
+  test('compresses the link if a command has no readable syntax', () => {
     const commands: Command[] = [
       { type: 'siteReload', flushSequences: { b1: 4 } },
       {
@@ -253,7 +253,7 @@ describe('compressed links', () => {
     }
   });
 
-  test('one changed character anywhere is noticed', () => {
+  test('detects any single changed character', () => {
     const encoded = encodeLink(own);
     if (!encoded.ok) throw new Error(encoded.reason);
     const start = '#/1/~'.length;
@@ -268,7 +268,7 @@ describe('compressed links', () => {
     expect(decodeLink(`${encoded.link}.`)).toMatchObject({ ok: false });
   });
 
-  test('a run too large for a link is told so, nothing is left out', () => {
+  test('rejects a run that is too large instead of truncating it', () => {
     const many = Array.from({ length: 9000 }, (_, i) => ({
       atUs: i * 997,
       command: {
@@ -290,7 +290,7 @@ describe('compressed links', () => {
     });
   });
 
-  test('a link holds 10,000 commands, and one more is refused by whoever writes it and whoever reads it', () => {
+  test('allows 10,000 commands and rejects more when encoding and decoding', () => {
     const having = (length: number): SharedRun => ({
       ...RUN,
       commands: Array.from({ length }, () => ({ atUs: 1, command: { type: 'start', machine: 'b1' } })),
@@ -302,7 +302,7 @@ describe('compressed links', () => {
     expect(decodeLink(`#/1/~${writePacked(having(10_001), 'first-look')}`)).toMatchObject(refused);
   });
 
-  test('a link leads to the first two hours and no further; its commands may come later', () => {
+  test("limits the link's time to two hours but allows later commands", () => {
     expect(decodeLink('#/1/first-look?do=86400s:killProcess(b1)&t=7200s')).toMatchObject({ ok: true });
     const late = { ...RUN, momentUs: LINK_LIMITS.momentUs + 1 };
     const reason = expect.stringMatching(/past the first two hours/);
@@ -310,7 +310,7 @@ describe('compressed links', () => {
     expect(decodeLink(`#/1/~${writePacked(late, 'first-look')}`)).toEqual({ ok: false, position: 5, reason });
   });
 
-  test('a small link that holds a flood of bytes is refused before it fills the memory', () => {
+  test('rejects a decompression bomb before it exhausts memory', () => {
     const bomb = deflateSync(new Uint8Array(40_000_000).fill(32), { level: 9 });
     const link = `#/1/~${toBase64Url(Uint8Array.of(0, 0, 0, 0, ...bomb))}`;
     expect(link.length).toBeLessThan(LINK_LIMITS.chars);

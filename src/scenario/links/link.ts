@@ -16,8 +16,8 @@ import {
 export const LINK_VERSION = 1;
 
 /**
- * The fragment of a link to a moment of a run, `#` included: in words while it is short, compressed when it is long. A
- * built-in scenario goes by its name, any other one whole.
+ * Encodes a run as a URL fragment including `#`, readable if short and compressed otherwise. Built-in scenarios are
+ * referenced by name and others are embedded.
  */
 export function encodeLink(run: SharedRun): EncodedLink {
   assert(indexOutOfOrder(run.commands) < 0, 'commands in the order of their times');
@@ -40,7 +40,7 @@ export function encodeLink(run: SharedRun): EncodedLink {
     : { ok: false, reason: `The run does not fit in a link: ${decoded.reason}. Save it as a file instead.` };
 }
 
-/** Reads the fragment of a link, `#` included. What cannot be read whole is refused, with the place and the reason. */
+/** Decodes a URL fragment including `#`. An invalid link is rejected with a position and reason. */
 export function decodeLink(link: string): DecodedLink {
   try {
     if (link.length > LINK_LIMITS.chars)
@@ -59,7 +59,7 @@ export function decodeLink(link: string): DecodedLink {
   }
 }
 
-/** One case a format; an older format is read by its own reader and brought up to the present one. */
+/** Dispatches on the format version. Each older format has its own reader, which upgrades it. */
 function readVersion(version: number, link: string, start: number): SharedRun {
   switch (version) {
     case 1:
@@ -76,7 +76,7 @@ function readVersion(version: number, link: string, start: number): SharedRun {
   }
 }
 
-/** The same data as the built-in scenario of its name, and not only the same name. */
+/** Returns whether the scenario equals the built-in one of the same name. */
 function isBuiltIn(run: SharedRun): boolean {
   const scenario = builtInScenario(run.scenario.name);
   return (

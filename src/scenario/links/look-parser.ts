@@ -2,7 +2,7 @@ import { integer, nullable, object, oneOf, optional, tagged, text, type Parser }
 import type { SharedLook } from './shared-run.ts';
 import { MAIN_VIEWS, PANEL_TABS } from './view-state.ts';
 
-/** Hosts and topics are 60 and 300 characters at most; a path has several names. */
+/** Host names have at most 60 characters and topic names 300. A path contains several names. */
 const name = text({ least: 1, most: 320 });
 const path = text({ least: 1, most: 2000 });
 
@@ -47,7 +47,7 @@ const why = tagged(
   'kind',
 );
 
-/** Where to look, as a compressed link has it. */
+/** Parses the UI state in a compressed link. */
 export const lookParser: Parser<SharedLook> = object({
   language: optional(oneOf('en', 'ko')),
   partition: optional(name),

@@ -23,7 +23,7 @@ import { lookParser } from './look-parser.ts';
 import { forkProblem, indexOutOfOrder, LINK_LIMITS, LinkProblem, momentProblem, type SharedRun } from './shared-run.ts';
 
 const CHECKSUM_BYTES = 4;
-/** Deflate grows a byte to about a thousand at most, so a slice of this many cannot exhaust memory before it is counted. */
+/** Deflate expands by at most about 1,000 times, so one slice cannot exhaust memory before the size check. */
 const INFLATE_SLICE_BYTES = 1024;
 
 const instantUs = integer({ least: 0, most: LINK_LIMITS.instantUs });
@@ -68,20 +68,20 @@ const packedRun = demanding(
   },
 );
 
-/** The part after `#/1/~`: a CRC-32 of the JSON and the JSON deflated, as base64url. */
+/** Encodes the part after `#/1/~`: the JSON's CRC-32 followed by the deflated JSON, in base64url. */
 export function writePacked(run: SharedRun, scenario: Scenario | string): string {
   const { seed, script, commands, momentUs, engineVersion, traceHash, branch, look } = run;
   const extras = { ...(branch === null ? {} : { branch }), ...(Object.keys(look).length === 0 ? {} : { look }) };
   return packJson({ scenario, seed, script, commands, momentUs, engineVersion, traceHash, ...extras });
 }
 
-/** A CRC-32 of the value as JSON, and that deflated, as base64url. */
+/** Encodes a value as its JSON's CRC-32 followed by the deflated JSON, in base64url. */
 export function packJson(value: object): string {
   const json = utf8Encode(JSON.stringify(value));
   return toBase64Url(concatBytes([checksumOf(json), deflateSync(json, { level: 9 })]));
 }
 
-/** Reads what `writePacked` wrote; `start` is its position in the link. Throws `LinkProblem`. */
+/** Decodes the output of `writePacked` and throws if it is invalid. `start` is its position in the link. */
 export function readPacked(source: string, start: number): SharedRun {
   const parsed = parseWith(packedRun, unpackJson(source, start));
   if (!parsed.ok) throw new LinkProblem(start, `${parsed.path === '' ? 'the run' : parsed.path} ${parsed.reason}`);
@@ -89,7 +89,7 @@ export function readPacked(source: string, start: number): SharedRun {
   return { ...run, branch, look };
 }
 
-/** Reads what `packJson` wrote. Throws `LinkProblem`. */
+/** Decodes the output of `packJson` and throws if it is invalid. */
 export function unpackJson(source: string, start: number): unknown {
   const bytes = fromBase64Url(source, start);
   if (bytes.length <= CHECKSUM_BYTES) throw new LinkProblem(start + source.length, 'the link has been cut off');
@@ -131,7 +131,7 @@ function parseJson(json: Uint8Array, start: number): unknown {
   }
 }
 
-/** CRC-32 as in gzip, big-endian. */
+/** Returns gzip's CRC-32 in big-endian order. */
 function checksumOf(bytes: Uint8Array): Uint8Array {
   let crc = -1;
   for (const byte of bytes) {

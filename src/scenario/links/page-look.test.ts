@@ -11,7 +11,7 @@ import { lookOf, takeLook } from '../../app/sharing/page-look.ts';
 import { inShort, runNow } from '../../app/sharing/run-now.ts';
 import type { SharedRun } from './shared-run.ts';
 
-test('whoever opens a link looks where the sender looked, in the language of the link', () => {
+test("restores the sender's UI state and language", () => {
   const sender = createPlaygroundStore({ language: 'ko', theme: 'dark' });
   changeLook(sender, {
     chosenPartition: 'orders-1',
@@ -25,11 +25,11 @@ test('whoever opens a link looks where the sender looked, in the language of the
   takeLook(reader, lookOf(sender.getState()));
   const { look, preferences } = reader.getState();
   expect(look).toEqual({ ...sender.getState().look, phonePart: 'files', panelOpen: true });
-  // A theme is a matter of the reader's room.
+  // The theme is the recipient's own preference.
   expect(preferences).toEqual({ language: 'ko', theme: 'light' });
 });
 
-test('a phone opens the panel of a link, or the stage where the sender had gone back to that', () => {
+test("opens the link's panel on a phone, or the stage if the sender returned to it", () => {
   const [sender, reader] = [
     createPlaygroundStore({ language: 'en', theme: 'dark' }),
     createPlaygroundStore({ language: 'en', theme: 'dark' }),
@@ -42,7 +42,7 @@ test('a phone opens the panel of a link, or the stage where the sender had gone 
   expect(reader.getState().look).toMatchObject({ tab: 'events', phonePart: 'stage' });
 });
 
-test('a file from outside does not travel, and a page that looks at nothing special says only its language', () => {
+test('omits dropped files and default settings, leaving only the language', () => {
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
   changeLook(store, {
     files: { host: 'b1', path: null, from: 0, dropped: { name: 'x.log', bytes: new Uint8Array(3) } },
@@ -50,7 +50,7 @@ test('a file from outside does not travel, and a page that looks at nothing spec
   expect(lookOf(store.getState())).toEqual({ language: 'en' });
 });
 
-test('a question travels, and is asked anew when the run of the link stands', async () => {
+test('carries a question and asks it again once the run is open', async () => {
   const sender = createPlaygroundStore({ language: 'en', theme: 'dark' });
   const question = { kind: 'replica', key: 'orders-0', brokerId: 3 } as const;
   sender.setState({ why: { question, isAnswered: true, answer: null } });
@@ -63,7 +63,7 @@ test('a question travels, and is asked anew when the run of the link stands', as
   expect(reader.getState().why).toEqual({ question, isAnswered: true, answer: null });
 });
 
-test('a run in which nobody did anything is as short as its scenario’s name, and its preview still tells what the script does', () => {
+test('omits unchanged scripted commands from the link but lists them in its preview', () => {
   const script = killTheLeader.commands.map(({ atMs, command }) => ({ atUs: atMs * 1000, command }));
   const run: SharedRun = {
     scenario: killTheLeader,
@@ -87,7 +87,7 @@ test('a run in which nobody did anything is as short as its scenario’s name, a
   expect(inShort(changed)).toBe(changed);
 });
 
-test('a moment before the fork of the open branch is shared without the branch, so that the link can be read', async () => {
+test('omits the branch when sharing a time before its fork', async () => {
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
   const branch = { id: 1, parent: 0, forkUs: 30_000_000, edgeUs: 40_000_000, name: 'what if', firstCommand: null };
   store.setState({ time: { ...AT_THE_BEGINNING, openBranch: 1, branches: [...AT_THE_BEGINNING.branches, branch] } });

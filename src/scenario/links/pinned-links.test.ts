@@ -7,7 +7,10 @@ import { builtInScenario } from '../built-in/built-in-scenarios.ts';
 import { decodeLink } from './link.ts';
 import type { SharedRun } from './shared-run.ts';
 
-/** Links that pages made, with what they carry; a built-in scenario by its name. Links are added here, never changed. */
+/**
+ * A link made by an earlier version and its content, with built-in scenarios given by name. Add entries but never
+ * change them.
+ */
 interface Pinned {
   readonly link: string;
   readonly run: Omit<SharedRun, 'scenario'> & { readonly scenario: SharedRun['scenario'] | string };
@@ -15,11 +18,11 @@ interface Pinned {
 
 const PINNED = JSON.parse(readFileSync(new URL('./pinned-links.json', import.meta.url), 'utf8')) as Pinned[];
 
-/** The same to lessons; one of the course by its id. */
+/** A pinned lesson link, with built-in lessons given by id. */
 interface PinnedLesson {
   readonly link: string;
   readonly lesson: Lesson | string;
-  /** Null: the lesson's own. */
+  /** Null means the lesson's own seed. */
   readonly seed: number | null;
 }
 
@@ -27,8 +30,8 @@ const PINNED_LESSONS = JSON.parse(
   readFileSync(new URL('./pinned-lesson-links.json', import.meta.url), 'utf8'),
 ) as PinnedLesson[];
 
-describe('links made by earlier pages', () => {
-  test('there are readable and compressed ones', () => {
+describe('links made by earlier versions', () => {
+  test('include readable and compressed links', () => {
     expect(PINNED.filter(({ link }) => link.startsWith('#/1/~')).length).toBeGreaterThan(1);
     expect(PINNED.filter(({ link }) => !link.startsWith('#/1/~')).length).toBeGreaterThan(4);
   });

@@ -15,7 +15,7 @@ function readOffsets(written: string, position: number): readonly OffsetAt[] {
   });
 }
 
-/** Reads what `writeCommand` wrote; `start` is the position of `source` in the link. Throws `LinkProblem`. */
+/** Parses the output of `writeCommand` and throws if it is invalid. `start` is the position of `source` in the link. */
 export function readCommand(source: string, start: number): Command {
   const open = source.indexOf('(');
   if (open < 0 || !source.endsWith(')'))

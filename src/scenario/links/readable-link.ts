@@ -19,7 +19,7 @@ const US_PER_SECOND = 1_000_000;
 const TIME = /^(\d{1,11})(?:\.(\d{1,6}))?(s|ms|us)$/;
 const DECIMALS = { s: 6, ms: 3, us: 0 } as const;
 
-/** `12.5s`: whole microseconds as seconds. */
+/** Formats microseconds as seconds, such as `12.5s`. */
 export function writeTime(instantUs: InstantUs): string {
   const fraction = String(instantUs % US_PER_SECOND)
     .padStart(6, '0')
@@ -27,7 +27,7 @@ export function writeTime(instantUs: InstantUs): string {
   return `${Math.floor(instantUs / US_PER_SECOND)}${fraction === '' ? '' : `.${fraction}`}s`;
 }
 
-/** Reads `12.5s`, `12500ms`, `12500000us` to whole microseconds. Throws `LinkProblem`. */
+/** Parses `12.5s`, `12500ms` or `12500000us` to integer microseconds. Throws if it is invalid. */
 export function readTime(source: string, position: number): InstantUs {
   const match = TIME.exec(source);
   const [, whole, fraction = '', unit] = match ?? [];
@@ -40,7 +40,7 @@ export function readTime(source: string, position: number): InstantUs {
   return instantUs;
 }
 
-/** The part after `#/1/` in words, or null when the run cannot be written so. The scenario must be a built-in one. */
+/** Returns the readable part after `#/1/`, or null if the run has no readable form. The scenario must be built in. */
 export function writeReadable(run: SharedRun): string | null {
   const fields = [`seed=${run.seed}`];
   if (run.script === 'replaced') fields.push('script=off');
@@ -59,7 +59,9 @@ export function writeReadable(run: SharedRun): string | null {
   return `${run.scenario.name}?${fields.join('&')}`;
 }
 
-/** Reads what `writeReadable` wrote, or what a person typed; `start` is its position in the link. Throws `LinkProblem`. */
+/**
+ * Parses a generated or hand-written readable link and throws if it is invalid. `start` is its position in the link.
+ */
 export function readReadable(source: string, start: number): SharedRun {
   const question = source.indexOf('?');
   const name = question < 0 ? source : source.slice(0, question);
@@ -137,7 +139,7 @@ function readTimedCommand({ value, position }: Field): SharedCommand {
   };
 }
 
-/** `what if b3 dies@12.5s`, percent-encoded. */
+/** Parses a percent-encoded branch such as `what if b3 dies@12.5s`. */
 function readBranch(value: string, position: number): SharedBranch {
   const at = value.lastIndexOf('@');
   const name = unescapeText(value.slice(0, Math.max(0, at)), position);

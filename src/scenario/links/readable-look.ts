@@ -5,15 +5,18 @@ import { escapeText } from './write-command.ts';
 import { LinkProblem, type SharedLook } from './shared-run.ts';
 import { parseWith } from '../format/schema.ts';
 
-/** A field of a readable link: `name=value`. */
+/** A `name=value` field of a readable link. */
 export interface Field {
   readonly name: string;
   readonly value: string;
-  /** Of the value, in the link. */
+  /** The position of the value in the link. */
   readonly position: number;
 }
 
-/** How each part of a look is written: `select=b1`, `znode=zk1:/brokers/ids`. `write` gives null for text that is no Unicode. */
+/**
+ * The link syntax of one UI state field, such as `select=b1` or `znode=zk1:/brokers/ids`. `write` returns null for
+ * invalid Unicode.
+ */
 interface Part<Name extends keyof SharedLook> {
   readonly field: string;
   write(value: NonNullable<SharedLook[Name]>): string | null;
@@ -66,7 +69,7 @@ const PARTS: { readonly [Name in keyof SharedLook]-?: Part<Name> } = {
 const NAMES = Object.keys(PARTS) as readonly (keyof SharedLook)[];
 export const LOOK_FIELDS: readonly string[] = NAMES.map((name) => PARTS[name].field);
 
-/** The fields of a look in words; null when it cannot be written so. */
+/** Returns the UI state as readable link fields, or null if it has no readable form. */
 export function writeLook(look: SharedLook): readonly string[] | null {
   const fields: string[] = [];
   for (const name of NAMES) {
@@ -79,7 +82,7 @@ export function writeLook(look: SharedLook): readonly string[] | null {
   return fields;
 }
 
-/** Reads what `writeLook` wrote. Throws `LinkProblem`. */
+/** Parses the UI state fields of a readable link. Throws if they are invalid. */
 export function readLook(fields: ReadonlyMap<string, Field>): SharedLook {
   const look: SharedLook = {};
   for (const name of NAMES) {
@@ -104,7 +107,10 @@ function readSelected(value: string, position: number): unknown {
   };
 }
 
-/** `highWatermark:orders-0`, `replica:orders-0:3`, `lost:orders-0:2`, `event:12`, `controller`. */
+/**
+ * Formats a question, such as `highWatermark:orders-0`, `replica:orders-0:3`, `lost:orders-0:2`, `event:12` or
+ * `controller`.
+ */
 function writeWhy(question: WhyQuestion): string | null {
   switch (question.kind) {
     case 'controller':
@@ -166,7 +172,7 @@ function readClient(value: string, position: number): unknown {
   return kind === 'group' ? { kind, group: name } : { kind, host: name };
 }
 
-/** `b1:orders-0/00000000000000000000.log`; nothing after the colon is no path. */
+/** Formats a host and path, such as `b1:orders-0/00000000000000000000.log`. A null path is written as empty. */
 function withPath(host: string | null, path: string | null): string | null {
   const written = joined(':', host ?? '', path ?? '');
   return written === null ? null : written.replaceAll('%2F', '/');

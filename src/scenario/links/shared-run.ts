@@ -4,48 +4,48 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
 import type { MainView, PanelTab, Selected, ShownClient } from './view-state.ts';
 
-/** Everything a link carries: a run, the moment in it to look at, and where on the page to look. */
+/** The content of a link: a run, a time in it and the UI state. */
 export interface SharedRun {
   readonly scenario: Scenario;
   readonly seed: number;
-  /** `played`: the scenario's own commands are given at their times too; `replaced`: only `commands` are. */
+  /** With `played`, the scenario's own commands also run. With `replaced`, only `commands` do. */
   readonly script: 'played' | 'replaced';
-  /** In the order given; times never go back. */
+  /** The commands in issue order, with non-decreasing times. */
   readonly commands: readonly SharedCommand[];
   readonly momentUs: InstantUs;
-  /** The engine that made the link; null when nobody said. */
+  /** The engine version that made the link, if it is stated. */
   readonly engineVersion: number | null;
-  /** The run's trace hash at the moment, 16 hex digits; null when nobody said. */
+  /** The trace hash at the link's time as 16 hex digits, if it is stated. */
   readonly traceHash: string | null;
-  /** The line of commands is that of a branch; null: it is the run as it was opened. */
+  /** The branch that the commands belong to, or null for the root branch. */
   readonly branch: SharedBranch | null;
   readonly look: SharedLook;
-  /** Nothing moves before the reader says so; else that is so only at a moment with a hash. */
+  /** Opens the run paused. By default only a link with a hash opens paused. */
   readonly standsStill?: boolean;
 }
 
-/** A branch of a run: what somebody called it, and where it left the line it came from. */
+/** The name of a branch and the time of its fork. */
 export interface SharedBranch {
   readonly name: string;
   readonly forkUs: InstantUs;
 }
 
-/** Where the reader looked; what is absent is left to whoever opens the link. */
+/** The sender's UI state. Absent fields keep the recipient's settings. */
 export interface SharedLook {
   readonly language?: 'en' | 'ko';
-  /** The partition in focus, as `orders-0`. */
+  /** The focused partition, such as `orders-0`. */
   readonly partition?: string;
   readonly selected?: Selected;
   readonly panel?: PanelTab;
-  /** What stands in the middle of the page; the stage when absent. */
+  /** The main view. Defaults to the stage. */
   readonly view?: MainView;
-  /** What the Clients panel shows. */
+  /** The selection in the Clients panel. */
   readonly client?: ShownClient;
-  /** What the Znodes panel shows: a path, on the server of that host or the first there is. */
+  /** The selection in the Znodes panel. A null host means the first server. */
   readonly znode?: { readonly host: string | null; readonly path: string | null };
-  /** What was asked, with the answer standing beside the stage. */
+  /** The question whose explanation is shown beside the stage. */
   readonly why?: WhyQuestion;
-  /** What the Files panel shows of a machine's disk, from that byte on. */
+  /** The machine, file and byte offset in the Files panel. */
   readonly file?: { readonly host: string; readonly path: string | null; readonly from: number };
 }
 
@@ -54,29 +54,29 @@ export interface SharedCommand {
   readonly command: Command;
 }
 
-/** A link, or why there is none: the run is too large for one, and is better saved as a file. */
+/** A link, or the reason why the run does not fit in one and should be saved as a file. */
 export type EncodedLink =
   { readonly ok: true; readonly link: string } | { readonly ok: false; readonly reason: string };
 
 export type DecodedLink =
   | { readonly ok: true; readonly run: SharedRun }
-  /** `position` is the index in the link of the first character that cannot be read. */
+  /** `position` is the index of the first invalid character in the link. */
   | { readonly ok: false; readonly position: number; readonly reason: string };
 
 export const LINK_LIMITS = {
-  /** Readable as long as it is no longer than this; compressed beyond. */
+  /** Longer links are compressed. */
   readableChars: 500,
   chars: 65_536,
-  /** Of the JSON in a compressed link. */
+  /** The size limit of the JSON in a compressed link. */
   jsonBytes: 1_000_000,
-  /** A day of virtual time. */
+  /** One day of virtual time. */
   instantUs: 86_400_000_000,
-  /** Two hours. All that comes before the moment is played before anything is shown. */
+  /** Two hours. Everything before the link's time must be replayed before the run is shown. */
   momentUs: 7_200_000_000,
   branchNameChars: 60,
 } as const;
 
-/** Why the text at a position cannot be read. Thrown inside this folder only, and caught where a link is decoded. */
+/** A parse error at a position in a link. The link decoders catch it and return it as a value. */
 export class LinkProblem extends Error {
   readonly position: number;
 
@@ -87,19 +87,19 @@ export class LinkProblem extends Error {
   }
 }
 
-/** Commands must come in the order in which they were given. */
+/** Returns the index of the first command that is out of time order, or -1. */
 export function indexOutOfOrder(commands: readonly SharedCommand[]): number {
   return commands.findIndex((one, i) => i > 0 && one.atUs < (commands[i - 1]?.atUs ?? 0));
 }
 
-/** Why no link leads to that moment; null when one does. */
+/** Returns an error if the time is too late for a link, otherwise null. */
 export function momentProblem(momentUs: InstantUs): string | null {
   return momentUs > LINK_LIMITS.momentUs
     ? 'the moment is past the first two hours of the run, and all before it would have to be played first'
     : null;
 }
 
-/** A branch has left its line before the moment that is looked at. */
+/** Returns an error if the branch forks after the link's time, otherwise null. */
 export function forkProblem(branch: SharedBranch | null, momentUs: InstantUs): string | null {
   return branch !== null && branch.forkUs > momentUs ? 'the branch begins after the moment' : null;
 }

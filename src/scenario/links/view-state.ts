@@ -1,9 +1,9 @@
-/** Links name them, so none may be renamed. */
+/** Links contain these names, so they must not change. */
 export const MAIN_VIEWS = ['stage', 'flow'] as const;
 
 export type MainView = (typeof MAIN_VIEWS)[number];
 
-/** Links name them, so none may be renamed. */
+/** Links contain these names, so they must not change. */
 export const PANEL_TABS = [
   'lens',
   'clients',
@@ -23,7 +23,7 @@ export type ShownClient =
   | { readonly kind: 'producer' | 'consumer'; readonly host: string }
   | { readonly kind: 'group'; readonly group: string };
 
-/** A thing on the stage. */
+/** The selected item on the stage. */
 export type Selected =
   | { readonly kind: 'machine'; readonly host: string }
   | { readonly kind: 'link'; readonly a: string; readonly b: string }

@@ -47,7 +47,7 @@ export function takesOnlyMachine(fields: Fields): boolean {
   return Object.keys(fields).join() === 'machine';
 }
 
-/** `killProcess(b1)` or `cutLink(from=b1;to=b2)`; null when the command cannot be written so. */
+/** Formats a command as `killProcess(b1)` or `cutLink(from=b1;to=b2)`. Returns null if it has no readable form. */
 export function writeCommand(command: Command): string | null {
   const fields = fieldsOf(command.type);
   if (fields === undefined) return null;
@@ -63,12 +63,15 @@ export function writeCommand(command: Command): string | null {
   return `${command.type}(${args.join(';')})`;
 }
 
-/** As in a readable link, or only its name when it holds more than fits there. */
+/** Returns a command's readable form, or only its type if it has none. */
 export function commandText(command: Command): string {
   return writeCommand(command) ?? command.type;
 }
 
-/** Tables are written `name:value,name:value`, lists `name,name`, offsets `orders-0:12`; null for what has no place in such a link. */
+/**
+ * Formats maps as `name:value,name:value`, lists as `name,name` and offsets as `orders-0:12`. Returns null for a value
+ * without a readable form.
+ */
 function writeValue(syntax: Syntax | undefined, value: unknown): string | null {
   if (syntax === 'offsets') return writeOffsets(value as readonly OffsetAt[]);
   if (syntax === 'table' || syntax === 'names') {
@@ -97,7 +100,7 @@ function writeOffsets(offsets: readonly OffsetAt[]): string | null {
     : written.map((part) => part.join('-')).join(',');
 }
 
-/** Percent-encoded, brackets and quotes too; null for text that is no Unicode (a lone surrogate). */
+/** Percent-encodes a string, including parentheses and quotes. Returns null if it contains a lone surrogate. */
 export function escapeText(value: string): string | null {
   try {
     return encodeURIComponent(value).replace(

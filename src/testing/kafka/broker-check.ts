@@ -18,13 +18,13 @@ import { recordLines } from './record-lines.ts';
 import { ALL_CODECS, type AnyCodec } from './written-segments.ts';
 
 const CLIENT = fileURLToPath(new URL('KafkaClient.java', import.meta.url));
-/** Long enough for a machine that is busy with other things; whoever starts sooner is not waited for. */
+/** A generous timeout for a busy machine. The wait ends as soon as the server is up. */
 const START_MS = 300_000;
 const CLIENT_MS = 300_000;
 const STOP_MS = 120_000;
 const WRITTEN_COUNT = 100;
 
-/** What a broker says when it does not take a log as it finds it. */
+/** Matches the log lines with which a broker reports that it had to recover or reject a log. */
 const COMPLAINT =
   /^\[[^\]]*\] (WARN|ERROR) (kafka\.log|kafka\.server\.(LogDir|checkpoint|metadata|Partition)|kafka\.coordinator|org\.apache\.kafka\.storage)|Recovering unflushed|unclean shutdown|[Cc]orrupt|Truncating/;
 
@@ -38,8 +38,8 @@ interface Site {
 }
 
 /**
- * A real ZooKeeper starts on the disk of our ZooKeeper server, a real broker on that of our broker; a real consumer reads everything; a real
- * producer adds to it; and our log loads what the real broker leaves.
+ * Starts a real ZooKeeper and a real broker on the disks of a simulated run. A real consumer reads every record and a
+ * real producer appends more. Then our log loads the files that the real broker leaves.
  */
 export async function checkBroker(
   classPath: string,
@@ -48,7 +48,7 @@ export async function checkBroker(
 ): Promise<void> {
   const { folder } = run;
   const disks = join(folder, 'disks');
-  // The only log dir is the whole disk.
+  // A single log dir is the root of the disk.
   const logDirs = run.logDirs.length === 1 ? [join(disks, 'b1')] : run.logDirs.map((dir) => join(disks, 'b1', dir));
   checks.check('a run of ours writes its disks', playHandover(run, disks));
   for (const codec of ALL_CODECS) checks.check(`its producers compressed with ${codec}`, codecProblem(logDirs, codec));
@@ -102,7 +102,7 @@ function playHandover(
   return status === 0 ? null : said.slice(-5).join('\n');
 }
 
-/** The codec of each batch of a topic's logs, by our own dump. */
+/** Checks with our dump-log that every batch of the codec's topic uses that codec. Returns the error, or null. */
 function codecProblem(logDirs: readonly string[], codec: AnyCodec): string | null {
   const files = logDirs.flatMap((dir) => logsOf(dir, topicOf(codec)));
   const lines: string[] = [];
@@ -154,7 +154,7 @@ function brokerWords(
   return ['-Xmx512m', '-cp', classPath, 'kafka.Kafka', config];
 }
 
-/** Lines that complain, or null. */
+/** Returns the first log lines that match the pattern, or null. */
 function linesWith(log: string, complaint: RegExp): string | null {
   const found = log.split('\n').filter((line) => complaint.test(line));
   return found.length === 0 ? null : found.slice(0, 5).join('\n');
@@ -162,7 +162,7 @@ function linesWith(log: string, complaint: RegExp): string | null {
 
 function checkStart(broker: Server, checks: Checks): void {
   const lines = broker.log.split('\n');
-  // Those of the topics, and the one that keeps the group.
+  // The topics' partitions plus the one of `__consumer_offsets`.
   const partitions = ALL_CODECS.length * 2 + 1;
   checks.check(
     'the real broker finds our clean shutdown and skips recovery of every log',
@@ -175,12 +175,12 @@ function checkStart(broker: Server, checks: Checks): void {
   );
 }
 
-/** Logs whose recovery is skipped; a broker says it for each log dir. */
+/** Counts the logs whose recovery was skipped. The broker logs one count per log dir. */
 function skippedCount(lines: readonly string[]): number {
   return lines.reduce((sum, line) => sum + Number(/Skipping recovery of (\d+) logs/.exec(line)?.[1] ?? 0), 0);
 }
 
-/** The group that our coordinator wrote down: its members with what they own, and its offsets, as a real coordinator reads them. */
+/** Checks that a real coordinator loads the group that ours stored, with its members, assignments and offsets. */
 function checkGroup(site: Site, checks: Checks): void {
   const logDir = site.logDirs.find((dir) => logsOf(dir, GROUP_METADATA_TOPIC).length > 0) ?? '';
   const [group] = readGroups(batchesOf(logDir, { topic: GROUP_METADATA_TOPIC, partition: 0 }), {
@@ -205,7 +205,7 @@ function checkGroup(site: Site, checks: Checks): void {
   );
 }
 
-/** Everything the logs hold, by our own reading, beside what a real consumer is served. */
+/** Compares the records that a real consumer receives with those that our decoder reads from the logs. */
 function checkServed(site: Site, checks: Checks, what: string): void {
   for (const codec of ALL_CODECS) {
     const topic = topicOf(codec);

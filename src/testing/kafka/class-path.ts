@@ -5,7 +5,10 @@ import { runProgram } from './java-process.ts';
 
 export const KAFKA_VERSION = '3.9.1';
 
-/** ZooKeeper, DumpLogSegments and the broker all come with the first package, the other command-line tools with the second; the last lets them say what they do. */
+/**
+ * The first dependency provides ZooKeeper, DumpLogSegments and the broker. The second provides the other command-line
+ * tools, and the last one logging.
+ */
 /** Kafka brings an SLF4J binding of its own. With two bindings, SLF4J prints warnings into the output that we compare. */
 const EXCLUSIONS =
   '<exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-reload4j</artifactId></exclusion></exclusions>';
@@ -25,7 +28,7 @@ const POM = `<project xmlns="http://maven.apache.org/POM/4.0.0">
 
 const RESOLVE_MS = 600_000;
 
-/** What is missing for a real Kafka, or null. */
+/** Returns the name of a missing program that a real Kafka needs, or null. */
 export function missingPrograms(): string | null {
   for (const [program, word] of [
     ['java', '-version'],
@@ -36,7 +39,7 @@ export function missingPrograms(): string | null {
   return null;
 }
 
-/** The class path of a real Kafka, resolved by Maven into its own cache; where the answer is kept lies outside of this project too. */
+/** Returns the class path of a real Kafka, resolved by Maven. The result is cached in the user's cache directory. */
 export function kafkaClassPath(): string {
   const folder = join(
     process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'),

@@ -13,7 +13,10 @@ import type { Checks } from './report.ts';
 
 const BOOTSTRAP = 'b1:9092,b2:9092';
 
-/** What a docker-compose file of every shipped scenario calls, read by Kafka's own tools; and one call with a wrong option, which they must refuse. */
+/**
+ * Checks that Kafka's tools parse every command in the docker-compose files of the built-in scenarios, and reject a
+ * command with an invalid option.
+ */
 export function checkComposeCommands(classPath: string, checks: Checks): void {
   const altered = (['default', 1] as const).map((broker) =>
     configsCommand({ broker, configs: { 'log.cleanup.policy': 'compact,delete' } }, BOOTSTRAP),

@@ -8,12 +8,15 @@ import { runProgram, Server } from './java-process.ts';
 import { difference, type Checks } from './report.ts';
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
-/** Long enough for a machine that is busy with other things; whoever starts sooner is not waited for. */
+/** A generous timeout for a busy machine. The wait ends as soon as the server is up. */
 const START_MS = 300_000;
 const STOP_MS = 120_000;
 const CALLS_MS = 180_000;
 
-/** Texts that each config is asked about: every type's good and bad ones, and what lies just beyond common bounds. */
+/**
+ * The values that each config is validated with: valid and invalid ones of every type, and values just outside common
+ * bounds.
+ */
 const PROBES = [
   '',
   ' ',
@@ -54,7 +57,10 @@ const PROBES = [
   '3.0-IV1',
 ]);
 
-/** Kafka's own definitions beside the recorded ones, its judgement of values beside ours, and the recorded calls given to a real broker again. */
+/**
+ * Compares Kafka's config definitions with the recorded ones and its validation with ours, and replays the recorded
+ * calls against a real broker.
+ */
 export async function checkConfigs(classPath: string, folder: string, checks: Checks): Promise<void> {
   const definitions = java(classPath, [pathOf('KafkaConfigs.java'), 'definitions']);
   checks.check(
@@ -72,7 +78,10 @@ function java(classPath: string, words: readonly string[], input = ''): ReturnTy
   });
 }
 
-/** Classes are not loaded here, and a few validators of KRaft and tiered storage are code of their own. */
+/**
+ * Validators that are not compared: we do not load classes, and a few KRaft and tiered storage configs have custom
+ * validators.
+ */
 const NOT_JUDGED = /^(non-null string|non-empty list|The default value of -1)/;
 
 function checkJudgement(verdicts: string, checks: Checks): void {
@@ -101,7 +110,7 @@ function checkJudgement(verdicts: string, checks: Checks): void {
   );
 }
 
-/** A new cluster of one, set up as the recording says. */
+/** Replays the recorded calls against a new single-broker cluster, configured as in the recording. */
 async function checkCalls(classPath: string, folder: string, checks: Checks): Promise<void> {
   const recorded = readFileSync(pathOf('../goldens/configs/calls.jsonl'), 'utf8');
   const [first = '{}', ...lines] = recorded.trim().split('\n');

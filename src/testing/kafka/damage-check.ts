@@ -18,13 +18,13 @@ import { writeSegments } from './written-segments.ts';
 
 const READER = fileURLToPath(new URL('ReadSegments.java', import.meta.url));
 const READ_MS = 60_000;
-/** The first byte of a batch's length: with its highest bit set no batch can be so long. */
+/** The position of the first byte of a batch's length. Setting its top bit makes the length invalid. */
 const LENGTH_AT = 8;
 const FOLDER = 'orders-0';
 
 /**
- * A batch whose length is damaged, in the first segments of a log that was closed in order: Kafka's own LogSegment is asked at every offset, and so is
- * our log after a start. Both must say CORRUPT_MESSAGE at the same ones, and give the same batch at all others.
+ * Corrupts a batch length in the first segments of a cleanly closed log, and reads every offset with Kafka's LogSegment
+ * and with our log. Both must return CORRUPT_MESSAGE for the same offsets and the same batch for all others.
  */
 export function checkDamage(classPath: string, folder: string, checks: Checks): void {
   writeSegments('none', join(folder, 'damage'));
@@ -60,8 +60,9 @@ const STEM = `${FOLDER}/00000000000000000000`;
 const CONFIGS = { 'segment.bytes': '8192', 'index.interval.bytes': '512' };
 
 /**
- * The first segment of a log, flipped at many places and cut at others: Kafka's own recovery leaves the same bytes in `.log` and indexes as ours. Left
- * out are the bytes outside of the CRC that recovery does not look at in the same way: base offsets and leader epochs.
+ * Checks that Kafka's recovery and ours leave identical `.log` and index files after bit flips and truncations of the
+ * first segment. Base offsets and leader epochs are not flipped: they are outside the CRC, and the two recoveries treat
+ * them differently.
  */
 export function checkRecovery(classPath: string, folder: string, checks: Checks): void {
   writeSegments('none', join(folder, 'recovery'));
@@ -103,7 +104,7 @@ function isOutsideCrc(log: Uint8Array, at: number): boolean {
   return place < 8 || (place >= 12 && place < 16);
 }
 
-/** What our log leaves of a segment after an unclean stop. */
+/** Returns a summary of the segment that our log recovers after an unclean shutdown. */
 function recovered(files: FileTree): string {
   const { log, recovered: found } = reload(newTestDisk(files), { cleanShutdown: false, configs: CONFIGS });
   const { active } = log;
@@ -133,7 +134,7 @@ function filesIn(folder: string): FileTree {
   return filesOf(join(folder, FOLDER));
 }
 
-/** A partition's folder, under whatever name, as that of our log. */
+/** Loads any partition directory as the test log's directory. */
 function filesOf(folder: string): FileTree {
   return readdirSync(folder).reduce(
     (files, name) => replaceFile(files, `${FOLDER}/${name}`, new Uint8Array(readFileSync(join(folder, name)))),

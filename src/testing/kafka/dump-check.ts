@@ -20,7 +20,7 @@ const OPTIONS: readonly (readonly string[])[] = [
   ['--max-bytes', '3000'],
 ];
 
-/** Kafka's own DumpLogSegments and ours over the same files: both must print the same, and complain of the same. */
+/** Runs Kafka's DumpLogSegments and our dump-log on the same files. Their output and errors must match. */
 export function checkDumps(classPath: string, folder: string, checks: Checks): void {
   for (const codec of ALL_CODECS) {
     const files = writeSegments(codec, join(folder, `written-${codec}`)).filter((path) => DUMPED.test(path));
@@ -69,7 +69,7 @@ function theirDump({ classPath, files, options }: Dump): { readonly out: string;
   ];
   const { status, out, err } = runProgram('java', words, { timeoutMs: DUMP_MS });
   if (status === null) return { out: `no end after ${DUMP_MS} ms`, err };
-  // Kafka's tool says which class failed where; the stack is nobody's contract.
+  // Drop logging and stack traces, which are not part of the tool's contract.
   const said = err.split('\n').filter((line) => !/^SLF4J|^\[main\] |^\t|^Caused by|^ {4}|^$/.test(line));
   return { out, err: said.join('\n') };
 }

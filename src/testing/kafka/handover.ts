@@ -1,19 +1,22 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { ALL_CODECS, type AnyCodec } from './written-segments.ts';
 
-/** Virtual zero lies a day back, so that nothing is old enough to be deleted. */
+/** The run starts one day in the past, so that no record is old enough for retention to delete it. */
 const DAY_MS = 86_400_000;
 const STOP_BROKER_MS = 40_000;
 const STOP_ZOOKEEPER_MS = 60_000;
 
-/** Two members read a topic when the broker stops. */
+/** A group that has two active members when the broker stops. */
 export const HANDOVER_GROUP = 'billing';
 
 export function topicOf(codec: AnyCodec): string {
   return `orders-${codec}`;
 }
 
-/** One broker, with the log dirs given, and one ZooKeeper server, a topic for each codec with a producer that uses it, a group of consumers, and a clean stop of both. */
+/**
+ * Returns the scenario whose disks are handed to a real Kafka: one broker with the given log dirs, one ZooKeeper
+ * server, a topic and a producer per codec, a consumer group, and a clean shutdown.
+ */
 export function handoverScenario(nowMs: number, logDirs: readonly string[]): Scenario {
   return {
     format: 1,
@@ -43,7 +46,7 @@ export function handoverScenario(nowMs: number, logDirs: readonly string[]): Sce
           recordCount: 300,
         },
       })),
-      // Their sessions outlast the move.
+      // The long session timeout keeps the members in the group until the real broker has started.
       consumers: ['consumer-1', 'consumer-2'].map((name) => ({
         name,
         config: {

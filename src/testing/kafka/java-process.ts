@@ -1,14 +1,14 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 
-/** What a program said until it ended. */
+/** The exit status and output of a program. */
 export interface Ended {
   readonly status: number | null;
   readonly out: string;
   readonly err: string;
 }
 
-/** Runs a program to its end, or until its time is over (status null). */
+/** Runs a program until it exits or times out. The status is null after a timeout. */
 export function runProgram(
   program: string,
   words: readonly string[],
@@ -29,7 +29,7 @@ export function runProgram(
   };
 }
 
-/** A program that runs on its own, all that it says going to a file. */
+/** A background process whose output goes to a log file. */
 export class Server {
   private readonly child: ChildProcess;
   readonly name: string;
@@ -60,7 +60,7 @@ export class Server {
     return this.child.exitCode !== null || this.child.signalCode !== null;
   }
 
-  /** Waits until it says so, and gives up when it ends or when the time is over. */
+  /** Waits until the log matches the pattern. Throws if the process exits or the timeout expires first. */
   async said(pattern: RegExp, timeoutMs: number): Promise<void> {
     const untilMs = performance.now() + timeoutMs;
     while (!pattern.test(this.log)) {
@@ -72,7 +72,7 @@ export class Server {
     }
   }
 
-  /** SIGTERM, and SIGKILL when the time is over. True if it ended by itself. */
+  /** Sends SIGTERM, then SIGKILL after the timeout. Returns true if SIGTERM was enough. */
   async stop(timeoutMs: number): Promise<boolean> {
     const untilMs = performance.now() + timeoutMs;
     this.child.kill('SIGTERM');

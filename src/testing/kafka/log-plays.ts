@@ -33,7 +33,7 @@ const SMALL: ConfigTexts = {
   'segment.index.bytes': '96',
   'file.delete.delay.ms': '1000',
 };
-/** What is set besides, in turn. */
+/** Additional configs, chosen by seed. */
 const CONFIGS: readonly ConfigTexts[] = [
   { 'retention.ms': '20000' },
   { 'retention.bytes': '2500', 'retention.ms': '-1' },
@@ -50,8 +50,8 @@ const CONFIGS: readonly ConfigTexts[] = [
 ];
 
 /**
- * Any operations, by chance: Kafka's own UnifiedLog and our log do the same to a partition's folder, answer the same, and have the same files, byte for
- * byte, after each.
+ * Applies the same random operations to Kafka's UnifiedLog and to our log. After each one, the results and the files
+ * must be identical.
  */
 export function checkPlays(classPath: string, folder: string, checks: Checks, count = PLAYS): void {
   const plays = Array.from({ length: count }, (_, i) =>
@@ -68,7 +68,7 @@ export function checkPlays(classPath: string, folder: string, checks: Checks, co
 
 const QUIETLY = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off'];
 
-/** Our half of a play, and the script for the other. */
+/** Runs one random sequence on our log, and writes it as a script for the Java side. */
 function playOne(
   own: string,
   seed: number,
@@ -93,12 +93,12 @@ function playOne(
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
-/** Our log, and the chance that decides what happens to it. */
+/** Our log, with the PRNG that picks its operations. */
 class Play {
   private readonly disk: TestDisk = newTestDisk();
   private readonly configs: ConfigTexts;
   private readonly compacts: boolean;
-  /** What `cleaner-offset-checkpoint` would say. */
+  /** The offset that `cleaner-offset-checkpoint` would contain. */
   private cleaned: number | null = null;
   private log: LogState;
   private state: number;
@@ -113,13 +113,13 @@ class Play {
     perform(this.disk);
   }
 
-  /** A number in [0, bound). */
+  /** Returns a random integer in [0, bound). */
   private draw(bound: number): number {
     this.state = (Math.imul(this.state, 1_103_515_245) + 12_345) >>> 0;
     return Math.floor((this.state / 4_294_967_296) * bound);
   }
 
-  /** An operation that makes sense now, most of the time. */
+  /** Picks the next operation, which is usually valid in the current state. */
   next(): string {
     const { log } = this;
     const offset = (): number =>
@@ -138,13 +138,18 @@ class Play {
     return chance < 98 ? 'stop' : 'crash';
   }
 
-  /** Batches with the epoch of the leader who was asked for them; seldom a newer one has written some already. */
+  /**
+   * A follower append with the epoch of the leader that was fetched from. Occasionally the batches have a newer epoch.
+   */
   private copy(): string {
     const batches = this.copiedBatches();
     return `follower ${this.epoch - (this.draw(8) === 0 ? 1 : 0)} ${batches.map(hexOf).join('')}`;
   }
 
-  /** What a producer sends: plain, idempotent (5 to 7) or in a transaction (8), now and then the same again or out of its turn. */
+  /**
+   * Returns a produced batch: plain, idempotent (producers 5 to 7) or transactional (8). Some are duplicates or out of
+   * sequence.
+   */
   private clientBatch(): Uint8Array {
     const count = 1 + this.draw(4);
     const producerId = [-1, -1, -1, 5, 6, 7, 8, 8][this.draw(8)] ?? -1;
@@ -180,7 +185,10 @@ class Play {
     );
   }
 
-  /** Up to three batches as a leader would give them, the first at the end of the log, seldom behind or before it. */
+  /**
+   * Returns up to three replicated batches. The first usually starts at the log end offset, and occasionally before or
+   * after it.
+   */
   private copiedBatches(): readonly Uint8Array[] {
     if (this.draw(4) === 0) this.epoch += 1;
     let baseOffset = Math.max(0, this.log.logEndOffset + (this.draw(12) === 0 ? this.draw(5) - 2 : 0));
@@ -192,7 +200,7 @@ class Play {
     });
   }
 
-  /** Does it to our log and says what came of it, as the other player does. */
+  /** Applies an operation to our log and returns the result in the Java side's format. */
   perform(words: readonly string[]): string {
     const answer = this.answer(words);
     perform(this.disk).forEach((effect) => {
@@ -300,7 +308,7 @@ class Play {
   }
 }
 
-/** Those of a follower that no client ever sees. */
+/** Exceptions of follower appends, which clients never see. */
 const EXCEPTIONS: Readonly<Record<string, string>> = {
   UNEXPECTED_APPEND_OFFSET: 'UnexpectedAppendOffsetException',
   OFFSETS_OUT_OF_ORDER: 'OffsetsOutOfOrderException',
@@ -310,7 +318,7 @@ function hexOf(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('hex');
 }
 
-/** Batches from their bytes one behind another. */
+/** Splits hex-encoded bytes into batches. */
 function batchesOf(hex = ''): readonly Uint8Array[] {
   const bytes = new Uint8Array(Buffer.from(hex, 'hex'));
   const batches: Uint8Array[] = [];

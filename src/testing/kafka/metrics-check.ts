@@ -5,7 +5,7 @@ import { freePort } from '../../../.ci/ports.mjs';
 import { runProgram } from './java-process.ts';
 import { difference, type Checks } from './report.ts';
 
-/** Recorded from a real Kafka: MBeans and attributes of the kinds that Highwater draws. */
+/** The MBean names and attributes of the kinds that Highwater charts, recorded from a real Kafka. */
 const NAMES = fileURLToPath(new URL('../goldens/metrics/names.txt', import.meta.url));
 const PROGRAM = fileURLToPath(new URL('KafkaMetricNames.java', import.meta.url));
 const RUN_MS = 300_000;
@@ -15,7 +15,10 @@ const KINDS =
 const OTHER_ATTRIBUTES =
   / (\d+thPercentile|(Fifteen|Five)MinuteRate|MeanRate|Count|EventType|RateUnit|LatencyUnit|Max|Min|StdDev)$/;
 
-/** Holds the recorded names of metrics against those of a real broker, producer and consumer; with `records` they are written anew instead. */
+/**
+ * Compares the recorded metric names with those of a real broker, producer and consumer. With `records`, it re-records
+ * them.
+ */
 export async function checkMetrics(
   site: { readonly classPath: string; readonly folder: string; readonly records: boolean },
   checks: Checks,

@@ -14,7 +14,10 @@ export interface Loaded {
   readonly problem: string | null;
 }
 
-/** Our log loads every partition of a log dir that a real broker closed: to the end that its own checkpoint tells, with nothing cut off. */
+/**
+ * Checks that our log loads every partition of a log dir that a real broker closed, up to the checkpointed offset and
+ * without truncation.
+ */
 export function loadRealLogs(logDir: string): readonly Loaded[] {
   const files = treeOf(logDir);
   const checkpoint = decodeOffsetCheckpoint(
@@ -59,7 +62,7 @@ function loadProblem(
   return null;
 }
 
-/** All batches of one partition in a log dir, as our log loads it. */
+/** Loads one partition of a log dir with our log and returns its batches. */
 export function batchesOf(
   logDir: string,
   at: { readonly topic: string; readonly partition: number },

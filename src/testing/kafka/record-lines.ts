@@ -4,7 +4,7 @@ import { batchBytesAt } from '../../engine/log/recovery.ts';
 import { isControlBatch, readRecords } from '../../engine/protocol/record-batch.ts';
 import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 
-/** Every data record of these logs by the engine's own decoder, in the words of KafkaClient.java. */
+/** Decodes every data record of the logs with the engine, in the output format of KafkaClient.java. */
 export function recordLines(paths: readonly string[]): readonly string[] {
   return paths.flatMap((path) => {
     const file = new Uint8Array(readFileSync(path));

@@ -1,9 +1,9 @@
-/** Counts checks and says each. */
+/** Counts and prints check results. */
 export class Checks {
   passed = 0;
   failed = 0;
 
-  /** `problem` null: it holds. */
+  /** Records one result. A null error means that the check passed. */
   check(title: string, problem: string | null): void {
     if (problem === null) this.passed += 1;
     else this.failed += 1;
@@ -19,7 +19,7 @@ export function say(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
-/** Where two texts part, or null. */
+/** Describes the first line at which two texts differ, or returns null. */
 export function difference(theirs: string, ours: string): string | null {
   if (theirs === ours) return null;
   const their = theirs.split('\n');

@@ -7,7 +7,10 @@ const RECORDS = fileURLToPath(new URL('../goldens/coordinators/records.jsonl', i
 const PROGRAM = fileURLToPath(new URL('StoredRecords.java', import.meta.url));
 const RUN_MS = 120_000;
 
-/** Holds the recorded keys and values of the coordinators' topics against what Kafka's classes write; with `records` they are written anew. */
+/**
+ * Compares the recorded keys and values of the coordinators' topics with those that Kafka's classes write. With
+ * `records`, it re-records them.
+ */
 export function checkStoredRecords(
   site: { readonly classPath: string; readonly records: boolean },
   checks: Checks,

@@ -14,8 +14,10 @@ import { checkStoredRecords } from './stored-records-check.ts';
 import { checkZnodes } from './znodes-check.ts';
 
 /**
- * `npm run test:kafka`: files that Highwater wrote, in the hands of a real Kafka. With `-- --record` it writes the recorded znodes, coordinators' records and names of metrics anew, with
- * `-- --plays 200` it does nothing but play that many logs, with `-- --clusters` it leaves out all that needs no running broker.
+ * `npm run test:kafka` checks Highwater's files and behaviour against a real Kafka.
+ * `-- --record` re-records the znodes, coordinator records and metric names.
+ * `-- --plays 200` runs only that many random log sequences.
+ * `-- --clusters` runs only the checks that need a running broker.
  */
 process.exitCode = await testKafka();
 

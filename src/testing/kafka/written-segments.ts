@@ -12,14 +12,14 @@ import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 export const ALL_CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 export type AnyCodec = (typeof ALL_CODECS)[number];
 
-/** What every other batch is compressed with. */
+/** The compression levels used for every other batch. */
 const LEVELS: Partial<Record<AnyCodec, number>> = { gzip: 9, lz4: 12, zstd: 19 };
 
 const START_MS = 1_700_000_000_000;
 const BATCHES = 60;
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
-/** Writes a partition's folder of several segments in one codec, by the engine's own log. Gives the paths of its files. */
+/** Writes a partition directory of several segments in one codec with the engine's log, and returns the file paths. */
 export function writeSegments(codec: AnyCodec, folder: string): readonly string[] {
   const disk = newTestDisk();
   let log = newTestLog(disk, { 'segment.bytes': '8192', 'index.interval.bytes': '512' });
@@ -38,7 +38,10 @@ export function writeSegments(codec: AnyCodec, folder: string): readonly string[
   });
 }
 
-/** Plain, idempotent and transactional batches with their markers; keys, nulls, headers, times that go back, letters of two scripts. */
+/**
+ * Builds varied batches: plain, idempotent, transactional and control batches, with keys, nulls, headers, decreasing
+ * timestamps and non-ASCII text.
+ */
 function batchOf(i: number, codec: AnyCodec, baseOffset: number): Uint8Array {
   const transactional = i % 10 === 7;
   if (i % 10 === 8)
@@ -69,7 +72,7 @@ function batchOf(i: number, codec: AnyCodec, baseOffset: number): Uint8Array {
   return compressBatch(plain, { codec, level: i % 2 === 0 ? null : (LEVELS[codec] ?? null) }, { codecs, allocate });
 }
 
-/** Records that a producer has sent before batch `i`. */
+/** Returns the number of records that a producer has sent before batch `i`. */
 function sequenceBefore(i: number, producerId: number): number {
   let sequence = 0;
   for (let before = 0; before < i; before++) {

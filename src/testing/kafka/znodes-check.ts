@@ -5,7 +5,7 @@ import { freePort } from '../../../.ci/ports.mjs';
 import { runProgram, Server } from './java-process.ts';
 import { difference, type Checks } from './report.ts';
 
-/** Recorded from a real Kafka: what its encoders write, and all znodes after each of a few steps. */
+/** Recorded from a real Kafka: the output of its znode encoders, and all znodes after each of a few steps. */
 const TEXTS = goldenPath('texts.txt');
 const TREES = goldenPath('trees.txt');
 const START_MS = 300_000;
@@ -15,7 +15,7 @@ function goldenPath(name: string): string {
   return fileURLToPath(new URL(`../goldens/znodes/${name}`, import.meta.url));
 }
 
-/** Holds the recorded znodes against a real Kafka that starts on nothing; with `records` they are written anew instead. */
+/** Compares the recorded znodes with those of a freshly started real Kafka. With `records`, it re-records them. */
 export async function checkZnodes(
   site: { readonly classPath: string; readonly folder: string; readonly records: boolean },
   checks: Checks,

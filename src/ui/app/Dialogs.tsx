@@ -18,7 +18,7 @@ import { AddPartitionsDialog, DeleteTopicDialog } from '../dialogs/TopicDialogs.
 import { DeleteRecordsDialog, TopicSettingsDialog } from '../dialogs/TopicSettingsDialog.tsx';
 
 const GlossaryDialog = lazy(async () => ({ default: (await import('../glossary/GlossaryDialog.tsx')).GlossaryDialog }));
-/** Actions are found by their English names, too. */
+/** The palette also searches the actions' English names. */
 const PaletteDialog = lazy(async () => {
   const [{ PaletteDialog: Part }] = await Promise.all([import('../palette/PaletteDialog.tsx'), fetchWords('en')]);
   return { default: Part };

@@ -12,10 +12,10 @@ import { usePage, usePlayground, useWords } from '../context/playground-context.
 import { Failed, LinkRefused, Loading } from './RunStates.tsx';
 import { Flow } from '../panels/frame/parts.ts';
 
-/** `none`: the stage and what is told; `minimal`: also play, pause, the time, and a way to the whole page. */
+/** `none` shows only the stage and narration. `minimal` adds play, pause, the time and a link to the full page. */
 export type EmbedControls = 'none' | 'minimal';
 
-/** The page within another one, from 600 by 400 pixels up. */
+/** Renders the embedded page, which needs at least 600 by 400 pixels. */
 export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
   useShortcuts('embedded');
   usePageAttributes();
@@ -42,7 +42,7 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
   );
 }
 
-/** Where nobody can press play, a run that opens at the moment of a link goes on by itself. */
+/** Autoplays a linked run when there is no Play button. */
 function usePlayAtOnce(isWanted: boolean): void {
   const { playground } = usePage();
   const phase = usePlayground((state) => state.phase);
@@ -75,7 +75,7 @@ function PlayButton() {
   );
 }
 
-/** The time, and the same moment in a tab of its own. */
+/** Shows the time and a button that opens the same state in a new tab. */
 function WholePage() {
   const { playground } = usePage();
   const words = useWords();

@@ -10,7 +10,7 @@ import { OldRulesPill } from '../panels/OldRules.tsx';
 import { HelpMenu } from './HelpMenu.tsx';
 import { timingChoice } from '../context/timing-choice.ts';
 
-/** What runs here, whether it is sound, and how to take it along. */
+/** Shows the run's title, its invariant status and the global actions. */
 export function Header() {
   const words = useWords();
   return (
@@ -43,7 +43,7 @@ function RunTitle() {
   const language = usePlayground((state) => state.preferences.language);
   const title = usePlayground((state) => state.view.run.title[state.preferences.language]);
   const facts = usePlayground((state) => state.view.run.facts);
-  // What the checks say takes room, and a long title then a second line: it is set anew, not moved.
+  // The invariant status can make a long title wrap, so the title is remounted instead of shifted.
   const beside = usePlayground(
     ({ view }) =>
       `${view.invariants.filter((row) => row.holds).length} ${view.lostRecordCount > 0} ${view.hasLostToOldBug}`,
@@ -65,15 +65,15 @@ export function InvariantsPill() {
   const keptFocus = useKeptFocus();
   const holding = invariants.filter((row) => row.holds).length;
   const all = invariants.length;
-  // Before the cluster runs none is checked; what comes later moves nothing else.
+  // No invariants are checked before the cluster runs.
   if (all === 0) return null;
   const ok = holding === all;
   const text = words.header.invariantsHold(holding, all);
-  // Beside lost records, that all checks pass would read as a contradiction.
+  // "All checks pass" would seem to contradict lost records.
   const tellsLoss = ok && hasLoss;
   const loss = isOldBug ? words.header.lossByOldBug : words.header.lossAllowed;
   const short = tellsLoss ? loss : words.header.invariantsShort(holding, all);
-  // Whoever speaks to the page says what they see, which may be either.
+  // Voice control users say the visible label, which may be either text.
   const name = `${text}, ${short}`;
   return (
     <button
@@ -209,7 +209,7 @@ function ScenariosButton() {
   );
 }
 
-/** Gives the stage the room of the panel, and takes it back. */
+/** Toggles the side panel. */
 function PanelButton() {
   const { playground } = usePage();
   const words = useWords();
@@ -229,7 +229,7 @@ function PanelButton() {
   );
 }
 
-/** Opens the dialog with the link to what is shown. */
+/** Opens the share dialog. */
 export function ShareButton() {
   const { playground } = usePage();
   const words = useWords();

@@ -4,7 +4,7 @@ import { MenuButton } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 import { timingChoice } from '../context/timing-choice.ts';
 
-/** Ways to find things out, and to show them to a whole room. */
+/** The menu for help and presentation options. */
 export function HelpMenu() {
   const { playground } = usePage();
   const words = useWords();

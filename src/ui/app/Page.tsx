@@ -23,10 +23,10 @@ import { PortsContext, type Ports } from '../context/ports.ts';
 import { showPreferences } from './preferences.ts';
 import { Failed, LinkRefused, Loading, MemoryBanner, MomentBanner } from './RunStates.tsx';
 
-/** Too narrow or too low for the wide page; the style sheets ask the same. */
+/** The media query for the phone layout. The style sheets use the same one. */
 const PHONE = '(max-width: 899px), (max-height: 559px)';
 
-/** The whole page, in its two forms. */
+/** Renders the page in its wide or phone layout. */
 export function Page() {
   useShortcuts('whole');
   usePageAttributes();
@@ -89,7 +89,7 @@ function WidePage() {
   );
 }
 
-/** Theme, language and title belong to the document. */
+/** Applies the theme, language and title to the document. */
 export function usePageAttributes(): void {
   const { frames } = usePage();
   const preferences = usePlayground((state) => state.preferences);

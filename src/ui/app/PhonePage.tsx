@@ -30,7 +30,7 @@ import { WhyPanel } from '../panels/frame/parts.ts';
 
 type PhonePart = PlaygroundState['look']['phonePart'];
 
-/** One part at a time, everything thumb-sized. */
+/** The phone layout, which shows one view at a time with large touch targets. */
 export function PhonePage() {
   const part = usePlayground(partShown);
   const hasLesson = usePlayground((state) => state.look.lesson !== null);
@@ -78,7 +78,7 @@ function PhoneStage({ legendPlace }: { readonly legendPlace: HTMLElement | null 
   );
 }
 
-/** Files that were closed leave the stage. */
+/** Returns the visible view, falling back to the stage once Files is closed. */
 function partShown({ look }: PlaygroundState): PhonePart {
   return look.phonePart === 'files' && look.files === null ? 'stage' : look.phonePart;
 }
@@ -88,7 +88,7 @@ interface HeaderProps {
 }
 
 function PhoneHeader({ onLegendPlace }: HeaderProps) {
-  // A lesson has its title right below, where there is room for all of it.
+  // A lesson shows its own title below the header.
   const title = usePlayground((state) =>
     state.look.lesson === null ? state.view.run.title[state.preferences.language] : 'highwater',
   );
@@ -115,7 +115,7 @@ interface MoreItem {
   readonly press: () => void;
 }
 
-/** Everything that has its own button on a wide page. */
+/** The menu of actions that have their own buttons in the wide layout. */
 function MoreMenu({ onLegendPlace }: HeaderProps) {
   const { playground } = usePage();
   const words = useWords();
@@ -228,7 +228,7 @@ function PartitionPicks() {
   const words = useWords();
   const partitions = usePlayground((state) => state.view.partitions);
   const focus = usePlayground(focusKey);
-  // Kafka's own topics come last.
+  // Internal topics come last.
   const inOrder = useMemo(
     () => partitions.toSorted((a, b) => Number(a.topic.startsWith('__')) - Number(b.topic.startsWith('__'))),
     [partitions],
@@ -251,7 +251,7 @@ function PartitionPicks() {
   );
 }
 
-/** A thumb reaches five. */
+/** The navigation bar has space for these four and a menu. */
 const PARTS = ['stage', 'lens', 'flow', 'events'] as const;
 const REST = PANEL_ORDER.filter((panel) => !PARTS.some((part) => part === panel));
 const ICONS: Readonly<Record<'stage' | PanelName, IconName>> = {

@@ -29,7 +29,7 @@ export function Loading() {
   );
 }
 
-/** What failed and where, with a link that leads there again. */
+/** Shows a failure with a link that reproduces it. */
 export function Failed({ failure }: { readonly failure: SessionFailure }) {
   const { playground } = usePage();
   const words = useWords();
@@ -99,7 +99,7 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
   );
 }
 
-/** Why the link in the address opens nothing, over the run that is there without it. */
+/** Shows why the URL's link is invalid, on top of the fallback run. */
 export function LinkRefused({ refusal }: { readonly refusal: LinkRefusal }) {
   const { playground } = usePage();
   const words = useWords();
@@ -126,7 +126,7 @@ export function LinkRefused({ refusal }: { readonly refusal: LinkRefusal }) {
   );
 }
 
-/** Says whether the moment that a link leads to came out as the link says. An equal one has been seen once it moves on. */
+/** Shows whether the run matches the link's trace hash. A match is dismissed when playback starts. */
 export function MomentBanner() {
   const words = useWords();
   const moment = usePlayground((state) => state.linkedMoment);
@@ -154,7 +154,7 @@ export function MomentBanner() {
   );
 }
 
-/** What there is to say of a link that was opened. */
+/** Returns the messages about an opened link. */
 function momentTexts({ said, came, otherEngine, branch, passedOver }: LinkedMoment, { states }: Dictionary): string[] {
   const texts = branch === null ? [] : [states.momentBranch(branch.name, clockText(branch.forkUs, 'tenths'))];
   if (said !== null)
@@ -166,7 +166,7 @@ function momentTexts({ said, came, otherEngine, branch, passedOver }: LinkedMome
   return texts;
 }
 
-/** Says that nothing outlives this page, and why; after a reload, what it was that did not. */
+/** Explains why the run is not persisted, and after a reload, what was lost. */
 export function MemoryBanner() {
   const { memoryOnlySinceUs } = usePage();
   const words = useWords();

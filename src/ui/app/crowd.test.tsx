@@ -14,12 +14,12 @@ import { TrafficWave } from '../timeline/TrafficWave.tsx';
 import { InWords, PageContext, type PageTools } from '../context/playground-context.tsx';
 import { useSampled } from '../context/use-sampled.ts';
 
-/** What the page leaves out to be fast must not make it wrong. */
+/** These tests check that the dense layout's optimisations keep the page correct. */
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 await fetchWords('en');
 
-/** One part of the page, on a prepared picture in which no time passes. */
+/** Renders a component on a fixture with a frozen clock. */
 async function shown(part: ReactNode) {
   const asked: MessagesWatch[] = [];
   const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
@@ -40,7 +40,7 @@ async function shown(part: ReactNode) {
   return { ...playground, container, asked };
 }
 
-test('Details has a crowd’s messages sent while it lists them, and not for a machine', async () => {
+test('Details subscribes to messages in the dense layout only while it lists them', async () => {
   const { store, asked } = await shown(<DetailsPanel />);
   act(() => changeLook(store, { isCrowd: true }));
   expect(asked.at(-1)).toBe('all');
@@ -48,14 +48,14 @@ test('Details has a crowd’s messages sent while it lists them, and not for a m
   expect(asked.at(-1)).toBe('ofAdmins');
 });
 
-test('Details counts the messages that the view leaves out, too', async () => {
+test('Details counts the messages that the view omits', async () => {
   const { store, container } = await shown(<DetailsPanel />);
   const { nowUs, messages } = store.getState().view;
   act(() => applyView(store, { nowUs, unseenMessageCount: 700 }));
   expect(container.querySelector('h3')?.textContent).toBe(`${messages.length + 700} messages under way`);
 });
 
-test('the swell is drawn anew when other counts come for the same moment', async () => {
+test('redraws the traffic graph when the counts change at the same time', async () => {
   const { store, traffic, container } = await shown(
     <svg>
       <TrafficWave window={{ fromUs: 0, toUs: 1_000_000 }} x0={0} x1={100} y={20} />
@@ -79,7 +79,7 @@ test.each([
   [{ speed: 0.1, reachedSpeed: null }, 100_000],
   [{ speed: 10, reachedSpeed: 2 }, 2_000_000],
 ] satisfies [Partial<SessionStatus>, number][])(
-  'what is sampled at %j is a second of the reader’s old at most, and exact once paused',
+  'a value sampled at %j is at most one real second old, and exact when paused',
   async (pace, secondUs) => {
     const { store, container } = await shown(<SampledClock />);
     const at = (nowUs: number): number => {
@@ -95,7 +95,7 @@ test.each([
   },
 );
 
-test('beside a crowd the lens shows records at each second, and at once when the run is slowed or the partition has news', async () => {
+test('in the dense layout, the Partition panel updates every second, and at once on slowdown or a partition change', async () => {
   const { store, container } = await shown(<LensPanel />);
   const grow = (nowUs: number): void =>
     act(() =>

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { usePage, useWords } from '../context/playground-context.tsx';
 
-/** The whole page takes a file that is dropped on it. */
+/** Opens files that are dropped anywhere on the page. */
 export function useDropFiles(): void {
   const { playground } = usePage();
   const words = useWords();

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { leaveMemoryNote, takeMemoryNote } from './memory-note.ts';
 
-test('the page after a reload learns once since when the run before it was in memory only', () => {
+test('reports once after a reload when the previous run became memory-only', () => {
   expect(takeMemoryNote()).toBeNull();
   leaveMemoryNote(24_000_000);
   expect(takeMemoryNote()).toBe(24_000_000);

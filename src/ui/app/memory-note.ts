@@ -2,7 +2,10 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 
 const KEY = 'highwater.memoryOnlySince';
 
-/** Leaves word for the page that comes after a reload: from this moment on the run was in memory only. Storage may be refused; then none is left. */
+/**
+ * Records for the next page load that the run was memory-only from this time on. It does nothing if sessionStorage is
+ * unavailable.
+ */
 export function leaveMemoryNote(sinceUs: InstantUs): void {
   try {
     sessionStorage.setItem(KEY, String(sinceUs));
@@ -11,7 +14,7 @@ export function leaveMemoryNote(sinceUs: InstantUs): void {
   }
 }
 
-/** The word that the page before left, once. */
+/** Returns and removes the note left by the previous page load. */
 export function takeMemoryNote(): InstantUs | null {
   try {
     const note = sessionStorage.getItem(KEY);

@@ -12,7 +12,7 @@ import { keepPreferences } from './preferences.ts';
 import { tellOfSurroundings } from './surroundings.ts';
 import { keepDocking } from '../panels/frame/kept-docking.ts';
 
-/** Puts the page, or its form within another page, into the document and keeps it there until the answer is called. */
+/** Mounts the full or embedded page and returns a function that unmounts it. */
 export function mountPage(
   container: HTMLElement,
   playground: Playground,
@@ -38,7 +38,7 @@ export function mountPage(
   const forgetStart = playground.store.subscribe(({ phase }) => {
     if (phase === 'loading') return;
     forgetStart();
-    // Without a network the page is printed as it stands.
+    // If the module cannot be loaded, the page prints as it is.
     import('../picture/print-sheet.ts').then(
       ({ printAsSheet }) => (forgetPrint = printAsSheet({ playground, packets })),
       () => undefined,

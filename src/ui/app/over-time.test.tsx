@@ -15,7 +15,7 @@ import { InvariantsPill } from './Header.tsx';
 import { createFrameLoop } from '../context/frame-loop.ts';
 import { InWords, nothingPainted, PageContext } from '../context/playground-context.tsx';
 
-/** Parts of the page while the view changes under them, by a clock that the test moves. */
+/** These tests update the view under components with a fake clock. */
 
 let root: Root | null = null;
 
@@ -55,7 +55,7 @@ function wait(ms: number): void {
   act(() => void vi.advanceTimersByTime(ms));
 }
 
-test('the stage in words is rewritten no faster than one listens, and ends on what is true', async () => {
+test("throttles the stage's screen reader text and ends on the current state", async () => {
   const { change } = await show(<StageInWords />);
   const lines = [...document.querySelectorAll('[role=status] p')].map((line) => ({
     line,
@@ -80,14 +80,14 @@ test('the stage in words is rewritten no faster than one listens, and ends on wh
   const [whoMs, waterMs] = lines.map(({ timesMs }) =>
     Math.min(...timesMs.slice(1).map((atMs, i) => atMs - (timesMs[i] ?? 0))),
   );
-  // Each is seen up to a step late.
+  // Each change is observed up to one step late.
   expect(Math.abs((whoMs ?? 0) - 2000)).toBeLessThanOrEqual(100);
   expect(Math.abs((waterMs ?? 0) - 20_000)).toBeLessThanOrEqual(100);
   wait(2000);
   expect(lines[0]?.line.textContent).toContain('epoch 454');
 });
 
-test('the count of what was passed over keeps the focus when it grows wider, hands it to Why? when it goes, and takes none when it comes back', async () => {
+test('the skipped events button keeps focus when it grows, passes it to Why? when removed, and does not take it back', async () => {
   const { playground, change } = await show(<NarratorLine greeting={null} />);
   act(() => playground.session.play());
   const news = newsOf(heardIn(playground.store.getState()));
@@ -119,7 +119,7 @@ test('the count of what was passed over keeps the focus when it grows wider, han
   expect(document.activeElement?.textContent).toBe('Why?');
 });
 
-test('once records are lost and no check fails, the header says that Kafka allows it, and the checks say when', async () => {
+test('shows an expected data loss in the header and explains it in the checks', async () => {
   const { change } = await show(
     <>
       <InvariantsPill />
@@ -139,7 +139,7 @@ test('once records are lost and no check fails, the header says that Kafka allow
   expect(document.querySelector('.invariants')?.textContent).not.toContain('reload');
 });
 
-test('what a bug of older Kafka lost is not said to be allowed', async () => {
+test('does not describe a loss from a legacy Kafka bug as expected', async () => {
   const { change } = await show(
     <>
       <InvariantsPill />
@@ -151,14 +151,14 @@ test('what a bug of older Kafka lost is not said to be allowed', async () => {
   expect(document.querySelector('.invariants .note')?.textContent).toMatch(/had promised.*bug.*KIP-101/);
 });
 
-test('the stage in words names no leader of an offline partition', async () => {
+test('the screen reader text names no leader for an offline partition', async () => {
   const { change } = await show(<StageInWords />);
   change(({ partitions }) => ({ partitions: partitions.map((row) => ({ ...row, leader: -1 })) }));
   wait(2000);
   expect(document.querySelector('[role=status] p')?.textContent).toMatch(/^orders-0 has no leader\./);
 });
 
-test('the stage in words tells offsets, for a log may hold fewer records than its end says', async () => {
+test('the screen reader text gives offsets, not record counts', async () => {
   const { change } = await show(<StageInWords />);
   const water = (): string | null | undefined => document.querySelector('[role=status] p + p')?.textContent;
   wait(20_000);
@@ -173,7 +173,7 @@ test('the stage in words tells offsets, for a log may hold fewer records than it
   expect(water()).toBe('The log is committed to its end, offset 148.');
 });
 
-test('a name is cut anew when a rival takes the place of another name', async () => {
+test('truncates a name again when a similar name appears', async () => {
   const name = 'payments-europe-settlement-writer';
   const { change } = await show(
     <svg>

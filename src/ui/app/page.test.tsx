@@ -18,7 +18,7 @@ import { loadParts } from './parts.ts';
 interface Shown {
   readonly playground: Playground;
   readonly commands: Command[];
-  /** What open panels asked to be told, in order. */
+  /** The panel subscriptions in order. */
   readonly watched: (string | null)[];
   readonly opened: ScenarioChoice[];
 }
@@ -65,8 +65,8 @@ async function show(scene: FixtureScene, language: 'en' | 'ko' = 'en', own: Part
   return { playground, commands, watched, opened };
 }
 
-describe('a run by older rules', () => {
-  test('says so in the header and lists them', async () => {
+describe('a run with legacy behaviour', () => {
+  test('shows a badge in the header and lists the switches', async () => {
     const { playground } = await show('failover');
     expect(document.querySelector('.pill.old')).toBeNull();
     const { view } = playground.store.getState();
@@ -84,7 +84,7 @@ describe('a run by older rules', () => {
     ]);
   });
 
-  test('played by today’s rules it stays so with another timing', async () => {
+  test('keeps legacy behaviour disabled when the timing changes', async () => {
     const { opened } = await show('failover');
     await press(document.querySelector('.timing [aria-checked=false]') ?? document.body);
     expect(opened).toEqual([expect.objectContaining({ byTodaysRules: true })]);
@@ -94,51 +94,45 @@ describe('a run by older rules', () => {
 test.each([
   ['en', 'reaches 6×', 'Asked for 10×, this computer reaches 6×'],
   ['ko', '실제 6×', '10×를 요청했지만 이 컴퓨터에서는 6×로 실행됩니다'],
-] as const)(
-  'a run that falls short of the speed that was asked for says which it reaches (%s)',
-  async (language, text, hint) => {
-    const { playground } = await show('failover', language);
-    const tell = (reachedSpeed: number | null): Promise<void> =>
-      act(async () =>
-        playground.store.setState(({ status }) => ({
-          status: status === null ? null : { ...status, speed: 10, reachedSpeed },
-        })),
-      );
-    await tell(6);
-    const told = document.querySelector('.reached');
-    expect([told?.textContent, told?.getAttribute('title')]).toEqual([text, hint]);
-    await tell(null);
-    expect(document.querySelector('.reached')).toBeNull();
-  },
-);
+] as const)('shows the actual speed when it is below the requested one (%s)', async (language, text, hint) => {
+  const { playground } = await show('failover', language);
+  const tell = (reachedSpeed: number | null): Promise<void> =>
+    act(async () =>
+      playground.store.setState(({ status }) => ({
+        status: status === null ? null : { ...status, speed: 10, reachedSpeed },
+      })),
+    );
+  await tell(6);
+  const told = document.querySelector('.reached');
+  expect([told?.textContent, told?.getAttribute('title')]).toEqual([text, hint]);
+  await tell(null);
+  expect(document.querySelector('.reached')).toBeNull();
+});
 
 test.each([
   ['en', /^\d+ more\sevents?$/],
   ['ko', /^이벤트\s\d+건 더$/],
-] as const)(
-  'what came while a sentence was read is counted in words, and leads to the log (%s)',
-  async (language, text) => {
-    const { store } = (await show('failover', language)).playground;
-    const { view } = store.getState();
-    const headline = view.events.find(({ event }) => importanceOf(event) === 'headline');
-    if (headline === undefined) throw new Error('expected a headline');
-    const tell = (ids: readonly number[]): Promise<void> =>
-      act(async () =>
-        store.setState({
-          phase: 'playing',
-          view: { ...view, events: ids.map((id) => ({ ...headline, id, atUs: id * 4_000_000 })) },
-        }),
-      );
-    await tell([1]);
-    const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
-    await tell([1, 2, 3, 4]);
-    clock.mockRestore();
-    const count = document.querySelector('.passed-over');
-    expect(count?.textContent).toMatch(text);
-    await press(count ?? document.body);
-    expect(store.getState().look.tab).toBe('events');
-  },
-);
+] as const)('counts the events skipped by the narrator and links to the event log (%s)', async (language, text) => {
+  const { store } = (await show('failover', language)).playground;
+  const { view } = store.getState();
+  const headline = view.events.find(({ event }) => importanceOf(event) === 'headline');
+  if (headline === undefined) throw new Error('expected a headline');
+  const tell = (ids: readonly number[]): Promise<void> =>
+    act(async () =>
+      store.setState({
+        phase: 'playing',
+        view: { ...view, events: ids.map((id) => ({ ...headline, id, atUs: id * 4_000_000 })) },
+      }),
+    );
+  await tell([1]);
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
+  await tell([1, 2, 3, 4]);
+  clock.mockRestore();
+  const count = document.querySelector('.passed-over');
+  expect(count?.textContent).toMatch(text);
+  await press(count ?? document.body);
+  expect(store.getState().look.tab).toBe('events');
+});
 
 function labelled(label: RegExp): HTMLElement {
   const found = Array.from(document.querySelectorAll<HTMLElement>('[aria-label]')).find((element) =>
@@ -159,7 +153,7 @@ async function press(element: Element, key?: string): Promise<void> {
   });
 }
 
-/** Types a value into a field and sends its form. */
+/** Types a value into a field and submits its form. */
 async function submit(field: HTMLElement, value: string): Promise<void> {
   await act(async () => {
     const kind = field instanceof HTMLTextAreaElement ? HTMLTextAreaElement : HTMLInputElement;
@@ -184,7 +178,7 @@ function menuItem(text: string): HTMLElement {
 }
 
 describe('the page', () => {
-  test('every broker, server, client and cable can be reached and has a name', async () => {
+  test('gives every broker, server, client and network link a tab stop and a name', async () => {
     await show('failover');
     for (const label of [
       /^Broker 1, killed/,
@@ -199,7 +193,7 @@ describe('the page', () => {
     }
   });
 
-  test('Enter on a broker opens its menu; kill gives the command; Escape closes it', async () => {
+  test("opens a broker's menu with Enter, issues a kill, and closes it with Escape", async () => {
     const { commands } = await show('failover');
     await press(labelled(/^Broker 2, running/), 'Enter');
     await press(menuItem('Kill'));
@@ -210,7 +204,7 @@ describe('the page', () => {
     expect(document.querySelector('[role="menu"]')).toBeNull();
   });
 
-  test('the focus stays in the buttons of Details, and on the count of invariants, when they are replaced', async () => {
+  test('keeps focus on the Details buttons and the invariant count when they are replaced', async () => {
     const { playground } = await show('failover');
     act(() => changeLook(playground.store, { tab: 'details', selected: { kind: 'machine', host: 'b2' } }));
     const button = (text: string) =>
@@ -228,7 +222,7 @@ describe('the page', () => {
     expect(document.activeElement).toBe(labelled(/invariants hold/));
   });
 
-  test('the stage in words follows what happens', async () => {
+  test("updates the stage's screen reader text", async () => {
     const { playground } = await show('failover');
     const told = (): string => labelled(/^The partition in words$/).textContent;
     expect(told()).toContain('Down: 1.');
@@ -237,7 +231,7 @@ describe('the page', () => {
     expect(told()).toContain('Down: 1, 3.');
   });
 
-  test('the terms that are written on a broker are explained in its menu, by the keyboard', async () => {
+  test("explains a broker's terms in its menu for keyboard users", async () => {
     const { playground } = await show('failover');
     const written = new Set(
       Array.from(document.querySelectorAll('[data-host=b2] [data-term]'), (word) => word.getAttribute('data-term')),
@@ -253,14 +247,14 @@ describe('the page', () => {
     );
   });
 
-  test('a kill right after the page opened is told at once, also while time runs', async () => {
+  test('narrates a kill immediately after the page opens, even during playback', async () => {
     const { playground } = await show('failover', 'ko');
     await act(async () => playground.session.play());
     await act(async () => playground.session.send({ type: 'killProcess', machine: 'b3' }));
     expect(document.querySelector('.narrator-line')?.textContent).toMatch(/브로커 3.*강제 종료/);
   });
 
-  test('a cable is cut and healed by the keyboard', async () => {
+  test('cuts and restores a network link with the keyboard', async () => {
     const { commands } = await show('failover');
     await press(labelled(/^Cable Broker 2 – Broker 3: whole/), 'Enter');
     await press(menuItem('Cut the cable'));
@@ -269,14 +263,14 @@ describe('the page', () => {
     expect(commands.map((command) => command.type)).toEqual(['cutLink', 'healLink']);
   });
 
-  test('another partition takes the focus when it is pressed', async () => {
+  test('focuses a partition on click', async () => {
     const { playground } = await show('failover');
     await press(labelled(/^orders-2: leader/));
     expect(playground.store.getState().look.chosenPartition).toBe('orders-2');
     expect(document.querySelector('.side h3')?.textContent).toBe('orders-2');
   });
 
-  test('Files stands beside the tabs: those of the leader in focus, or of the machine that was chosen', async () => {
+  test('opens Files for the focused leader or the selected machine', async () => {
     const { playground } = await show('failover');
     const files = (): Element =>
       Array.from(document.querySelectorAll('.tabs button')).find((one) => one.textContent === 'Files') ?? document.body;
@@ -287,7 +281,7 @@ describe('the page', () => {
     expect(playground.store.getState().look.files?.host).toBe('b3');
   });
 
-  test('the partition in focus has a menu: its replicas are moved by the keyboard', async () => {
+  test('reassigns the focused partition with the keyboard', async () => {
     const { commands } = await show('failover');
     await press(labelled(/^orders-0: leader/), 'Enter');
     await press(menuItem('Move its replicas'));
@@ -306,7 +300,7 @@ describe('the page', () => {
     ]);
   });
 
-  test('the menu of a partition moves its leader', async () => {
+  test('elects a leader from the partition menu', async () => {
     const { commands } = await show('failover');
     await press(labelled(/^orders-0: leader/), 'Enter');
     await press(menuItem(en.operator.elect));
@@ -320,7 +314,7 @@ describe('the page', () => {
     expect(commands).toEqual([{ type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 }]);
   });
 
-  test('nobody looks at ZooKeeper’s tree or at the controller but while their panel is open; a stale server says so', async () => {
+  test('subscribes to znodes and the controller only while their panels are open, and marks a stale server', async () => {
     const { playground, watched } = await show('failover');
     expect(watched).toEqual([]);
     await act(async () => changeLook(playground.store, { tab: 'znodes', znodes: { host: 'zk2', path: null } }));
@@ -335,7 +329,7 @@ describe('the page', () => {
     expect(watched.at(-1)).toBeNull();
   });
 
-  test('a topic that Kafka refuses: its error and words stand in the dialog', async () => {
+  test("shows Kafka's error in the dialog when a topic is rejected", async () => {
     const { playground } = await show('failover');
     await act(async () => changeLook(playground.store, { dialog: 'createTopic' }));
     await act(async () => {
@@ -352,7 +346,7 @@ describe('the page', () => {
     expect(document.querySelector('dialog [role="alert"]')?.textContent).toContain('INVALID_REPLICATION_FACTOR');
   });
 
-  test('a producer is looked into only while Clients is open; a slider and a record by hand are commands, and the record is followed', async () => {
+  test('inspects a producer only while Clients is open, and issues commands from its slider and send form', async () => {
     const { playground, commands } = await show('failover');
     expect(playground.store.getState().clients).toBeNull();
     await press(labelled(/^producer producer-1/));
@@ -396,7 +390,7 @@ describe('the page', () => {
     expect(playground.store.getState().clients).toBeNull();
   });
 
-  test('a config tells its value, who set it, Kafka’s default and what it does; changed in place, a refusal stays there', async () => {
+  test("shows a config's value, source, default and description, and inline errors on edit", async () => {
     const { playground, commands } = await show('failover');
     await act(async () => {
       changeLook(playground.store, { tab: 'configs' });
@@ -420,7 +414,7 @@ describe('the page', () => {
     expect(document.querySelector('.config-form')).toBeNull();
   });
 
-  test('the language changes every word at once', async () => {
+  test('switches all text to the selected language', async () => {
     await show('failover', 'ko');
     expect(labelled(/^브로커 2, 실행 중/)).toBeTruthy();
     expect(document.querySelector('.narrator-line')?.textContent).toContain(
@@ -429,7 +423,7 @@ describe('the page', () => {
     expect(document.documentElement.lang).toBe('ko');
   });
 
-  test('loading, failed and memory-only say so', async () => {
+  test('shows the loading, failed and memory-only states', async () => {
     await show('loading');
     expect(document.querySelector('.overlay')?.textContent).toContain('Starting the cluster');
     act(() => unmount?.());
@@ -443,7 +437,7 @@ describe('the page', () => {
     expect(document.querySelector('.banner')?.textContent).toContain('memory only');
   });
 
-  test('text from a run is only ever text', async () => {
+  test('never renders text from a run as HTML', async () => {
     const { playground } = await show('failover');
     await act(async () =>
       playground.store.setState((state) => ({
@@ -455,7 +449,7 @@ describe('the page', () => {
   });
 });
 
-test('the timeline draws the latest futures, each leading there, and counts the others, leading to the list', async () => {
+test('draws the latest branches on the timeline and links the rest to the branch list', async () => {
   const gone: number[] = [];
   const { store } = (await show('failover', 'en', { openBranch: (id) => gone.push(id) })).playground;
   const { time, view } = store.getState();
@@ -480,7 +474,7 @@ test('the timeline draws the latest futures, each leading there, and counts the 
   expect(document.querySelectorAll('.branch-list li')).toHaveLength(6);
 });
 
-test('Share says so when the moment is later than any link leads', async () => {
+test('reports in Share that the time is too late for a link', async () => {
   const decoded = decodeLink('#/1/first-look');
   if (!decoded.ok) throw new Error(decoded.reason);
   const { store } = (
@@ -494,16 +488,16 @@ test('Share says so when the moment is later than any link leads', async () => {
   expect(document.querySelector('.shared-text')).toBeNull();
 });
 
-test('a key that follows the Escape of a dialog at once is the page’s, though the browser has yet to tell of the closing', async () => {
+test("handles a shortcut right after Escape, before the dialog's close event", async () => {
   const { store } = (await show('failover')).playground;
   await act(async () => changeLook(store, { dialog: 'scenarios' }));
   const cancel = (selector: string): void =>
     act(() => void document.querySelector(selector)?.dispatchEvent(new Event('cancel', { bubbles: true })));
-  // As a file chooser within it does.
+  // A file chooser inside the dialog fires this event.
   cancel('dialog form');
   expect(store.getState().look.dialog).toBe('scenarios');
   const dialog = document.querySelector('dialog');
-  // This browser would tell at once.
+  // The test DOM would fire the close event synchronously.
   if (dialog !== null) dialog.close = () => dialog.removeAttribute('open');
   cancel('dialog');
   await press(document.body, '2');

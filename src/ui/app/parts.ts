@@ -37,7 +37,7 @@ const IN_ORDER = [
   StatesPanel,
 ];
 
-/** Fetches what the first picture did without, one after the other, each when `rest` says so: pressed for later, it is there at once. */
+/** Preloads the lazy chunks one at a time, each after `rest` resolves. */
 export async function loadParts(rest: () => Promise<void> = () => Promise.resolve()): Promise<void> {
   for (const load of [...IN_ORDER.map((part) => part.load), () => fetchWords('en'), () => fetchWords('ko')]) {
     await rest();

@@ -2,7 +2,7 @@ import type { Preferences } from '../../app/store/playground-store.ts';
 
 const KEY = 'highwater.preferences';
 
-/** What the address says, else what was chosen before, else what the browser prefers. */
+/** Reads the preferences from the URL, then from localStorage, then from the browser's settings. */
 export function readPreferences(search: string): Preferences {
   const query = new URLSearchParams(search);
   const kept = keptPreferences();
@@ -13,7 +13,7 @@ export function readPreferences(search: string): Preferences {
   return { language: language === 'ko' ? 'ko' : 'en', theme: theme === 'light' ? 'light' : 'dark', projector };
 }
 
-/** Tells the document: styles and screen readers go by it. */
+/** Applies the preferences to the document for styles and screen readers. */
 export function showPreferences({ language, theme, projector }: Preferences): void {
   const { documentElement } = document;
   documentElement.dataset['theme'] = theme;
@@ -21,7 +21,7 @@ export function showPreferences({ language, theme, projector }: Preferences): vo
   documentElement.lang = language;
 }
 
-/** Storage may be refused; then a choice lasts as long as the page. */
+/** Saves the preferences. If localStorage is unavailable, they last only for this page. */
 export function keepPreferences(preferences: Preferences): void {
   try {
     localStorage.setItem(KEY, JSON.stringify(preferences));

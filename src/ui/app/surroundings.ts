@@ -3,10 +3,13 @@ import { playsOn } from '../../app/store/selectors.ts';
 import { showNotice } from '../components/notices.ts';
 import { wordsOf } from '../i18n/dictionary.ts';
 
-/** A glance at another tab is not worth a word. */
+/** A shorter absence does not warrant a notice. */
 const LONG_HIDDEN_MS = 3000;
 
-/** Says what the page's surroundings did to the run: while its tab was hidden it stood still; without a network it goes on. Answers with what ends that. */
+/**
+ * Shows notices when the run was paused by a hidden tab or continues offline. Returns a function that removes the
+ * listeners.
+ */
 export function tellOfSurroundings({ store }: Pick<Playground, 'store'>): () => void {
   let hiddenSinceMs: number | null = null;
   const tell = (what: 'wasHidden' | 'offline'): void => {
@@ -22,7 +25,7 @@ export function tellOfSurroundings({ store }: Pick<Playground, 'store'>): () => 
     hiddenSinceMs = null;
   };
   const onOffline = (): void => tell('offline');
-  // Paper is white.
+  // Print in the light theme.
   const onPrint = (event: Event): void => {
     document.documentElement.dataset['theme'] =
       event.type === 'beforeprint' ? 'light' : store.getState().preferences.theme;

@@ -7,7 +7,7 @@ import { SvgText } from '../stage/SvgText.tsx';
 import { placeChart, sampleAt, shortNumber, type ChartLine } from './chart-lines.ts';
 import { pointerWithin } from '../interactions/pointer-within.ts';
 
-/** How a line looks: never by its colour alone. */
+/** The style of a line. Lines must differ by more than colour. */
 export interface LineLook {
   readonly color: string;
   readonly dash?: string;
@@ -15,7 +15,7 @@ export interface LineLook {
 }
 
 export interface NamedLine extends ChartLine {
-  /** A few letters, beside its end. */
+  /** A short label shown at the end of the line. */
   readonly name: string;
   readonly look: LineLook;
 }
@@ -27,13 +27,13 @@ interface LineChartProps {
   readonly height: number;
   readonly fromZero?: boolean;
   readonly format?: (value: number) => string;
-  /** For the names and values beside the lines. */
+  /** The right margin for labels and values. */
   readonly right?: number;
 }
 
 const SAMPLE_STEP: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, PageUp: -10, PageDown: 10 };
 
-/** Lines over the stretch of virtual time that the timeline shows. Point at a moment, or walk to it by the arrow keys, and read all values there. */
+/** Draws a line chart over the timeline's visible range. Hovering or the arrow keys show all values at one time. */
 export function LineChart({
   label,
   timesUs,

@@ -5,8 +5,8 @@ const ROOM = { width: 240, height: 60, right: 40 };
 const timesUs = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9].map((second) => second * 1_000_000);
 const window = { fromUs: 2_000_000, toUs: 10_000_000 };
 
-describe('a chart', () => {
-  test('shows what is in its window of time, on scales that hold it', () => {
+describe('chart layout', () => {
+  test('scales the samples in the time window to fit', () => {
     const chart = placeChart({
       timesUs,
       window,
@@ -22,7 +22,7 @@ describe('a chart', () => {
     expect(sampleAt(chart, timesUs, chart.xOf(4_100_000))).toBe(4);
   });
 
-  test('leaves a gap where there is no value; names of lines that end alike do not cover one another', () => {
+  test('leaves gaps for missing values and separates overlapping labels', () => {
     const gap = [0, 1, 2, Number.NaN, Number.NaN, 5, 5, 5, 5, 5];
     const lines = ['a', 'b', 'c'].map((id) => ({ id, values: gap }));
     const chart = placeChart({ timesUs, window, room: ROOM, fromZero: true, lines });
@@ -33,7 +33,7 @@ describe('a chart', () => {
     );
   });
 
-  test('says numbers in few letters', () => {
+  test('formats numbers compactly', () => {
     expect([0, 0.25, 3, 12.34, 256, 9999, 12_800, 33_554_432].map(shortNumber)).toEqual([
       '0',
       '0.25',

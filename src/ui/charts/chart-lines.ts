@@ -4,18 +4,18 @@ import { curveLinear, curveStepAfter, line } from 'd3-shape';
 import { spreadAlong } from '../layout/spread.ts';
 import type { TimeWindow } from '../layout/timeline-layout.ts';
 
-/** One line of a chart: a value for each sample, NaN where there is none. */
+/** One line of a chart, with a value per sample and NaN for gaps. */
 export interface ChartLine {
   readonly id: string;
   readonly values: readonly number[];
-  /** It keeps its value until the next one: an offset, a count. */
+  /** Draws steps instead of slopes, for offsets and counts. */
   readonly isStepped?: boolean;
 }
 
 export interface ChartRoom {
   readonly width: number;
   readonly height: number;
-  /** For the names of the lines, beside their ends. */
+  /** The right margin for line labels. */
   readonly right: number;
 }
 
@@ -24,21 +24,21 @@ export interface ChartInput {
   readonly lines: readonly ChartLine[];
   readonly window: TimeWindow;
   readonly room: ChartRoom;
-  /** The scale begins at zero, as it should wherever a length is read. */
+  /** Starts the y axis at zero. */
   readonly fromZero: boolean;
 }
 
 export interface PlacedLine {
   readonly id: string;
   readonly path: string;
-  /** Its latest value in the window, and where its name stands; null without any value. */
+  /** The last value in the window and the position of its label, or null if there are no values. */
   readonly end: { readonly value: number; readonly y: number; readonly labelY: number } | null;
 }
 
 export interface PlacedChart {
   readonly lines: readonly PlacedLine[];
   readonly ticks: readonly { readonly value: number; readonly y: number }[];
-  /** Samples that are shown: the first, and one past the last. */
+  /** The visible samples, with `to` exclusive. */
   readonly from: number;
   readonly to: number;
   readonly xOf: (atUs: number) => number;
@@ -48,10 +48,10 @@ export interface PlacedChart {
 const TOP = 12;
 const BOTTOM = 4;
 const LABEL_HEIGHT = 12;
-/** Below this a second number would touch the first. */
+/** Below this height, two tick labels would overlap. */
 const HEIGHT_FOR_TICKS = 70;
 
-/** D3 computes scales and shapes; who calls draws them. */
+/** Computes a chart's scales and paths with D3. The caller renders them. */
 export function placeChart({ timesUs, lines, window, room, fromZero }: ChartInput): PlacedChart {
   const from = bisectLeft(timesUs, window.fromUs);
   const to = bisectLeft(timesUs, window.toUs);
@@ -92,7 +92,7 @@ export function placeChart({ timesUs, lines, window, room, fromZero }: ChartInpu
   };
 }
 
-/** The number of the sample next to a place in the chart. */
+/** Returns the index of the sample nearest to `x`. */
 export function sampleAt({ xOf, from, to }: PlacedChart, timesUs: readonly number[], x: number): number | null {
   let nearest: number | null = null;
   for (let i = from; i < to; i++) {
@@ -102,7 +102,7 @@ export function sampleAt({ xOf, from, to }: PlacedChart, timesUs: readonly numbe
   return nearest;
 }
 
-/** A number in few letters: `0.4`, `12`, `1.3k`. */
+/** Formats a number compactly, such as `0.4`, `12` or `12.8k`. */
 export function shortNumber(value: number): string {
   const size = Math.abs(value);
   if (size >= 1_000_000) return `${trimmed(value / 1_000_000)}M`;

@@ -4,7 +4,7 @@ import { usePage, usePlayground } from '../context/playground-context.tsx';
 
 const NO_SAMPLES: MetricsView = { first: 0, timesUs: [], series: {} };
 
-/** The series with these names while this is on the page. */
+/** Subscribes to the named series while the component is mounted. */
 export function useSeries(names: readonly string[]): MetricsView {
   const { playground } = usePage();
   const key = names.join('\n');

@@ -5,7 +5,7 @@ import { awaitedMessage, type AwaitedMessage } from './awaited-message.ts';
 import type { CommandProgress } from './use-command.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
-/** Waiting, and for what; or the refusal as Kafka's own tools print it. */
+/** Shows what a command is waiting for, or its error as Kafka's tools print it. */
 export function Progress({ progress }: { readonly progress: CommandProgress }) {
   const words = useWords();
   if (progress.step === 'none') return null;
@@ -33,7 +33,7 @@ export function Waiting() {
   );
 }
 
-/** Behind a dialog the transport cannot be reached, so a run that stands still is played on from here. */
+/** Offers a Play button for a paused run, because the dialog covers the playback controls. */
 export function PausedNote() {
   const { playground } = usePage();
   const words = useWords();

@@ -21,8 +21,8 @@ function message(change: Partial<MessageView>): MessageView {
   };
 }
 
-describe('what a dialog waits for', () => {
-  test('the message of the admin client that is under way, not those of others', () => {
+describe('the message that a dialog waits for', () => {
+  test("selects the admin client's in-flight message and ignores others", () => {
     const mine = message({ id: 2 });
     expect(
       awaitedMessage({
@@ -33,7 +33,7 @@ describe('what a dialog waits for', () => {
     expect(awaitedMessage({ admins: ADMINS, messages: [message({ from: 'producer-1' })] })).toBeNull();
   });
 
-  test('one that a cut cable holds up explains more than any other', () => {
+  test('prefers a message that is held by a cut network link', () => {
     const held = message({ id: 2, held: true });
     expect(awaitedMessage({ admins: ADMINS, messages: [held, message({ id: 3, to: 'b2' })] })).toBe(held);
   });

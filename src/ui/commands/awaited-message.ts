@@ -2,7 +2,7 @@ import type { MessageView, View } from '../../projection/view.ts';
 
 export type AwaitedMessage = Pick<MessageView, 'api' | 'from' | 'to' | 'answer' | 'held'>;
 
-/** The message that an admin command waits for: one that a cut cable holds up before all others, else the latest to arrive. */
+/** Returns the message that an admin command is waiting for: one held by a cut network link, or else the latest. */
 export function awaitedMessage(view: Pick<View, 'admins' | 'messages'>): MessageView | null {
   let awaited: MessageView | null = null;
   for (const message of view.messages) {

@@ -5,11 +5,11 @@ import { answerTo } from '../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { showNotice } from '../components/notices.ts';
 
-/** How far a command that a dialog gave has come. */
+/** The progress of a dialog's command. */
 export type CommandProgress =
   | { readonly step: 'none' }
   | { readonly step: 'waiting'; readonly commandId: number }
-  /** `error` is Kafka's name for it, or empty when the world itself refused. */
+  /** `error` is Kafka's error name, or empty if the world rejected the command. */
   | { readonly step: 'refused'; readonly error: string; readonly message: string };
 
 interface Commanding {
@@ -18,8 +18,8 @@ interface Commanding {
 }
 
 /**
- * Gives a command; with `answered`, waits for Kafka's answer, keeps the refusal, and on success does `onDone`, or closes the dialog. The reader is told what `onDone`
- * says (null: nothing), or else what Kafka does.
+ * Issues a dialog's command and tracks its progress, with `byKafka` until Kafka responds. On success it calls `onDone`
+ * or closes the dialog. The notice shows the text from `onDone` (none if null), or else Kafka's response.
  */
 export function useCommand(answered: 'byKafka' | 'byWorld', onDone?: () => string | null | undefined): Commanding {
   const { playground } = usePage();

@@ -1,11 +1,14 @@
 interface CacheBarProps {
   readonly bytes: number;
-  /** Those of them that are only in the page cache. */
+  /** The bytes that are only in the page cache. */
   readonly unwrittenBytes: number;
   readonly isFlushing?: boolean;
 }
 
-/** How much the device has, and, hatched, what a power cut could take. The parts are clipped, so that none moves. */
+/**
+ * Shows the flushed bytes and, hatched, those that a power cut could lose. The segments are clipped instead of resized
+ * to avoid layout shift.
+ */
 export function CacheBar({ bytes, unwrittenBytes, isFlushing = false }: CacheBarProps) {
   const share = bytes === 0 ? 0 : unwrittenBytes / bytes;
   return (

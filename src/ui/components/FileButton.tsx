@@ -4,12 +4,12 @@ import { Icon } from './Icon.tsx';
 interface FileButtonProps {
   readonly text: string;
   readonly icon?: Parameters<typeof Icon>[0]['name'];
-  /** As the attribute of that name: what the browser offers first. */
+  /** The input's `accept` attribute. */
   readonly accept?: string;
   readonly onFile: (file: File) => void;
 }
 
-/** A button that lets the reader choose a file of his own. The same one may be chosen again. */
+/** A button that opens a file chooser. The same file can be chosen repeatedly. */
 export function FileButton({ text, icon, accept, onFile }: FileButtonProps) {
   const input = useRef<HTMLInputElement>(null);
   return (

@@ -30,7 +30,7 @@ export const Glyph = memo(function Glyph({ name, x, y, size, color, weight = 1.6
   );
 });
 
-/** An icon in running HTML, in the colour of the text. */
+/** An inline HTML icon in the current text colour. */
 export function Icon({ name, size = 15 }: { readonly name: IconName; readonly size?: number }) {
   const shape: IconShape = ICONS[name];
   return (

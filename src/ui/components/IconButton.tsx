@@ -2,17 +2,17 @@ import { Icon } from './Icon.tsx';
 
 interface IconButtonProps {
   readonly icon: Parameters<typeof Icon>[0]['name'];
-  /** What it does: for whoever hears the page, and for whoever points at it. */
+  /** The accessible name and tooltip. */
   readonly label: string;
   readonly onPress: () => void;
   readonly isOff?: boolean;
   readonly size?: 'small' | 'usual';
-  /** As `aria-keyshortcuts` writes them. */
+  /** The shortcut in `aria-keyshortcuts` syntax. */
   readonly keys?: string;
   readonly className?: string;
 }
 
-/** A button that shows a picture and no word. */
+/** A button with an icon and no text. */
 export function IconButton({
   icon,
   label,

@@ -7,22 +7,22 @@ export interface MenuChoice<Id extends string> {
   readonly id: Id;
   readonly text: string;
   readonly icon?: IconName;
-  /** One of several; absent: it does something. */
+  /** Set for radio items and absent for actions. */
   readonly isChosen?: boolean;
 }
 
 interface MenuButtonProps<Id extends string> {
   readonly className: string;
-  /** For whoever hears the page, where the button shows no word. */
+  /** The accessible name for a button without text. */
   readonly label?: string;
   readonly choices: readonly MenuChoice<Id>[];
   readonly onChoose: (id: Id) => void;
-  /** Where there is more room. */
+  /** The direction in which the menu opens. */
   readonly opens?: 'up' | 'down';
   readonly children: ReactNode;
 }
 
-/** A button with a list below it: arrow keys move, Enter chooses, Escape and a press elsewhere close. */
+/** A button with a menu. Arrow keys move, Enter selects, and Escape or an outside click closes it. */
 export function MenuButton<Id extends string>({
   className,
   label,

@@ -7,15 +7,15 @@ import { useOpenDialog, waysOut } from './open-dialog.ts';
 interface ModalProps {
   readonly title: string;
   readonly children: ReactNode;
-  /** The word on the button that submits; absent: there is none. */
+  /** The submit button's label. Without it there is no submit button. */
   readonly submit?: string;
-  /** The word on the button that only closes; `Cancel` unless there is nothing to take back. */
+  /** The close button's label. It defaults to "Cancel" unless there is nothing to cancel. */
   readonly dismiss?: string;
   readonly disabled?: boolean;
   readonly onSubmit?: () => void;
 }
 
-/** A dialog of the browser's own kind: it keeps the focus, and Escape closes it. */
+/** A native modal dialog, which traps focus and closes on Escape. */
 export function Modal({ title, children, submit, dismiss, disabled = false, onSubmit }: ModalProps) {
   const { playground } = usePage();
   const words = useWords();

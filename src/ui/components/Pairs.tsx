@@ -1,6 +1,6 @@
 export type Pair = readonly [name: string, value: string | number, look?: 'mono'];
 
-/** Names with their values. Another value is another text, not the same one a little further left. */
+/** Renders name and value pairs. A changed value is remounted to avoid layout shift. */
 export function Pairs({ rows }: { readonly rows: readonly Pair[] }) {
   return (
     <dl className="stack pairs">

@@ -7,7 +7,7 @@ import { REST_MS, StepSlider } from './StepSlider.tsx';
 
 const STEPS = [0, 10, 20, 30];
 
-/** A slider at 0, the values that it has told, and a hand on it. */
+/** Renders a slider at 0 and returns its committed values and helpers to move it. */
 function slider(run: 'takes' | 'refuses' = 'takes', { isMixed = false } = {}) {
   const told: number[] = [];
   const container = document.createElement('div');
@@ -23,7 +23,7 @@ function slider(run: 'takes' | 'refuses' = 'takes', { isMixed = false } = {}) {
   const input = container.querySelector('input');
   const fire = (type: string): void => act(() => void input?.dispatchEvent(new Event(type, { bubbles: true })));
   const moveTo = (step: number): void => {
-    // Past React's own setter, which would take the value for one that it knows already.
+    // Bypass React's setter, which would treat the value as unchanged.
     Reflect.set(HTMLInputElement.prototype, 'value', String(step), input);
     fire('input');
   };
@@ -38,7 +38,7 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-test('of the values that a slider passes only the one counts where it rests', () => {
+test('commits only the value at which the slider stops', () => {
   const { told, moveTo } = slider();
   for (const step of [1, 2, 3]) moveTo(step);
   expect(told).toEqual([]);
@@ -46,20 +46,17 @@ test('of the values that a slider passes only the one counts where it rests', ()
   expect(told).toEqual([30]);
 });
 
-test.each(['focusout', 'pointerup'])(
-  'what is done next does not overtake a slider: its value counts at %s, and once',
-  (leaving) => {
-    const { told, fire, moveTo } = slider();
-    moveTo(2);
-    fire(leaving);
-    expect(told).toEqual([20]);
-    fire(leaving);
-    rest();
-    expect(told).toEqual([20]);
-  },
-);
+test.each(['focusout', 'pointerup'])('commits a pending value once on %s', (leaving) => {
+  const { told, fire, moveTo } = slider();
+  moveTo(2);
+  fire(leaving);
+  expect(told).toEqual([20]);
+  fire(leaving);
+  rest();
+  expect(told).toEqual([20]);
+});
 
-test('a slider that comes to rest where it stood tells nothing, though the run has yet to show what it was told', () => {
+test('commits nothing when the slider returns to its last committed value', () => {
   const { told, moveTo, shown } = slider();
   const sweep = (...steps: readonly number[]): void => {
     steps.forEach((step) => moveTo(step));
@@ -74,7 +71,7 @@ test('a slider that comes to rest where it stood tells nothing, though the run h
   expect(told).toEqual([20, 0]);
 });
 
-test('one that stands for members that differ gives all of them the value at which it stood', () => {
+test('commits an unchanged value if it represents mixed values', () => {
   const { told, moveTo } = slider('takes', { isMixed: true });
   moveTo(1);
   moveTo(0);
@@ -85,7 +82,7 @@ test('one that stands for members that differ gives all of them the value at whi
 test.each([
   ['refuses', '0', [20, 20]],
   ['takes', '20', [20]],
-] as const)('where the run %s a value the slider shows %s', async (run, text, all) => {
+] as const)('when the run %s a value, the slider shows %s', async (run, text, all) => {
   const { told, moveTo, shown } = slider(run);
   moveTo(2);
   await act(() => vi.advanceTimersByTimeAsync(REST_MS));

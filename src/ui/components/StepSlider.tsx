@@ -4,21 +4,21 @@ import type { Sent } from './sent.ts';
 interface StepSliderProps {
   readonly label: string;
   readonly value: number;
-  /** Ascending; a present value that is none of them stands between. */
+  /** The steps in ascending order. A current value that is not among them is inserted. */
   readonly steps: readonly number[];
   readonly format?: (value: number) => string;
   readonly hint?: string;
-  /** It stands for several that differ: to choose `value` changes the others. */
+  /** True if the slider represents several different values, so that choosing `value` still changes some. */
   readonly isMixed?: boolean;
   readonly onChange: (value: number) => Sent;
 }
 
-/** How long the thumb has to rest before its value counts. */
+/** The debounce delay before a value is committed. */
 export const REST_MS = 350;
 
 /**
- * A slider over chosen values, so that a small step is small everywhere. Its value counts once it rests, is let go or is
- * left: commands are given in the order in which the reader acted. Where it comes to rest as it stood, nothing is told; a value that is refused goes back.
+ * A slider over discrete steps. It commits after a pause, on release or on blur, so commands keep the order of the
+ * user's actions. An unchanged value is not committed, and a rejected one is reverted.
  */
 export function StepSlider({ label, value, steps, format = String, hint, isMixed = false, onChange }: StepSliderProps) {
   const id = useId();
@@ -32,7 +32,7 @@ export function StepSlider({ label, value, steps, format = String, hint, isMixed
     window.clearTimeout(pending?.timer);
     pending?.tell();
   };
-  /** What the run says, or has been told since. */
+  /** The run's value, and any value committed since. */
   const standing = useRef<{ readonly value: number; readonly told: number | null }>({ value, told: null });
   const tell = (next: number): void => {
     const { value: said, told } = standing.current;
@@ -44,13 +44,13 @@ export function StepSlider({ label, value, steps, format = String, hint, isMixed
       if (resting.current === null) setMoved(null);
     });
   };
-  // The timer outlives the slider, and tells whom the slider was for: the reader may look at another client at once.
+  // The timer captures the current `onChange`, because the user may select another client before it fires.
   const move = (next: number): void => {
     setMoved(next);
     window.clearTimeout(resting.current?.timer);
     resting.current = { timer: window.setTimeout(settle, REST_MS), tell: () => tell(next) };
   };
-  // What the run says counts as soon as it says something else, unless the thumb has moved on since.
+  // Show the run's new value, unless the user has moved the slider since.
   useEffect(() => {
     standing.current = { value, told: null };
     if (resting.current === null) setMoved(null);

@@ -3,7 +3,7 @@ import { useWords } from '../context/playground-context.tsx';
 import { FileButton } from './FileButton.tsx';
 import { showNotice } from './notices.ts';
 
-/** Takes the text of a file into a dialog, and says so when it has none. */
+/** Loads a file's text into a dialog, or shows a notice if it is not text. */
 export function TextFileButton({ onText }: { readonly onText: (text: string) => void }) {
   const words = useWords().sharing;
   const choose = async (file: File): Promise<void> => {

@@ -1,9 +1,12 @@
-/** Words joined by hyphens, as in `orders-0`; or a number with the space before it, after the word that it counts or after a marked term. */
+/** Matches hyphenated names such as `orders-0`, and the space and number after "broker", "epoch" or a marked term. */
 const JOINED = /(\w[\w.]*(?:-\w+)+|(?<=^|[Bb]roker|[Ee]poch|브로커|에포크) \d+(?![\w-]))/;
-/** A longer name may be wider than a narrow line. */
+/** Longer names may wrap, because they could overflow a narrow line. */
 const LONGEST = 28;
 
-/** A text whose names do not break at their hyphens, which stay ordinary ones for whoever copies, searches or listens; so does the space of `broker 2`. */
+/**
+ * Prevents line breaks inside names such as `orders-0` and `broker 2`. It keeps ordinary hyphens and spaces for
+ * copying, searching and screen readers.
+ */
 export function Unbroken({ text }: { readonly text: string }) {
   return text.split(JOINED).map((part, i) =>
     i % 2 === 0 || part.length > LONGEST ? (

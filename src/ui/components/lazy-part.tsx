@@ -1,13 +1,13 @@
 import { useEffect, useState, type ComponentType } from 'react';
 
 export type LazyPart<Props> = ComponentType<Props> & {
-  /** Fetches the script ahead of need. */
+  /** Preloads the chunk. */
   readonly load: () => Promise<void>;
 };
 
 /**
- * A part of the page whose script is not among the first: it comes when the part is shown, or before, by `load`. Until then its place is empty; one that has
- * come is there at once. A script that cannot be had fails the page as an error of the part itself would.
+ * Wraps a component that is loaded on first render or by `load`. It renders nothing until then, and renders
+ * synchronously once loaded. A load failure is thrown to the error boundary.
  */
 export function lazyPart<Props extends object>(load: () => Promise<ComponentType<Props>>): LazyPart<Props> {
   let Loaded: ComponentType<Props> | null = null;
@@ -16,7 +16,7 @@ export function lazyPart<Props extends object>(load: () => Promise<ComponentType
     loading ??= load().then(
       (part) => void (Loaded = part),
       (error: unknown) => {
-        // Whoever asks again may have a network again.
+        // Allow a retry, since the network may be back.
         loading = null;
         throw error;
       },

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 
-/** A short word to the reader that goes away by itself. */
+/** A toast that disappears automatically. */
 export interface Notice {
   readonly id: number;
   readonly kind: 'refused' | 'done';

@@ -17,7 +17,7 @@ function Dialog() {
 test.each([
   { after: null, focused: 'opener' },
   { after: <textarea id="made" autoFocus />, focused: 'made' },
-])('when a dialog leaves the page, the focus is on: $focused', ({ after, focused }) => {
+])('focuses $focused when a dialog unmounts', ({ after, focused }) => {
   document.body.innerHTML = '<button id="opener"></button>';
   const root = createRoot(document.body.appendChild(document.createElement('div')));
   const show = (what: ReactNode): void => act(() => root.render(<StrictMode>{what}</StrictMode>));

@@ -1,6 +1,6 @@
 import { useEffect, useRef, type DialogHTMLAttributes, type RefObject } from 'react';
 
-/** Opens the dialog that is given this ref. However it leaves the page, the focus goes back to its opener, unless something else has taken it. */
+/** Returns a ref that opens its dialog. On unmount, focus returns to the opener unless another element has taken it. */
 export function useOpenDialog(): RefObject<HTMLDialogElement | null> {
   const dialog = useRef<HTMLDialogElement>(null);
   const opener = useRef<Element | null>(null);
@@ -16,15 +16,15 @@ export function useOpenDialog(): RefObject<HTMLDialogElement | null> {
   return dialog;
 }
 
-/** The ways out of a dialog that the browser has: Escape, and a press beside it. */
+/** Returns the handlers that dismiss a dialog on Escape or a backdrop click. */
 export function waysOut(close: () => void): DialogHTMLAttributes<HTMLDialogElement> {
   return {
     onClose: close,
-    // The browser tells of the closing a frame later; a key that came in between would be taken for the dialog's.
+    // The close event arrives a frame later, and a key pressed in between would go to the dialog.
     onCancel: ({ target, currentTarget }) => {
-      // A file chooser within it is cancelled too.
+      // A file chooser inside the dialog also fires this event.
       if (target !== currentTarget) return;
-      // While it is still on the page, so that the focus goes back to where it was.
+      // Close it while it is still mounted, so that focus is restored.
       currentTarget.close();
       close();
     },

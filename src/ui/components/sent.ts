@@ -1,5 +1,5 @@
-/** Commands that were given, for a control that shows their effect before the run does. */
+/** The handle for issued commands, used by controls that update optimistically. */
 export interface Sent {
-  /** False where the run has refused one of them. */
+  /** Resolves to false if any of the commands was rejected. */
   readonly isTaken: Promise<boolean>;
 }

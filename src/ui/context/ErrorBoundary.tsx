@@ -6,7 +6,7 @@ interface BoundaryProps {
   readonly children: ReactNode;
 }
 
-/** Shows what failed in the page itself; the run lives elsewhere and is kept. */
+/** Shows a rendering error. The run is unaffected, because it lives in Workers. */
 export class ErrorBoundary extends Component<BoundaryProps, { readonly error: Error | null }> {
   override state: { readonly error: Error | null } = { error: null };
 

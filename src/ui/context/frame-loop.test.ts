@@ -18,8 +18,8 @@ function harness(): {
   return { loop, state, pending: () => queue.length, frame: () => queue.shift()?.() };
 }
 
-describe('the frame loop', () => {
-  test('paused, it draws once after a change and then rests', () => {
+describe('frame loop', () => {
+  test('draws once after a change while paused, then idles', () => {
     const { loop, state, pending, frame } = harness();
     const drawn: number[] = [];
     loop.add((nowUs) => drawn.push(nowUs));
@@ -34,7 +34,7 @@ describe('the frame loop', () => {
     expect(pending()).toBe(0);
   });
 
-  test('playing, it goes on by itself; stopped, it does not', () => {
+  test('keeps running while playing, until it is stopped', () => {
     const { loop, state, pending, frame } = harness();
     state.playing = true;
     loop.add(() => undefined);
@@ -44,7 +44,7 @@ describe('the frame loop', () => {
     expect(pending()).toBe(0);
   });
 
-  test('without work there are no frames', () => {
+  test('requests no frames without callbacks', () => {
     const { loop, pending, frame } = harness();
     const remove = loop.add(() => undefined);
     frame();

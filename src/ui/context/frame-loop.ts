@@ -1,16 +1,16 @@
 import { createFrameScheduler, type FrameSource } from '../../app/session/frame-scheduler.ts';
 
-/** Draws once a frame with the instant that the picture shows. */
+/** A per-frame callback that receives the displayed virtual time. */
 export type FrameWork = (nowUs: number) => void;
 
 /**
- * The one animation loop of the page. It runs while the run plays, once after each change, and not at all otherwise; a hidden
- * tab gets no frames from the browser.
+ * The page's single animation loop. It runs continuously during playback and otherwise once after each change. Hidden
+ * tabs get no frames.
  */
 export interface FrameLoop {
-  /** Adds work; the answer takes it away again. */
+  /** Adds a callback and returns a function that removes it. */
   add(work: FrameWork): () => void;
-  /** Something changed: draw in the next frame. */
+  /** Requests a redraw in the next frame. */
   wake(): void;
   stop(): void;
 }

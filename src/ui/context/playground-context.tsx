@@ -13,20 +13,22 @@ import type { Pen } from '../layout/pen.ts';
 export interface PageTools {
   readonly playground: Playground;
   readonly frames: FrameLoop;
-  /** Since when the run before a reload had been in memory only; null when it was not. */
+  /** The time from which the run before a reload was memory-only, if it was. */
   readonly memoryOnlySinceUs: InstantUs | null;
   readonly packets: PaintedPackets;
 }
 
-/** What the animation loop draws of the stage, for who draws a picture of it: with another pen, in the colours that hold at an element. */
+/**
+ * Repaints the stage's canvas content for an exported image, using another drawing context and an element's colours.
+ */
 export interface PaintedPackets {
-  /** Replicas that are too many for tanks. */
+  /** Paints the replica grids of the dense layout. */
   paintFields(pen: Pen, element: Element): void;
-  /** The messages of the last frame. */
+  /** Paints the messages of the last frame. */
   paint(pen: Pen, element: Element): void;
 }
 
-/** For each stage its own: where two futures stand side by side, a picture is of the open one. */
+/** Returns an empty painter. Each stage has its own, so that an export shows the open branch during a comparison. */
 export function nothingPainted(): PaintedPackets {
   return { paintFields: () => undefined, paint: () => undefined };
 }
@@ -39,21 +41,21 @@ export function usePage(): PageTools {
   return tools;
 }
 
-/** A part of the state; selectors give something that already is there. */
+/** Selects part of the state. Selectors must return existing values, not build new ones. */
 export function usePlayground<T>(selector: (state: PlaygroundState) => T): T {
   return useStore(usePage().playground.store, selector);
 }
 
 const WordsContext = createContext<Dictionary | null>(null);
 
-/** The page in the reader's language, also when it fails. Another one is taken once its words have been fetched. */
+/** Provides the translations, also to the error boundary. The language switches once its dictionary has loaded. */
 export function InWords({ children }: { readonly children: ReactNode }) {
   const language = usePlayground((state) => state.preferences.language);
   const [, setArrived] = useState<Language | null>(null);
   useEffect(() => {
     fetchWords(language).then(
       () => setArrived(language),
-      // Without a network the page stays in the language it has.
+      // If loading fails, the page keeps its current language.
       () => undefined,
     );
   }, [language]);
@@ -72,12 +74,12 @@ export function useWords(): Dictionary {
   return words;
 }
 
-/** Virtual time in coarse steps, for texts such as "4 s ago"; renders once a step. */
+/** Returns the virtual time rounded down to a step, so that texts such as "4 s ago" render once per step. */
 export function useCoarseNow(stepUs: number): number {
   return usePlayground((state) => Math.floor(state.view.nowUs / stepUs) * stepUs);
 }
 
-/** Runs in each frame that is drawn; the newest closure is used. */
+/** Calls the latest `work` closure on every drawn frame. */
 export function useFrame(work: FrameWork): void {
   const { frames } = usePage();
   const latest = useRef(work);

@@ -1,6 +1,6 @@
 import { createContext, use, useEffect } from 'react';
 
-/** Something that is shown or not. */
+/** A toggle for something that can be shown or hidden. */
 export interface Switch {
   readonly isOn: boolean;
   turn(): void;
@@ -8,25 +8,25 @@ export interface Switch {
 
 export type ZoomWay = 'in' | 'out' | 'whole';
 
-/** Opens or closes every row of a tree or list. */
+/** Collapses or expands all rows of a tree or list. */
 export type FoldAll = (way: 'fold' | 'unfold') => void;
 
-/** What only a part of the page knows how to do, for the palette. Each is there as long as its part is. */
+/** Actions that components expose to the command palette while they are mounted. */
 export interface Ports {
   readonly zoom?: (way: ZoomWay) => void;
-  /** Of a stage that has no line for it. */
+  /** The legend toggle of a stage that has no space for an inline legend. */
   readonly legend?: Switch;
-  /** The panel beside the stage. */
+  /** The side panel toggle. */
   readonly panel?: Switch;
-  /** The header of a phone; its menu has no legend while the stage is not shown. */
+  /** The phone header. Its legend toggle is null while the stage is hidden. */
   readonly phone?: { readonly legend: Switch | null };
-  /** Whether, of two futures, a phone shows the other one. */
+  /** Whether a phone shows the compared branch instead of the open one. */
   readonly otherFuture?: Switch;
-  /** Of the znode that is shown; null where its data look the same either way. */
+  /** The raw data toggle for the displayed znode, or null if both forms are the same. */
   readonly rawData?: Switch | null;
-  /** Of the log of events; null where it shows all. */
+  /** Shows earlier entries of the event log. Null if all are shown. */
   readonly earlierEvents?: { readonly count: number; show(): void } | null;
-  /** `isHeld`: it stands, and does not follow the present. */
+  /** `isHeld` is true if the flow does not follow the current time. */
   readonly flow?: { readonly isHeld: boolean; earlier(): void; toNow(): void };
   readonly znodeRows?: FoldAll;
   readonly metricRows?: FoldAll;
@@ -35,7 +35,7 @@ export interface Ports {
   readonly messageRows?: FoldAll;
 }
 
-/** Null: nobody will ask. */
+/** Null if there is no command palette. */
 export const PortsContext = createContext<Ports | null>(null);
 
 export function usePort<Name extends keyof Ports>(name: Name, port: Required<Ports>[Name]): void {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import { sameChoice } from './timing-choice.ts';
 
-test('to start over keeps timing, seed, ensemble, today’s rules and the protocol of groups', () => {
+test('a restart keeps the timing, seed, ensemble size, legacy setting and group protocol', () => {
   const view = fixtureView('failover', 0);
   const run = { ...view.run, timing: 'kafka', seed: 7, features: { consumerGroupProtocol: true } } as const;
   const quorum = { ...view.quorum, servers: view.quorum.servers.slice(0, 1) };

@@ -1,12 +1,12 @@
 import { ENSEMBLE_SIZES, type ScenarioChoice } from '../../runtime/api/session.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 
-/** The scenario that runs, as somebody chose it: to start over with. */
+/** Returns the current scenario choice, for restarting the run. */
 export function sameChoice(state: Pick<PlaygroundState, 'view'>): ScenarioChoice {
   return timingChoice(state, state.view.run.timing);
 }
 
-/** The scenario that runs, in another timing; all else stays as somebody chose it. */
+/** Returns the current scenario choice with different timing. */
 export function timingChoice({ view }: Pick<PlaygroundState, 'view'>, timing: 'classroom' | 'kafka'): ScenarioChoice {
   const { scenario, features, seed } = view.run;
   const zookeeperServers = ENSEMBLE_SIZES.find((size) => size === view.quorum.servers.length);

@@ -8,15 +8,15 @@ import { useWords } from './playground-context.tsx';
 const PANEL_WORDS = { en: panelWordsEn, ko: panelWordsKo };
 
 /**
- * `useWords`, and with them those that the first picture does without. They come with the script of the part that asks, in both languages, so the part
- * never waits for them and changes its language together with the page. Only for the parts in `parts.ts`.
+ * Returns the translations including the panel strings. Both languages are bundled with the lazy chunk, so it never
+ * waits for them. Use it only in lazy chunks.
  */
 export function usePanelWords(): PanelDictionary {
   const words = useWords();
   return useMemo(() => withPanelWords(words), [words]);
 }
 
-/** The same, outside a component. */
+/** Adds the panel strings to a dictionary, for use outside components. */
 export function withPanelWords(words: Dictionary): PanelDictionary {
   return { ...words, ...PANEL_WORDS[languageOf(words)] };
 }

@@ -10,7 +10,10 @@ import { Modal } from '../components/Modal.tsx';
 
 const LONGEST_NAME = 60;
 
-/** Every future of the run, as a tree: go on in one, compare it, name it, delete it; and what is kept of the past. */
+/**
+ * Lists the run's branches as a tree with actions to switch, compare, rename and delete, and shows checkpoint
+ * statistics.
+ */
 export function BranchesDialog() {
   const { playground } = usePage();
   const words = useWords();

@@ -28,7 +28,7 @@ export function AddProducerDialog() {
   const [keys, setKeys] = useState('6');
   const [codec, setCodec] = useState('none');
   const [transactionalId, setTransactionalId] = useState('');
-  /** Transactions need an idempotent producer, and that needs `acks=all`. */
+  /** Transactions need an idempotent producer, which needs `acks=all`. */
   const chooseAcks = (value: string): void => {
     setAcks(value);
     if (value !== 'all') setTransactionalId('');
@@ -116,7 +116,9 @@ export function AddProducerDialog() {
 
 type Commit = 'auto' | 'beforeProcessing' | 'afterProcessing';
 
-/** The group that the Clients panel shows, else that of the latest consumer that has one, else none yet: one of that name begins. */
+/**
+ * Returns the default group: the one in the Clients panel, else that of the latest grouped consumer, else a new one.
+ */
 function lookedAtGroup({ look, view }: PlaygroundState): string {
   const { shown } = look.clients;
   return shown?.kind === 'group'
@@ -140,12 +142,12 @@ export function AddConsumerDialog() {
   const [isolation, setIsolation] = useState('read_uncommitted');
   const lookedAt = usePlayground(lookedAtGroup);
   const [group, setGroup] = useState(lookedAt);
-  // All members of a group have the same protocol; a new group has what this run is for.
+  // All members of a group use the same protocol. A new group uses the run's default.
   const isOfNextGeneration = usePlayground(({ view }) => {
     const known = view.groups.find((row) => row.groupId === group && row.members.length > 0);
     return known === undefined ? view.run.features.consumerGroupProtocol === true : known.protocol === 'consumer';
   });
-  // With another assignor than theirs the members would not have it (INCONSISTENT_GROUP_PROTOCOL).
+  // Use the group's assignor, since any other would be rejected with INCONSISTENT_GROUP_PROTOCOL.
   const peer = consumers.find((row) => row.group === group)?.host;
   const strategy = usePlayground(
     ({ view }) => view.configs.clients.find((row) => row.name === peer)?.configs['partition.assignment.strategy'],
@@ -227,7 +229,7 @@ export function AddBrokerDialog() {
   const words = useWords();
   const brokers = usePlayground((state) => state.view.brokers);
   const { progress, give } = useCommand('byWorld');
-  // Until something is typed both follow the cluster, which may show only after the dialog has opened.
+  // Until the user types, both defaults follow the cluster, which may load after the dialog opens.
   const [typedId, setTypedId] = useState<string | null>(null);
   const [typedRack, setTypedRack] = useState<string | null>(null);
   const brokerId = typedId ?? String(brokers.reduce((most, row) => Math.max(most, row.brokerId), 0) + 1);

@@ -8,7 +8,7 @@ import { Field, Modal } from '../components/Modal.tsx';
 const SAMPLE_LINES = 60;
 const CITIES = ['Seoul', 'Busan', 'Incheon', 'Daegu', 'Jeju'];
 
-/** What orders look like: much that repeats, a little that does not. */
+/** Returns sample orders, which are mostly repetitive. */
 function sampleText(): string {
   return Array.from({ length: SAMPLE_LINES }, (_, i) => {
     const price = ((i * 7919) % 900) + 100;
@@ -16,7 +16,7 @@ function sampleText(): string {
   }).join('\n');
 }
 
-/** All of Kafka's codecs on the reader's own text: how small a batch gets, and what that costs on this device. */
+/** Compares the size and speed of Kafka's codecs on the user's text. */
 export function CompareCodecsDialog() {
   const words = useWords();
   const [text, setText] = useState(sampleText);
@@ -103,7 +103,7 @@ function Results({ compared }: { readonly compared: Comparison }) {
 
 const KIBI = 1024;
 
-/** Slow ones keep a digit behind the point. */
+/** Formats a throughput, with one decimal place below 10. */
 function speed(mebibytesPerSecond: number): string {
   return mebibytesPerSecond.toFixed(mebibytesPerSecond < 10 ? 1 : 0);
 }

@@ -6,12 +6,12 @@ import { useSend } from '../menus/use-send.ts';
 import { pageState } from '../panels/files/pages.ts';
 import { Field, Modal } from '../components/Modal.tsx';
 
-/** Behind the header of the first batch: its checksum covers this byte, so the damage can be found. */
+/** The first byte after the batch header. The checksum covers it, so the corruption is detectable. */
 const FIRST_RECORD_AT = 61;
 
 /**
- * Lets a segment rot; Files is open behind it and shows the damage. Only a page that is on the device can rot, which the one page
- * of a young log hardly ever is while its broker writes: so a power cut is offered with it.
+ * Corrupts a segment while the Files panel shows the effect. Only flushed pages can be corrupted, and a young log's
+ * single page is usually dirty, so the dialog offers a power cut first.
  */
 export function CorruptPageDialog() {
   const { store } = usePage().playground;
@@ -27,7 +27,7 @@ export function CorruptPageDialog() {
   const segment = segments.find(({ path }) => path === look?.path) ?? segments[0];
   const isWritten = segment !== undefined && segment.onDeviceUpTo > FIRST_RECORD_AT;
   const isClean = isWritten && pageState(segment, 0) !== 'dirty';
-  // A command is judged by the disk as it is, so the bit flips only once the power is gone.
+  // The command is validated against the current disk, so it must wait for the power cut.
   const awaitsCut = cutsPower && broker?.process !== 'off';
   const rot = useEffectEvent(() => {
     if (look !== null && segment !== undefined)

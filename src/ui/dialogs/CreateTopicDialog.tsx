@@ -5,7 +5,7 @@ import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
 
-/** What the form holds, as typed: Kafka judges it, not the form. */
+/** The raw form values, which Kafka validates. */
 interface TopicForm {
   readonly topic: string;
   readonly partitions: string;

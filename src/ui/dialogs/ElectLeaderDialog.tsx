@@ -9,7 +9,7 @@ import { useCommand } from '../commands/use-command.ts';
 
 type ElectionType = 'PREFERRED' | 'UNCLEAN';
 
-/** Both elections with what they would come to now: nobody should learn afterwards what an unclean one costs. */
+/** Offers both election types with a preview, so that the user sees the cost of an unclean election beforehand. */
 export function ElectLeaderDialog() {
   const words = useWords();
   const partition = usePlayground(focusPartition);

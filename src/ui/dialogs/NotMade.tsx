@@ -2,7 +2,7 @@ import { RunGone } from '../../app/session/run-gone.ts';
 import { useWords } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 
-/** Says why a link or a file could not be made, by what was thrown or given as the reason. */
+/** Shows why a link or file could not be created. */
 export function NotMade({ problem }: { readonly problem: unknown }) {
   const { gone } = useWords().sharing;
   return (

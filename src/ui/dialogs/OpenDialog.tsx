@@ -7,7 +7,7 @@ import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
 
-/** Opens what was given: a scenario, a link, or what Kafka's tools say of a cluster. What it will be stands below before it begins. */
+/** Imports a scenario, a link or the output of Kafka's tools, with a preview. */
 export function OpenDialog() {
   const { playground } = usePage();
   const words = useWords().sharing;
@@ -51,7 +51,7 @@ export function OpenDialog() {
   );
 }
 
-/** Who will be there, and what comes out otherwise than it was described. */
+/** Previews the imported cluster and lists what could not be imported exactly. */
 function Outlook({ given }: { readonly given: Extract<Given, { ok: true }> }) {
   const words = useWords().sharing;
   const language = usePlayground((state) => state.preferences.language);

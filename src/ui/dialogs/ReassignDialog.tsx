@@ -9,7 +9,7 @@ import { Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
 
-/** Picks the brokers of the partition in focus, and says what the move will mean. */
+/** Selects the brokers for the focused partition and previews the reassignment. */
 export function ReassignDialog() {
   const words = useWords();
   const partition = usePlayground(focusPartition);

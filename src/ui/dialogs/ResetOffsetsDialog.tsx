@@ -12,7 +12,9 @@ import { useCommand } from '../commands/use-command.ts';
 
 type Target = 'earliest' | 'latest' | 'offset';
 
-/** Where the group that is looked at shall read on. Kafka's tool does one partition after the other, and only while nobody is a member. */
+/**
+ * Resets the selected group's offsets. Like Kafka's tool, it works partition by partition and requires an empty group.
+ */
 export function ResetOffsetsDialog() {
   const { playground } = usePage();
   const words = usePanelWords();
@@ -37,7 +39,8 @@ export function ResetOffsetsDialog() {
   const { clients } = words;
   const [stopped, setStopped] = useState<readonly string[]>([]);
   const { progress, give } = useCommand('byKafka', () => {
-    // Kafka takes the first, so it takes all; whoever joined before the last is done would have it refused.
+    // If Kafka accepts the first reset, it accepts all. Consumers restart only after the last, which a joining member
+    // would cause to fail.
     if (last !== undefined && !isFirstDone) {
       setFirstDone(true);
       send(others.slice(0, -1));
@@ -99,7 +102,7 @@ export function ResetOffsetsDialog() {
   );
 }
 
-/** One that is only starting would be a member a moment later. */
+/** A starting consumer counts as up, because it is about to join. */
 function isUp({ process }: ConsumerView): boolean {
   return process === 'running' || process === 'starting';
 }

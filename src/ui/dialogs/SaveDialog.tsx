@@ -12,10 +12,10 @@ import { Modal } from '../components/Modal.tsx';
 import { NotMade } from './NotMade.tsx';
 import { writeTrace, type TraceWriting } from './write-trace.ts';
 
-/** Where a button tells its dialog what went wrong; null: nothing. */
+/** Lets a button report an error to the dialog. Null clears it. */
 const TellProblem = createContext<(problem: unknown) => void>(() => undefined);
 
-/** What is shown, as a file: to play again, to read by a program, to put into a slide, or to build for real. */
+/** Exports the run as a scenario, a trace, an image or a Compose file. */
 export function SaveDialog() {
   const { playground } = usePage();
   const words = useWords().sharing;
@@ -69,7 +69,7 @@ function Way({
   );
 }
 
-/** Says why when a file could not be made. */
+/** A button that saves a file and reports any error. */
 function SaveButton({
   onPress,
   disabled = false,
@@ -93,7 +93,7 @@ function SaveButton({
   );
 }
 
-/** The run is played again for it, which takes a moment; closing the dialog ends that. */
+/** Exports the trace by replaying the run. Closing the dialog cancels it. */
 function TraceWay({ name }: { readonly name: string }) {
   const { playground } = usePage();
   const words = useWords().sharing;

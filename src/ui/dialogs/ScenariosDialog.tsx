@@ -5,7 +5,7 @@ import { usePage, usePlayground, useWords } from '../context/playground-context.
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 
-/** Each scenario begins a new run. */
+/** Lists the scenarios. Choosing one starts a new run. */
 export function ScenariosDialog() {
   const { playground } = usePage();
   const words = useWords();

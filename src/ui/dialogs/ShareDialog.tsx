@@ -15,7 +15,7 @@ import { NotMade } from './NotMade.tsx';
 
 type Form = 'link' | 'embed';
 
-/** The link to the moment that is shown: what it carries, and a button that copies it, as it is or as HTML that embeds the page. */
+/** Shows the link to the displayed time and its content, and copies it as a URL or as embed HTML. */
 export function ShareDialog() {
   const { playground } = usePage();
   const words = useWords().sharing;
@@ -75,7 +75,7 @@ export function ShareDialog() {
   );
 }
 
-/** The run up to the moment at which the dialog was opened, or why there is none; both null until that is known. */
+/** Returns the run up to the time when the dialog opened, or an error. Both are null while loading. */
 function useSharedRun(): { readonly run: SharedRun | null; readonly error: unknown } {
   const { playground } = usePage();
   const [run, setRun] = useState<SharedRun | null>(null);
@@ -94,7 +94,7 @@ function embedding(link: string): string {
   return `<iframe src="${pageAddress()}?embed=minimal${link.replaceAll('&', '&amp;')}" width="600" height="400" title="Highwater" style="border:0"></iframe>`;
 }
 
-/** What whoever opens the link will see, row by row. */
+/** Lists what the link contains. */
 function Carried({ run, length }: { readonly run: SharedRun; readonly length: string | null }) {
   const words = useWords();
   const { sharing } = words;

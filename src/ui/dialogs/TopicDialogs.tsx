@@ -6,7 +6,7 @@ import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
 
-/** Kafka judges the number: fewer than there are is refused in its words. */
+/** Adds partitions to the focused topic. Kafka validates the count. */
 export function AddPartitionsDialog() {
   const words = useWords();
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
@@ -28,7 +28,7 @@ export function AddPartitionsDialog() {
   );
 }
 
-/** Says what goes, and whom it will wait for, before it is asked for. */
+/** Previews what deleting the topic removes and which brokers it will wait for. */
 export function DeleteTopicDialog() {
   const words = useWords();
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');

@@ -16,7 +16,7 @@ import {
 } from '../../projection/topics/topic-settings.ts';
 import { useCommand } from '../commands/use-command.ts';
 
-/** The overrides of the topic in the lens, to be altered while the cluster runs. */
+/** Edits the config overrides of the focused topic. */
 export function TopicSettingsDialog() {
   const { playground } = usePage();
   const words = useWords();
@@ -99,7 +99,7 @@ function Value({ name, value, onChange }: ValueProps) {
   );
 }
 
-/** Everything below an offset of the partition in the lens goes. */
+/** Deletes the focused partition's records below an offset. */
 export function DeleteRecordsDialog() {
   const words = useWords();
   const partition = usePlayground(focusPartition);

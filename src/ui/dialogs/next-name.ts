@@ -1,4 +1,4 @@
-/** The first of `prefix1`, `prefix2`, ... that nobody has. */
+/** Returns the first unused name among `prefix1`, `prefix2` and so on. */
 export function nextName(prefix: string, taken: readonly string[]): string {
   let n = 1;
   while (taken.includes(`${prefix}${n}`)) n++;

@@ -25,7 +25,7 @@ afterEach(() => {
   document.body.innerHTML = '';
 });
 
-/** The page over the prepared picture; `run` is what Share is given, `opened` gets what Open begins. */
+/** Renders the page on a fixture. Share receives `run`, and `opened` collects the runs that Open starts. */
 async function pageWith(
   run: Partial<SharedRun>,
 ): Promise<{ readonly playground: Playground; readonly opened: SharedRun[]; readonly listener: SessionListener }> {
@@ -63,7 +63,7 @@ async function show(work: () => void): Promise<string> {
   return document.body.textContent ?? '';
 }
 
-test('what a link carries is said before it is copied, and is only ever text', async () => {
+test("previews a link's content as plain text before it is copied", async () => {
   const { playground } = await pageWith({
     branch: { name: EVIL, forkUs: 2_000_000 },
     commands: [{ atUs: 5, command: { type: 'killProcess', machine: EVIL } }],
@@ -76,7 +76,7 @@ test('what a link carries is said before it is copied, and is only ever text', a
   expect(link).toMatchObject({ ok: true, run: { branch: { name: EVIL }, look: { language: 'en', partition: EVIL } } });
 });
 
-test('a link that is refused, and one that came out otherwise, are told in text alone', async () => {
+test('shows link errors and hash mismatches as plain text', async () => {
   const { listener } = await pageWith({});
   const command = { type: 'killProcess', machine: EVIL } as const;
   const passedOver = [{ atUs: 1, command }];
@@ -106,7 +106,7 @@ test('a link that is refused, and one that came out otherwise, are told in text 
   );
 });
 
-test('a link of another engine that this one cannot play says so', async () => {
+test('explains that a link from another engine version cannot be played', async () => {
   const { listener } = await pageWith({});
   await show(() =>
     listener.failed({ kind: 'otherEngine', where: 'history', message: 'expected an epoch', atUs: 0, replayLink: null }),
@@ -116,7 +116,7 @@ test('a link of another engine that this one cannot play says so', async () => {
   );
 });
 
-test('Share writes a frame of 600 by 400 that embeds the same moment', async () => {
+test('Share produces a 600 by 400 iframe for the same link', async () => {
   const { playground } = await pageWith({});
   await show(() => changeLook(playground.store, { dialog: 'share' }));
   const written = (): string => document.querySelector('textarea')?.value ?? '';
@@ -131,7 +131,7 @@ test('Share writes a frame of 600 by 400 that embeds the same moment', async () 
   expect(new URL(address.replaceAll('&amp;', '&'))).toMatchObject({ search: '?embed=minimal', hash: link });
 });
 
-test('a described cluster is shown with what could not be taken over, and begun when that is wanted', async () => {
+test('previews an imported cluster with its omissions and opens it on request', async () => {
   const { playground, opened } = await pageWith({});
   const given = 'Topic: pay Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1\nhello <b>there</b>';
   const text = await show(() => changeLook(playground.store, { dialog: 'open', given }));

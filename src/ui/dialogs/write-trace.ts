@@ -1,13 +1,13 @@
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { FromTraceWorker } from '../../app/files/trace-worker.ts';
 
-/** A trace that is being written. */
+/** A trace export in progress. */
 export interface TraceWriting {
   readonly whole: Promise<Blob>;
   stop(): void;
 }
 
-/** Has the run played again in a Worker of its own, as JSON Lines; `onProgress` hears the instant that was reached. */
+/** Replays the run in a Worker and collects its trace as JSON Lines. `onProgress` receives the virtual time reached. */
 export function writeTrace(run: SharedRun, onProgress: (atUs: number) => void): TraceWriting {
   const worker = new Worker(new URL('../../app/files/trace-worker.ts', import.meta.url), {
     type: 'module',

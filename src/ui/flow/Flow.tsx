@@ -22,7 +22,10 @@ import { markLook } from './flow-text.ts';
 import { useColumns, useSpeakers } from './use-columns.ts';
 import { useFlowLayout } from './use-flow-layout.ts';
 
-/** Who told whom what: a column a node, time downwards, each message a line from its sending to its arrival. */
+/**
+ * The message flow is a sequence diagram with one column per node, time running down, and a line from each message's
+ * send to its arrival.
+ */
 export function Flow() {
   return usePlayground(hasNoPicture) ? null : <FramedFlow />;
 }
@@ -42,14 +45,14 @@ function FramedFlow() {
   );
 }
 
-/** So fast does time run down the page: an ordinary message slants well in either timing. */
+/** The time scale for each timing, chosen so that a typical message has a visible slope. */
 const PIXELS_PER_US = { classroom: 0.00028, kafka: 0.11 } as const;
-/** Between close columns lines lie close too; where there is height for it, time is drawn larger. */
+/** Narrow columns crowd the lines, so time is stretched if the view is tall enough. */
 const UPRIGHT = { greatestWidth: 600, leastHeight: 380, stretch: 1.4 } as const;
 const LEAST_COLUMN_PIXELS = 46;
-/** With less, those who are silent give up theirs. */
+/** Below this column width, nodes without messages are hidden. */
 const GOOD_COLUMN_PIXELS = 64;
-/** Room below the present for what is on its way. */
+/** The share of the height below the current time, for messages in flight. */
 const AHEAD_PART = 0.16;
 const LEAST_AHEAD_PIXELS = 46;
 const MOST_SCREENS = 32;
@@ -69,7 +72,7 @@ function SizedFlow({ size }: { readonly size: Size }) {
   const [heldUs, setHeldUs] = useState<number | null>(null);
   const [screens, setScreens] = useState(2);
   const selected = usePlayground((state) => (state.look.selected?.kind === 'message' ? state.look.selected.id : null));
-  // Whoever scrolls back, or follows one message, may come upon any of them.
+  // All messages count once the user scrolls back or selects one.
   const inReach =
     view === null
       ? NONE
@@ -82,7 +85,7 @@ function SizedFlow({ size }: { readonly size: Size }) {
   const layout = useFlowLayout(view, { width, columns, pixelsPerUs });
   const aheadPixels = Math.max(LEAST_AHEAD_PIXELS, Math.round(height * AHEAD_PART));
   const scroller = useScroller({ layout, height, aheadPixels, heldUs });
-  // While it follows, the present is ahead of what was told last.
+  // While following, the current time is ahead of the last update.
   const lastUs = layout.scale.stretches.at(-1)?.stretch.toUs ?? 0;
   const whole = Math.max(
     height,
@@ -141,7 +144,7 @@ function SizedFlow({ size }: { readonly size: Size }) {
             <FlowFold key={placed.stretch.fromUs} placed={placed} width={width} onOpen={unfold} />
           ))}
           <FlowNow layout={layout} heldUs={heldUs} height={whole} />
-          {/* Last, so that neither the present nor a packet on it covers their words. */}
+          {/* Drawn last, so that the time line and its packets do not cover the labels. */}
           <FlowMarks marks={layout.marks} lookOf={lookOf} />
         </svg>
       </div>
@@ -179,7 +182,7 @@ function lastScreen(
   return messages.filter(({ arrivesUs }) => arrivesUs >= fromUs);
 }
 
-/** Looks at what the reader wants to see, as long as this is on the page. */
+/** Subscribes to the flow with the user's filters while the component is mounted. */
 function useWatch({ untilUs, screens, screenUs }: Pick<FlowWatch, 'untilUs' | 'screens' | 'screenUs'>): void {
   const { playground } = usePage();
   const { hidden, without, serversApart, allPartitions, unfolded } = usePlayground((state) => state.look.flow);
@@ -211,7 +214,7 @@ function useScroller({ layout, height, aheadPixels, heldUs }: FlowStand): FlowSc
   return scroller;
 }
 
-/** A message that was chosen elsewhere comes into sight once, as soon as it is there. */
+/** Scrolls a message that was selected elsewhere into view once it appears. */
 function useRevealed(selected: number | null, isThere: boolean, reveal: (id: number) => void): void {
   const shown = useRef<number | null>(null);
   useEffect(() => {

@@ -7,7 +7,7 @@ import { IconButton } from '../components/IconButton.tsx';
 import { FLOW_ZOOMS } from '../layout/flow-scale.ts';
 import { useColumns } from './use-columns.ts';
 
-/** What is shown: kinds of messages, the partition in focus, columns, and how large time is drawn. */
+/** The flow's toolbar, with filters for message kinds, partition and columns, and the zoom. */
 export function FlowBar() {
   const { playground } = usePage();
   const words = useWords();
@@ -72,7 +72,7 @@ function Toggle({ text, hint, isOn, onPress }: ToggleProps) {
   );
 }
 
-/** The partition that messages are about; who leads it is drawn too. */
+/** Selects the partition whose messages and leadership are drawn. */
 function PartitionPick({ look, change }: BarPart) {
   const { playground } = usePage();
   const words = useWords();

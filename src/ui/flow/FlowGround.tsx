@@ -27,7 +27,7 @@ interface GroundProps {
   readonly height: number;
 }
 
-/** What messages are drawn on: times, a line for each column, and who leads. */
+/** Draws the background: the time axis, lifelines and leadership intervals. */
 export const FlowGround = memo(function FlowGround({ layout, columns, downtimes, reigns, height }: GroundProps) {
   const { scale, width } = layout;
   const ticks = flowTicks(scale, scale.timeAt(height - 8));
@@ -70,7 +70,7 @@ interface LifelineProps {
   readonly x: number;
   readonly color: string;
   readonly height: number;
-  /** Where the process did not run. */
+  /** The intervals in which the process was not running. */
   readonly gaps: readonly (readonly [top: number, bottom: number])[];
 }
 
@@ -91,7 +91,7 @@ function Lifeline({ x, color, height, gaps }: LifelineProps) {
   );
 }
 
-/** Gold as long as it leads; striped once only it believes so. */
+/** Draws a leadership interval in gold, and striped once the leader is stale. */
 function Reign({
   reign,
   layout,
@@ -150,7 +150,7 @@ function zigzag(width: number, y: number): string {
   return path;
 }
 
-/** Time in which nothing happened, with what was said in it. Pressing it unfolds it. */
+/** Draws a collapsed interval without events, with a summary of its messages. Clicking expands it. */
 export const FlowFold = memo(function FlowFold({
   placed,
   width,
@@ -190,12 +190,12 @@ export const FlowFold = memo(function FlowFold({
   );
 });
 
-/** At the right of a fold, for its plus. */
+/** The space for the plus icon at the right of a collapsed interval. */
 const PLUS_PIXELS = 30;
 const MOST_COUNTS = 3;
 const SECOND_US = 1_000_000;
 
-/** `3.1 s folded: 41 pings, 12 about fetching, no event`. */
+/** Summarises a collapsed interval, such as `3.1 s folded: 41 pings, 12 about fetching, no event`. */
 export function foldText(
   { flow, ago }: Pick<Dictionary, 'flow' | 'ago'>,
   spanUs: number,

@@ -9,7 +9,7 @@ export const HEAD_PIXELS = 54;
 const BOX_HEIGHT = 44;
 const GREATEST_WIDTH = 132;
 
-/** Who the columns are; they stay in sight while time moves below them. */
+/** Draws the sticky column headers. */
 export const FlowHeads = memo(function FlowHeads({
   columns,
   layout,
@@ -37,7 +37,7 @@ function Head({ column, x, width }: { readonly column: FlowColumn; readonly x: n
   const color = isOffice && column.state !== '' ? 'var(--control)' : isDown ? 'var(--out)' : 'var(--ink-2)';
   const size = width < 80 ? 11 : 13;
   const isShort = measure(name, { size, bold: true }) > width - 6;
-  // An office that would be cut is left out; a client that goes by a letter says what it is.
+  // Omit a role that would be truncated. A client with an abbreviated name shows its type instead.
   const office = isOffice && measure(column.state, { size: 11 }) > width - 4 ? '' : column.state;
   const what =
     isShort && (kind === 'producer' || kind === 'consumer') && measure(stage[kind], { size: 11 }) <= width - 4

@@ -7,7 +7,7 @@ import { PacketShape } from '../stage/PacketShape.tsx';
 
 const KINDS: readonly MessageKind[] = ['produce', 'fetch', 'data', 'control', 'zk'];
 
-/** The marks of the flow with their names. */
+/** The legend of the message flow. */
 export function FlowLegend() {
   const words = useWords();
   const focus = usePlayground(focusKey);

@@ -23,7 +23,7 @@ interface LinesProps {
   readonly onPress: (id: number) => void;
 }
 
-/** Messages as lines from their sending to their arrival. What is ahead of the present is dotted. */
+/** Draws each message as a line from send to arrival. The part after the current time is dotted. */
 export const FlowLines = memo(function FlowLines({ lines, selected, cursor, onPress }: LinesProps) {
   const ahead = lines.filter(({ message }) => message.fate === 'underWay');
   return (
@@ -102,7 +102,7 @@ const FlowLine = memo(function FlowLine({ line, isSelected, isCursor = false, on
   );
 }, isSame);
 
-/** On a plate: around the letters alone, a line that passes behind would show between them. */
+/** Draws a label on a solid background, because lines would show through a text outline. */
 const FlowName = memo(function FlowName({ line, isSelected, onPress }: LineProps) {
   const { message, label } = line;
   if (label === null) return null;
@@ -131,7 +131,7 @@ const FlowName = memo(function FlowName({ line, isSelected, onPress }: LineProps
   );
 }, isSame);
 
-/** A layout makes new places each time, and most are where they were. */
+/** Compares lines by value, because each layout creates new objects for mostly unchanged positions. */
 function isSame(a: LineProps, b: LineProps): boolean {
   const [one, other] = [a.line, b.line];
   return (

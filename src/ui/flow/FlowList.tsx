@@ -12,7 +12,7 @@ interface ListProps {
   readonly onOpen: (id: number) => void;
 }
 
-/** The same messages as a list, for whoever does not see the drawing, and for the keyboard: arrows walk, Enter opens. */
+/** Lists the messages for screen readers and keyboard users. Arrow keys move and Enter opens. */
 export function FlowList({ lines, columns, cursor, onWalk, onOpen }: ListProps) {
   const words = useWords();
   const id = useId();

@@ -24,7 +24,7 @@ interface MarksProps {
   readonly lookOf: (mark: PlacedMark['mark']) => MarkLook | null;
 }
 
-/** Events at their place: a disc on the column of who had it, and a pill with its words. */
+/** Draws each event as a disc on its node's column, with a label. */
 export const FlowMarks = memo(function FlowMarks({ marks, lookOf }: MarksProps) {
   return (
     <g aria-hidden="true">

@@ -6,14 +6,14 @@ import { PacketShape } from '../stage/PacketShape.tsx';
 
 interface NowProps {
   readonly layout: FlowLayout;
-  /** The moment at which the flow stands; null: the present. */
+  /** The time at which the flow is held, or null to follow the current time. */
   readonly heldUs: number | null;
   readonly height: number;
 }
 
 const MILLISECOND_US = 1000;
 
-/** The line between what was and what is on its way; it moves each frame, and with it the packets that stand on it. */
+/** Draws the current time line and the packets on it, updated every frame. */
 export function FlowNow({ layout, heldUs, height }: NowProps) {
   const words = useWords();
   const passed = useRef<SVGRectElement>(null);
@@ -64,7 +64,7 @@ export function FlowNow({ layout, heldUs, height }: NowProps) {
   );
 }
 
-/** On its line, as far as it has come; beyond its end it has arrived, which the next view tells. */
+/** Returns a packet's position on its line, clamped to the end until the next view reports its arrival. */
 function placeAt({ message, from, to }: PlacedLine, atUs: number): string {
   const part = Math.max(0, Math.min(1, (atUs - message.sentUs) / Math.max(1, message.arrivesUs - message.sentUs)));
   return `translate(${(from.x + (to.x - from.x) * part).toFixed(1)} ${(from.y + (to.y - from.y) * part).toFixed(1)})`;

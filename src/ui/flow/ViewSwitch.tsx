@@ -2,7 +2,7 @@ import { showView } from '../../app/store/panels.ts';
 import { MAIN_VIEWS } from '../../scenario/links/view-state.ts';
 import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
 
-/** The cluster as it is, or who told whom what. */
+/** Switches between the cluster and the message flow. */
 export function ViewSwitch() {
   const { playground } = usePage();
   const words = useWords();

@@ -5,7 +5,7 @@ import type { FlowMessage } from '../../projection/flow/flow-view.ts';
 import { uprightBox } from '../layout/slanted-box.ts';
 import { FlowLines } from './FlowLines.tsx';
 
-test('a name stands on a plate as large as its box, above all lines', () => {
+test('draws labels on backgrounds of their own size, above all lines', () => {
   const message = { id: 1, fate: 'taken', kind: 'produce', said: { type: 'produce' } } as FlowMessage;
   const label = { text: 'record 3', at: { x: 50, y: 4 }, degrees: 0, box: uprightBox(20, -7, 60, 14) };
   const lines = [1, 2].map((id) => ({

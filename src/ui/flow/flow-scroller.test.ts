@@ -3,7 +3,7 @@ import type { FlowLayout } from '../layout/flow-layout.ts';
 import { flowScale } from '../layout/flow-scale.ts';
 import { FlowScroller } from './flow-scroller.ts';
 
-test('a page back leaves the present, and says when more of the past is needed', () => {
+test('paging back stops following and reports when more history is needed', () => {
   const box = { scrollTop: 0 } as HTMLElement;
   const layout = { scale: flowScale([{ fromUs: 0, toUs: 1500, folded: null }], 1) } as FlowLayout;
   const scroller = new FlowScroller();

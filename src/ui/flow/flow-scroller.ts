@@ -1,36 +1,39 @@
 import type { FlowLayout } from '../layout/flow-layout.ts';
 
-/** How the flow stands in its box. */
+/** The layout and viewport of the flow. */
 export interface FlowStand {
   readonly layout: FlowLayout;
   readonly height: number;
   readonly aheadPixels: number;
-  /** The moment at which the flow stands; null: it follows the present. */
+  /** The time at which the flow is held, or null to follow the current time. */
   readonly heldUs: number | null;
 }
 
-/** What the reader's own scrolling means. */
+/** The action that a user's scroll implies. */
 export type Scrolled = 'nothing' | 'hold' | 'follow' | 'earlier';
 
-/** Pixels within which a place counts as the same. */
+/** Scroll positions within this many pixels count as equal. */
 const SLACK = 3;
-/** The rest stays in sight, for the eye to hold on to. */
+/** The share of the viewport that one page scrolls. The rest stays visible for context. */
 const PAGE_PART = 0.8;
 
-/** Where the flow is scrolled to: at the present, or where the reader put it, whatever is folded or added above. */
+/**
+ * Manages the flow's scroll position. It follows the current time, or keeps the user's position when content above it
+ * changes.
+ */
 export class FlowScroller {
   private box: HTMLElement | null = null;
   private stand: FlowStand | null = null;
-  /** Where the drawing was put last, to tell the reader's scrolling from that. */
+  /** The last programmatic scroll position, used to detect scrolling by the user. */
   private placed = 0;
-  /** The moment at the upper edge. */
+  /** The time at the top edge. */
   private topUs = 0;
 
   attach(box: HTMLElement | null): void {
     this.box = box;
   }
 
-  /** The drawing is another one: what the reader looks at keeps its place. */
+  /** Applies a new layout and keeps the visible content in place. */
   take(stand: FlowStand, nowUs: number): void {
     const { topUs } = this;
     this.stand = stand;
@@ -38,7 +41,7 @@ export class FlowScroller {
     else this.put(stand.layout.scale.yOf(topUs));
   }
 
-  /** Keeps the present in sight, unless the reader has just scrolled and the page has yet to say so. */
+  /** Keeps the current time visible, unless the user has scrolled and the scroll event is still pending. */
   follow(nowUs: number): void {
     const { box, stand } = this;
     if (box === null || stand === null || stand.heldUs !== null) return;
@@ -46,7 +49,7 @@ export class FlowScroller {
     this.put(stand.layout.scale.yOf(nowUs) + stand.aheadPixels - stand.height);
   }
 
-  /** Brings a message into sight; true when that took the flow away from the present. */
+  /** Scrolls a message into view. Returns true if it had to scroll away from the current time. */
   reveal(id: number): boolean {
     const { box, stand } = this;
     const line = stand?.layout.lines.find(({ message }) => message.id === id);
@@ -57,7 +60,7 @@ export class FlowScroller {
     return true;
   }
 
-  /** Goes back by most of what is in sight; true when less than that is left above. */
+  /** Scrolls back one page. Returns true if less than a page remains above. */
   pageBack(): boolean {
     const { box, stand } = this;
     if (box === null || stand === null) return false;
@@ -66,14 +69,14 @@ export class FlowScroller {
     return box.scrollTop < stand.height;
   }
 
-  /** The box says that it was scrolled. */
+  /** Handles a scroll event. */
   scrolled(): Scrolled {
     const { box, stand } = this;
     if (box === null || stand === null || Math.abs(box.scrollTop - this.placed) < SLACK) return 'nothing';
     const isDown = box.scrollTop > this.placed;
     this.placed = box.scrollTop;
     this.topUs = stand.layout.scale.timeAt(box.scrollTop);
-    // A drawing that got shorter moves by itself.
+    // The browser also scrolls when the content shrinks.
     if (isAtEnd(box)) return isDown && stand.heldUs !== null ? 'follow' : 'nothing';
     if (isDown) return 'nothing';
     if (stand.heldUs === null) {
@@ -83,7 +86,7 @@ export class FlowScroller {
     return box.scrollTop < stand.height / 4 ? 'earlier' : 'nothing';
   }
 
-  /** At once, though the page has yet to say at which moment the flow stands. */
+  /** Stops following immediately, before React provides the held time. */
   private leavePresent(stand: FlowStand): void {
     if (stand.heldUs === null) this.stand = { ...stand, heldUs: Infinity };
   }

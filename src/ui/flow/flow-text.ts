@@ -5,7 +5,7 @@ import { offsetRange, registeredBroker } from '../../projection/narration/words.
 import type { Dictionary } from '../i18n/en.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 
-/** What a message says that matters, short enough for its line. */
+/** Returns a short label for a message's content. */
 export function saidText({ flow }: Pick<Dictionary, 'flow'>, said: Said): string {
   switch (said.type) {
     case 'produce':
@@ -35,7 +35,7 @@ export function saidText({ flow }: Pick<Dictionary, 'flow'>, said: Said): string
   }
 }
 
-/** `/brokers/topics/orders/partitions/0/state` is known as the state of orders-0. */
+/** Shortens `/brokers/topics/orders/partitions/0/state` to `orders-0 state`. */
 export function shortPath(path: string): string {
   const [, topic, partition] = /^\/brokers\/topics\/([^/]+)\/partitions\/(\d+)\/state$/.exec(path) ?? [];
   return topic === undefined ? path : `${topic}-${partition ?? ''} state`;
@@ -43,7 +43,7 @@ export function shortPath(path: string): string {
 
 export type MarkLook = Pick<Marker, 'shape' | 'tone'> & { readonly text: string };
 
-/** The words of an event beside its column; who it happened to stands above. Null: it has none. */
+/** Returns an event's label and style, or null if it has none. The column header identifies the node. */
 export function markLook(
   servers: Servers,
   { flow }: Pick<Dictionary, 'flow'>,
@@ -75,7 +75,7 @@ export function markLook(
   }
 }
 
-/** A message in one line, for whoever reads the list of them. */
+/** Describes a message in one line for the accessible list. */
 export function messageLine(
   words: Pick<Dictionary, 'flow'>,
   message: FlowMessage,

@@ -5,27 +5,30 @@ import { isAtWork } from '../../projection/standing.ts';
 import { usePlayground, useWords } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 
-/** A column of the flow: who it is, and how it stands with it now. */
+/** A column of the flow and its node's current state. */
 export interface FlowColumn {
   readonly id: string;
   readonly name: string;
-  /** Where there is no room for the name. */
+  /** Used if the full name does not fit. */
   readonly shortName: string;
   readonly kind: 'producer' | 'broker' | 'zookeeper' | 'consumer' | 'admin';
-  /** A word below the name: its office, or what became of it; empty when all is as usual. */
+  /** The role or process state shown below the name, or empty if there is nothing to note. */
   readonly state: string;
   readonly isOffice: boolean;
   readonly isDown: boolean;
 }
 
-/** From left to right: who writes, brokers, ZooKeeper, who reads, and the rest. Nobody moves when his state changes. */
+/** Returns the columns in a stable order: producers, brokers, ZooKeeper, consumers and the rest. */
 export function useColumns(serversApart: boolean): readonly FlowColumn[] {
   const words = useWords();
   const text = usePlayground((state) => JSON.stringify(columnsOf(state, words, serversApart)));
   return useMemo(() => JSON.parse(text) as readonly FlowColumn[], [text]);
 }
 
-/** Where there is little room: the brokers, and of the others those who sent or got one of `messages`. Who has a column once keeps it. */
+/**
+ * Limits the columns to brokers and nodes that appear in `messages` if space is tight. A column stays once it has been
+ * shown.
+ */
 export function useSpeakers(
   columns: readonly FlowColumn[],
   messages: readonly FlowMessage[],

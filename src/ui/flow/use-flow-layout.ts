@@ -18,7 +18,7 @@ const EMPTY: FlowView = {
   hasEarlier: false,
 };
 
-/** Messages whose names were shown last, so that they stay where they are. */
+/** Remembers which messages were labelled last, so that labels stay stable. */
 class NamedMessages {
   private ids: ReadonlySet<number> = new Set();
 
@@ -37,7 +37,7 @@ interface FlowRoom {
   readonly pixelsPerUs: number;
 }
 
-/** Where everything of a view stands. */
+/** Computes the layout of a flow view. */
 export function useFlowLayout(view: FlowView | null, { width, columns, pixelsPerUs }: FlowRoom): FlowLayout {
   const servers = usePlayground((state) => state.view.run.servers);
   const words = useWords();

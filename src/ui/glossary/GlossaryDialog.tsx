@@ -4,7 +4,7 @@ import { Field, Modal } from '../components/Modal.tsx';
 import { findTerms } from './find-terms.ts';
 import { explanationsIn, Meaning } from './TermCard.tsx';
 
-/** Every term in the order of its name, found by name, meaning or Kafka's word. */
+/** Lists the terms alphabetically, searchable by name, definition or Kafka's term. */
 export function GlossaryDialog() {
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);

@@ -23,11 +23,11 @@ const TermCard = lazy(async () => ({ default: (await import('./TermCard.tsx')).T
 interface ProseProps {
   /** One paragraph of plain text. */
   readonly text: string;
-  /** `control`: the text stands in a button or a link, so terms are no stops for the keyboard. */
+  /** With `control`, the text is inside a button or link, so terms are not tab stops. */
   readonly within?: 'paragraph' | 'control';
 }
 
-/** Plain text in which each of Kafka's terms explains itself where it is first used: by hover, focus, a press or a long press. */
+/** Renders text in which the first use of each Kafka term shows its definition on hover, focus, click or long press. */
 export function Prose({ text, within = 'paragraph' }: ProseProps) {
   const language = usePlayground((state) => state.preferences.language);
   const parts = useMemo(() => markTerms(language, text), [language, text]);
@@ -61,7 +61,7 @@ const LONG_PRESS_MS = 450;
 /** Only one card is open at a time. */
 let closeOther: (() => void) | null = null;
 
-/** A word that stands for a term, in whatever form. */
+/** Renders one occurrence of a glossary term. */
 export function Term({ id, text, isStop }: { readonly id: TermId; readonly text: string; readonly isStop: boolean }) {
   const [word, setWord] = useState<HTMLSpanElement | null>(null);
   const timer = useRef(0);
@@ -82,7 +82,10 @@ export function Term({ id, text, isStop }: { readonly id: TermId; readonly text:
     onPointerEnter: (event: PointerEvent) => (event.pointerType === 'touch' ? undefined : turn(true, OPENS_AFTER_MS)),
     onPointerLeave: (event: PointerEvent) => (event.pointerType === 'touch' ? undefined : turn(false, CLOSES_AFTER_MS)),
   };
-  /** A long press asks for the meaning, wherever the word stands; the press that it ends with is nobody's. */
+  /**
+   * A long press opens the definition. The click that follows is suppressed, so it does not activate the parent
+   * element.
+   */
   const longPress = {
     onPointerDown: (event: PointerEvent) => {
       wasLong.current = false;
@@ -144,7 +147,10 @@ export function Term({ id, text, isStop }: { readonly id: TermId; readonly text:
   );
 }
 
-/** Texts of a drawing explain themselves under the pointer: those within `drawing` that name their term in `data-term`. A press stays that of what they stand on, if that can be pressed. */
+/**
+ * Shows definitions on hover for elements with `data-term` inside `drawing`. Clicks on a clickable ancestor keep their
+ * usual action.
+ */
 export function DrawnTerms({ drawing }: { readonly drawing: RefObject<HTMLElement | null> }) {
   const [shown, setShown] = useState<{ readonly word: SVGElement; readonly term: TermId } | null>(null);
   const timer = useRef(0);
@@ -167,7 +173,7 @@ export function DrawnTerms({ drawing }: { readonly drawing: RefObject<HTMLElemen
         setShown({ word, term });
       });
     };
-    // By moving there: a word that comes under a resting pointer, as a menu closes, was not asked about.
+    // Require pointer movement, so that a term that appears under a stationary pointer does not open.
     const onMove = ({ target, pointerType, buttons }: globalThis.PointerEvent): void =>
       pointerType === 'touch' || buttons !== 0 ? undefined : explain(target, OPENS_AFTER_MS);
     const onOver = ({ target }: Event): void =>

@@ -13,7 +13,7 @@ import type { Explanation, Explanations, TermId } from '../i18n/terms.ts';
 interface TermCardProps {
   readonly id: string;
   readonly term: TermId;
-  /** What it stands beside. */
+  /** The element that the card is anchored to. */
   readonly word: HTMLElement | SVGElement;
   readonly onStay: () => void;
   readonly onLeave: () => void;
@@ -22,7 +22,10 @@ interface TermCardProps {
 
 const EDGE = 8;
 
-/** Two sentences on a term, Kafka's own name for it, and the way to where it can be seen. It stands over the page, within the dialog that the word is in. */
+/**
+ * Shows a term's definition, Kafka's name for it and a link to the relevant panel. It is rendered in a portal, inside
+ * the term's dialog if there is one.
+ */
 export function TermCard({ id, term, word, onStay, onLeave, onClose }: TermCardProps) {
   const box = useRef<HTMLDivElement>(null);
   const explanation = useExplanation(term);
@@ -75,7 +78,7 @@ export function explanationsIn(language: Language): Explanations {
   return language === 'ko' ? glossaryKo : glossaryEn;
 }
 
-/** What stands under the name of a term; `onLeave` is called before the page shows something else. */
+/** Renders a term's definition. `onLeave` is called before navigating to a panel. */
 export function Meaning({
   term,
   text,

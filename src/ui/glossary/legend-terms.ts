@@ -21,7 +21,7 @@ const EXPLAINED: readonly (readonly [keyof LegendWords, TermId])[] = [
   ['zk', 'zooKeeper'],
 ];
 
-/** The term that explains an entry of the stage's legend, which seldom names it. */
+/** Returns the glossary term that explains a legend entry. */
 export function legendTerm(words: LegendWords, text: string): TermId | undefined {
   return EXPLAINED.find(([entry]) => words[entry] === text)?.[1];
 }

@@ -18,7 +18,7 @@ const OF_PRODUCER: readonly TermId[] = ['producer', 'acks', 'batch', 'transactio
 const OF_CONSUMER: readonly TermId[] = ['consumerGroup', 'offset', 'lag', 'rebalance', 'generation'];
 const OF_ZOOKEEPER: readonly TermId[] = ['zooKeeper', 'quorum', 'session', 'znode'];
 
-/** The terms that a machine's menu explains: what the stage and its legend say of such a machine. */
+/** Returns the terms that a machine's menu explains, which are those shown on that kind of machine. */
 export function termsOf({ brokers, producers, consumers }: View, host: string): readonly TermId[] {
   const isAmong = (rows: readonly { readonly host: string }[]): boolean => rows.some((row) => row.host === host);
   if (isAmong(brokers)) return OF_BROKER;

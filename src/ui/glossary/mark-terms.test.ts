@@ -11,8 +11,8 @@ function marked(language: 'en' | 'ko', text: string): readonly string[] {
   return parts.filter((part) => part.term !== null).map((part) => `${part.text}: ${part.term}`);
 }
 
-describe('terms in a text', () => {
-  test('are marked where they are first used', () => {
+describe('marking terms', () => {
+  test('marks only the first use of each term', () => {
     expect(marked('en', 'The leader dies. Another leader is elected from the ISR.')).toEqual([
       'leader: leader',
       'ISR: isr',
@@ -20,7 +20,7 @@ describe('terms in a text', () => {
     expect(marked('ko', '리더가 죽으면 ISR에서 새 리더를 뽑습니다.')).toEqual(['리더: leader', 'ISR: isr']);
   });
 
-  test('the longest form counts', () => {
+  test('prefers the longest match', () => {
     expect(marked('en', 'The leader epoch, the controller epoch, and min.insync.replicas=2.')).toEqual([
       'leader epoch: leaderEpoch',
       'controller epoch: controllerEpoch',
@@ -32,7 +32,7 @@ describe('terms in a text', () => {
     ]);
   });
 
-  test('Korean particles may follow, other syllables may not', () => {
+  test('allows Korean particles after a term, but no other syllables', () => {
     expect(marked('ko', '브로커들이 하이워터마크까지 읽습니다')).toEqual([
       '브로커: broker',
       '하이워터마크: highWatermark',
@@ -45,15 +45,15 @@ describe('terms in a text', () => {
     ]);
   });
 
-  test('names, paths and configs that contain a term are left alone', () => {
+  test('ignores terms inside names, paths and configs', () => {
     expect(marked('en', 'leader-epoch-checkpoint, /controller, broker.rack, log.dirs, topic-0, session_1')).toEqual([]);
     expect(marked('en', 'A broker’s log.')).toEqual(['broker: broker', 'log: log']);
   });
 
-  test.each(['en', 'ko'] as const)('every term is found by its own name in %s, or by a form of it', (language) => {
+  test.each(['en', 'ko'] as const)("matches every term's own name in %s", (language) => {
     const words = language === 'en' ? glossaryEn : glossaryKo;
     const lost = TERM_IDS.filter((id) => !markTerms(language, words[id].name).some((part) => part.term === id));
-    // Texts use these in other forms than the heading.
+    // Texts use these terms in a different form than their heading.
     const otherForms: Readonly<Record<'en' | 'ko', readonly TermId[]>> = {
       en: ['watch'],
       ko: ['truncation', 'retention', 'rack'],
@@ -61,7 +61,7 @@ describe('terms in a text', () => {
     expect(lost).toEqual(otherForms[language]);
   });
 
-  test('a meaning is one or two sentences, and Korean is Korean', () => {
+  test('defines each term in one or two sentences in both languages', () => {
     for (const id of TERM_IDS) {
       expect(glossaryEn[id].text, id).toMatch(/^([^.]|\.(?! |$))+\.( ([^.]|\.(?! |$))+\.)?$/);
       expect(glossaryKo[id].text, id).toMatch(/^([^.]|\.(?! |$))+다\.( ([^.]|\.(?! |$))+다\.)?$/);
@@ -73,7 +73,7 @@ describe('terms in a text', () => {
     ['ko', '하이 워터', 'highWatermark'],
     ['ko', 'group.id', 'consumerGroup'],
     ['en', 'kept alive by pings', 'session'],
-  ] as const)('the dialog finds in %s by %s', (language, wanted, id) => {
+  ] as const)('searches the %s glossary for %s', (language, wanted, id) => {
     expect(findTerms(language === 'en' ? glossaryEn : glossaryKo, language, wanted)[0]).toBe(id);
     expect(findTerms(glossaryEn, 'en', 'nothing of the kind')).toEqual([]);
   });

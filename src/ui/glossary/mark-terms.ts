@@ -1,26 +1,28 @@
 import type { Language } from '../../projection/narration/sentence.ts';
 import { TERM_IDS, TERMS, type TermId } from '../i18n/terms.ts';
 
-/** A stretch of a text; `term` is the glossary's, where there is one. */
+/** A piece of text, with its glossary term if it is one. */
 export interface MarkedPart {
   readonly text: string;
   readonly term: TermId | null;
 }
 
-/** Not within a longer word, a name such as `orders-0`, a path or a config. */
+/** Excludes matches inside a longer word, a name such as `orders-0`, a path or a config. */
 const BEFORE = '(?<![\\p{L}\\p{N}_/.-])';
 const AFTER = {
   en: '(?![\\p{L}\\p{N}_/=-]|\\.[\\p{L}\\p{N}])',
   ko: '(?![\\p{L}\\p{N}_/=-]|\\.[\\p{L}\\p{N}])|(?=PARTICLE)',
 } as const;
 
-/** What may follow a noun within one Korean word: particles, and the copula. */
+/** The particles and copula forms that can follow a noun within a Korean word. */
 const PARTICLE =
   '(?:은|는|이|가|을|를|의|에|에서|에게|와|과|도|만|로|으로|부터|까지|마다|보다|처럼|들|들이|들은|들을|별|라고|이라고|입니다|이며|이고|인|였던|이던|하지|하지만|이나|나|뿐|끼리)(?![\\p{L}\\p{N}])';
 
 const PATTERNS: Readonly<Record<Language, RegExp>> = { en: patternOf('en'), ko: patternOf('ko') };
 
-/** One group a term; longer forms stand first, so that a leader epoch is no leader. */
+/**
+ * Builds a pattern with one group per term. Longer forms come first, so that "leader epoch" does not match as "leader".
+ */
 function patternOf(language: Language): RegExp {
   const forms = inOrder(language).map((id) => `(${TERMS[id][language]})`);
   const after = AFTER[language].replace('PARTICLE', PARTICLE);
@@ -33,7 +35,7 @@ function inOrder(language: Language): readonly TermId[] {
 
 const IDS: Readonly<Record<Language, readonly TermId[]>> = { en: inOrder('en'), ko: inOrder('ko') };
 
-/** Marks the first use of each term; `seen` holds those that the paragraph had before this text, and is added to. */
+/** Marks the first use of each term. `seen` holds the terms used earlier in the paragraph and is updated. */
 export function markTerms(language: Language, text: string, seen = new Set<TermId>()): readonly MarkedPart[] {
   const parts: MarkedPart[] = [];
   let end = 0;

@@ -2,9 +2,9 @@ import type { PanelTab } from '../../scenario/links/view-state.ts';
 import type { TermId } from '../i18n/terms.ts';
 
 interface TermFacts {
-  /** What Kafka's own documents, configs or classes call it. */
+  /** The name used in Kafka's documentation, configs or classes. */
   readonly kafka: string;
-  /** The panel in which one sees it at work. */
+  /** The panel that shows the concept. */
   readonly tab: PanelTab | null;
 }
 

@@ -35,7 +35,7 @@ const NEXT: Readonly<Record<JourneyStep['type'], string>> = {
   offsetCommitted: '',
 };
 
-/** What producers and consumer groups do, in English. */
+/** English strings for the Clients panel. */
 export const clientsEn = {
   pick: 'Producer, group or consumer',
   nobody: 'There is no producer and no consumer yet.',

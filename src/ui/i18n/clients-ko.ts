@@ -1,7 +1,7 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { PanelWords } from './panel-words-en.ts';
 
-/** The same in Korean. */
+/** The Korean translation of the English strings of the same name. */
 export const clientsKo: PanelWords['clients'] = {
   pick: '프로듀서, 그룹 또는 컨슈머',
   nobody: '아직 프로듀서도 컨슈머도 없습니다.',

@@ -1,4 +1,7 @@
-/** What each config that has an effect here does, in a sentence. Those of brokers that stand in for a topic's have that topic's sentence. */
+/**
+ * A one-sentence description of each supported config. Broker defaults for topic configs use the topic config's
+ * description.
+ */
 export const configMeaningsEn = {
   topic: {
     'segment.bytes': 'A segment that would grow beyond this is closed, and a new one begins.',
@@ -188,7 +191,7 @@ export const configMeaningsEn = {
     'max.partition.fetch.bytes':
       'The most that one fetch brings of one partition; a first batch that is larger comes all the same.',
   },
-  /** Of producers and consumers alike. */
+  /** Configs shared by producers and consumers. */
   client: {
     'request.timeout.ms': 'How long the client waits for an answer before it gives the request up.',
     'metadata.max.age.ms': 'Metadata that is this old is asked for anew.',

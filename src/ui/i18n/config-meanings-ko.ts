@@ -6,7 +6,7 @@ type Meanings = {
   };
 };
 
-/** 이곳에서 실제로 효과가 있는 설정이 하는 일, 한 문장씩. */
+/** A one-sentence Korean description of each supported config. */
 export const configMeaningsKo: Meanings = {
   topic: {
     'segment.bytes': '세그먼트가 이 크기를 넘게 되면 닫고 새 세그먼트를 시작합니다.',

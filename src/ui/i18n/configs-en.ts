@@ -1,4 +1,4 @@
-/** Words of the Configs panel in English. */
+/** English strings for the Configs panel. */
 export const configsEn = {
   whose: 'Configs of',
   subjects: {

@@ -1,6 +1,6 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 
-/** 설정 패널의 말. */
+/** Korean strings for the Configs panel. */
 export const configsKo = {
   whose: '누구의 설정',
   subjects: {

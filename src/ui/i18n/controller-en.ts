@@ -1,4 +1,4 @@
-/** Words of the Controller panel in English. */
+/** English strings for the Controller panel. */
 export const controllerEn = {
   reading: 'Reading…',
   none: 'No broker is the controller now. Whoever creates /controller first becomes it.',

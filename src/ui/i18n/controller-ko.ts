@@ -1,6 +1,6 @@
 import type { ControllerWords } from './controller-en.ts';
 
-/** Words of the Controller panel in Korean. */
+/** Korean strings for the Controller panel. */
 export const controllerKo: ControllerWords = {
   reading: '읽는 중…',
   none: '지금은 컨트롤러가 없습니다. /controller를 먼저 만드는 브로커가 컨트롤러가 됩니다.',

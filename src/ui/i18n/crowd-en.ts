@@ -1,4 +1,4 @@
-/** A cluster of many machines, in English. */
+/** English strings for the dense layout of large clusters. */
 export const crowdEn = {
   catchingUp: 'catching up',
   lags: 'lags',

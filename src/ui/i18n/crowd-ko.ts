@@ -1,6 +1,6 @@
 import type { crowdEn } from './crowd-en.ts';
 
-/** A cluster of many machines, in Korean. */
+/** Korean strings for the dense layout of large clusters. */
 export const crowdKo: typeof crowdEn = {
   catchingUp: '따라잡는 중',
   lags: '지연',

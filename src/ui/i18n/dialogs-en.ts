@@ -1,4 +1,4 @@
-/** Dialogs, in English. */
+/** English strings for dialogs. */
 export const dialogsEn = {
   close: 'Close',
   cancel: 'Cancel',

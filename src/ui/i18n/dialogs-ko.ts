@@ -1,6 +1,6 @@
 import type { Dictionary } from './en.ts';
 
-/** Dialogs, in Korean. */
+/** Korean strings for dialogs. */
 export const dialogsKo: Dictionary['dialog'] = {
   close: '닫기',
   cancel: '취소',

@@ -7,19 +7,19 @@ const FETCH: Readonly<Record<Language, () => Promise<Dictionary>>> = {
 };
 const fetched = new Map<Language, Dictionary>();
 
-/** Fetches the words of a language, once. */
+/** Loads and caches a language's dictionary. */
 export async function fetchWords(language: Language): Promise<Dictionary> {
   const words = fetched.get(language) ?? (await FETCH[language]());
   fetched.set(language, words);
   return words;
 }
 
-/** The words of a language; until they have been fetched those of the other one, and null before there are any. */
+/** Returns a language's dictionary. Until it has loaded, returns the other language's, or null if there is none. */
 export function wordsOf(language: Language): Dictionary | null {
   return fetched.get(language) ?? Array.from(fetched.values())[0] ?? null;
 }
 
-/** The language that fetched words are in. */
+/** Returns the language of a loaded dictionary. */
 export function languageOf(words: Dictionary): Language {
   return words === fetched.get('ko') ? 'ko' : 'en';
 }
@@ -27,7 +27,7 @@ export function languageOf(words: Dictionary): Language {
 const SECOND_US = 1_000_000;
 const MINUTE_S = 60;
 
-/** How long ago, in a few letters: `4.1 s`, `12 s`, `3 min`. */
+/** Formats an elapsed time compactly, such as `4.1 s`, `12 s` or `3 min`. */
 export function agoText(words: Dictionary, elapsedUs: number): string {
   const seconds = Math.max(0, elapsedUs) / SECOND_US;
   if (seconds < 10) return words.ago.seconds(seconds.toFixed(1));

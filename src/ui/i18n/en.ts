@@ -15,7 +15,7 @@ import { sharingEn } from './sharing-en.ts';
 import { whyEn } from './why-en.ts';
 import { timeEn } from './time-en.ts';
 
-/** The words of the page in English, but for those in `panel-words-en.ts`; the shape that each other language must have. */
+/** The English strings, except those loaded with lazy panels. They define the shape of every dictionary. */
 export const en = {
   appName: 'highwater',
   language: { other: '한국어', switch: '한국어: switch to Korean' },
@@ -89,5 +89,5 @@ export type Widened<T> = T extends string
     ? (...args: Args) => string
     : { readonly [Key in keyof T]: Widened<T[Key]> };
 
-/** What each language must provide: a missing word is a type error. */
+/** The strings that each language must provide. A missing one is a type error. */
 export type Dictionary = Widened<typeof en>;

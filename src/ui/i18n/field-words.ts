@@ -8,19 +8,19 @@ import type {
   Time,
 } from '../../projection/files/fields.ts';
 
-/** Values that read the same in every language. */
+/** Values that need no translation. */
 export type Plain = string | number | bigint | Time | Content;
 
-/** A record is said by its key and value, what is broken by its reason. */
+/** The fields whose values need translation. Records and corrupt ranges are formatted separately. */
 type SaidField = Exclude<{ [F in FieldId]: FieldValues[F] extends Plain ? never : F }[FieldId], 'record' | 'broken'>;
 
-/** What a language must say about the bytes of a log dir: a missing field is a type error. */
+/** The strings that describe the fields of Kafka's files. A missing field is a type error. */
 export interface FieldWords {
-  /** One plain sentence for each field: what it is for. */
+  /** A one-sentence description of each field. */
   readonly about: Readonly<Record<FieldId, string>>;
-  /** Of fields that Kafka has no name for. */
+  /** Names for fields that Kafka does not name. */
   readonly names: { readonly [F in NamelessField]: (value: FieldValues[F]) => string };
-  /** Of values that need words. */
+  /** Formatters for values that need translation. */
   readonly values: { readonly [F in SaidField]: (value: FieldValues[F]) => string };
   readonly reasons: { readonly [R in ReasonId]: (values: ReasonValues[R]) => string };
   readonly emptyContent: string;

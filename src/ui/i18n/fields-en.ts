@@ -7,7 +7,7 @@ const checksum = ({ stored, computed }: { readonly stored: number; readonly comp
 const relative = ({ delta, offset }: { readonly delta: number; readonly offset: bigint }): string =>
   `${delta}: offset ${offset}`;
 
-/** The meaning of bytes in English. */
+/** English descriptions of the fields in Kafka's files. */
 export const fieldsEn: FieldWords = {
   emptyContent: '(empty)',
   cutContent: (shown, sizeBytes) => `${shown}… (${sizeBytes} bytes)`,

@@ -6,7 +6,7 @@ const checksum = ({ stored, computed }: { readonly stored: number; readonly comp
 const relative = ({ delta, offset }: { readonly delta: number; readonly offset: bigint }): string =>
   `${delta}: 오프셋 ${offset}`;
 
-/** The meaning of bytes in Korean. */
+/** Korean descriptions of the fields in Kafka's files. */
 export const fieldsKo: FieldWords = {
   emptyContent: '(비어 있음)',
   cutContent: (shown, sizeBytes) => `${shown}… (${sizeBytes}바이트)`,

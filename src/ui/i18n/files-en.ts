@@ -1,5 +1,5 @@
 import type { DiskTrouble } from '../../app/store/disk-trouble.ts';
-/** Words of the Files panel in English. */
+/** English strings for the Files panel. */
 export const filesEn = {
   label: 'Files',
   title: 'Files',
@@ -124,7 +124,7 @@ export const filesEn = {
 
 export type FilesWords = typeof filesEn;
 
-/** Words of the dialog that compares codecs, in English. */
+/** English strings for the codec comparison dialog. */
 export const codecsEn = {
   title: 'Compare codecs',
   open: 'Compare all codecs on your own text',
@@ -144,7 +144,7 @@ export const codecsEn = {
 
 export type CodecsWords = typeof codecsEn;
 
-/** Words for a bad disk on its broker’s card, in English. */
+/** English strings for disk faults on a broker's card. */
 export const diskTroubleEn = {
   word: ({ kind, dirs, slowFactor, freeBytes }: DiskTrouble) => {
     if (kind === 'slow') return `disk ${slowFactor}× slower`;

@@ -1,7 +1,7 @@
 import type { DiskTrouble } from '../../app/store/disk-trouble.ts';
 import type { CodecsWords, FilesWords } from './files-en.ts';
 
-/** Words of the Files panel in Korean. */
+/** Korean strings for the Files panel. */
 export const filesKo: FilesWords = {
   label: '파일',
   title: '파일',
@@ -124,7 +124,7 @@ export const filesKo: FilesWords = {
   },
 };
 
-/** The same in Korean. */
+/** The Korean translation of the English strings of the same name. */
 export const codecsKo: CodecsWords = {
   title: '코덱 비교',
   open: '내 텍스트로 모든 코덱 비교하기',
@@ -142,7 +142,7 @@ export const codecsKo: CodecsWords = {
     `레코드 ${records}개, 배치 ${batches}개, 헤더 포함. 크기는 어느 기계에서나 같고, 시간은 방금 이 기계에서 쟀습니다.`,
 };
 
-/** The same in Korean. */
+/** The Korean translation of the English strings of the same name. */
 export const diskTroubleKo = {
   word: ({ kind, dirs, slowFactor, freeBytes }: DiskTrouble) => {
     if (kind === 'slow') return `디스크 ${slowFactor}배 느림`;

@@ -1,12 +1,12 @@
 import { many } from '../../projection/narration/words.ts';
 
-/** The message flow in English: who told whom what. */
+/** English strings for the message flow. */
 export const flowEn = {
   view: 'View',
   stage: 'Stage',
   flow: 'Flow',
   label: 'Message flow',
-  /** For screen readers, on the drawing's list of messages. */
+  /** The screen reader label of the message list. */
   listLabel: (count: number) => `${many(count, 'message')}, oldest first. Arrow keys walk, Enter opens.`,
   route: (from: string, to: string) => `${from} to ${to}`,
   ensemble: 'ZooKeeper',

@@ -1,6 +1,6 @@
 import type { Explanations } from './terms.ts';
 
-/** What Kafka's words mean, in one or two sentences. */
+/** English definitions of Kafka terms, in one or two sentences each. */
 export const glossaryEn: Explanations = {
   broker: {
     name: 'Broker',

@@ -1,6 +1,6 @@
 import type { Explanations } from './terms.ts';
 
-/** What Kafka's words mean, in Korean. */
+/** Korean definitions of Kafka terms. */
 export const glossaryKo: Explanations = {
   broker: {
     name: '브로커',

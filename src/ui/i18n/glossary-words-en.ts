@@ -1,4 +1,4 @@
-/** The glossary's own words; its entries are loaded when somebody asks for one (`glossary-en.ts`). */
+/** English strings for the glossary UI. The definitions in `glossary-en.ts` are loaded on demand. */
 export const glossaryWordsEn = {
   title: 'Glossary',
   find: 'Find a term',

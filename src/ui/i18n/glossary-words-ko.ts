@@ -1,6 +1,6 @@
 import type { Dictionary } from './en.ts';
 
-/** The glossary's own words, in Korean. */
+/** Korean strings for the glossary UI. */
 export const glossaryWordsKo: Dictionary['glossary'] = {
   title: '용어집',
   find: '용어 찾기',

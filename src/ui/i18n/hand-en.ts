@@ -1,11 +1,11 @@
 interface Dropped {
   readonly from: string;
   readonly to: string;
-  /** Of the partition that is carried; empty for a cable. */
+  /** The dragged partition, or empty for a network link. */
   readonly key: string;
 }
 
-/** What is said while something is dragged across the stage, in English. */
+/** English strings for dragging on the stage. */
 export const carryEn = {
   cable: (from: string) => `The cable of ${from}.`,
   replica: (key: string, from: string) => `${key} of ${from}.`,

@@ -1,7 +1,7 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { carryEn, zoomEn } from './hand-en.ts';
 
-/** What is said while something is dragged across the stage, in Korean. */
+/** Korean strings for dragging on the stage. */
 export const carryKo: typeof carryEn = {
   cable: (from) => `${from}의 케이블.`,
   replica: (key, from) => `${from}의 ${key}.`,

@@ -1,4 +1,4 @@
-/** The inspector beside the stage: its tabs, what is said of the thing that was picked, in English. */
+/** English strings for the side panel and its tabs. */
 export const panelEn = {
   label: 'Inspector',
   tabs: {
@@ -44,7 +44,7 @@ export const panelEn = {
   deleteRecords: 'Delete records…',
 };
 
-/** How panels stand. */
+/** English strings for arranging panels. */
 export const panelsEn = {
   list: 'Panels',
   more: 'More',
@@ -57,7 +57,7 @@ export const panelsEn = {
   drag: 'Drag for another size; press twice for the usual one',
 };
 
-/** State charts of the thing that was picked. */
+/** English strings for the state machine diagrams. */
 export const chartsEn = {
   hint: 'Where the chosen machine and the partition in focus stand, on Kafka’s own state machines.',
   process: (name: string) => `Process of ${name}`,

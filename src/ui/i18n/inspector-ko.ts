@@ -1,6 +1,6 @@
 import type { Dictionary } from './en.ts';
 
-/** The inspector beside the stage: its tabs, what is said of the thing that was picked, in Korean. */
+/** Korean strings for the side panel and its tabs. */
 export const panelKo: Dictionary['panel'] = {
   label: '살펴보기',
   tabs: {

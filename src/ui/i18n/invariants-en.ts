@@ -1,6 +1,6 @@
 import type { InvariantId } from '../../engine/invariants/invariant.ts';
 
-/** What each invariant claims, in a sentence. The exceptions are in `engine/invariants/README.md`. */
+/** A one-sentence description of each invariant. The exceptions are listed in `engine/invariants/README.md`. */
 export const invariantsEn: Readonly<Record<InvariantId, string>> = {
   'one-leader-an-epoch': 'A partition has at most one leader in each leader epoch.',
   'epochs-never-go-back': 'Epochs, and one leader’s high watermark, never go back.',
@@ -20,10 +20,10 @@ export const invariantsEn: Readonly<Record<InvariantId, string>> = {
   'read-committed': 'A transaction is all or nothing; read_committed shows none that is open or aborted.',
 };
 
-/** Why records can be lost while every invariant holds. */
+/** Explains why records can be lost while every invariant holds. */
 export const allowedLossEn =
   'Records are lost, yet no check fails: Kafka did not promise to keep them. It may lose records with acks=1, after an unclean election, when a power cut comes before they reach the disk, or when the disk corrupts the copy that then leads. A reload of this page cuts the power of every machine.';
 
-/** The same, where a rule of an older Kafka cut them. */
+/** Explains a loss caused by legacy truncation behaviour. */
 export const oldBugLossEn =
   'Records are lost that Kafka had promised to keep. This run plays an older Kafka, whose replicas could cut committed records from their logs: a bug, mended by KIP-101, KIP-279 and KIP-320. No check fails, because the checks expect it under those rules.';

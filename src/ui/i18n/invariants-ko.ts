@@ -1,6 +1,6 @@
 import type { invariantsEn } from './invariants-en.ts';
 
-/** 각 불변식이 보장하는 것, 한 문장씩. */
+/** A one-sentence Korean description of each invariant. */
 export const invariantsKo: typeof invariantsEn = {
   'one-leader-an-epoch': '한 리더에포크에서 파티션의 리더는 많아야 하나입니다.',
   'epochs-never-go-back': '에포크와 한 리더의 하이워터마크는 뒤로 가지 않습니다.',
@@ -21,10 +21,10 @@ export const invariantsKo: typeof invariantsEn = {
     '트랜잭션은 전부 반영되거나 전혀 반영되지 않고, read_committed에는 열려 있거나 중단된 것이 보이지 않습니다.',
 };
 
-/** 불변식이 모두 성립하는데도 레코드를 잃을 수 있는 이유. */
+/** Explains why records can be lost while every invariant holds. */
 export const allowedLossKo =
   '레코드를 잃었지만 실패한 검사는 없습니다. 카프카가 보장하지 않는 경우이기 때문입니다. acks=1로 보냈거나, 언클린 선출이 있었거나, 디스크에 기록되기 전에 전원이 나갔거나, 디스크에서 손상된 복제본이 리더가 되면 잃을 수 있습니다. 이 페이지를 새로 고치면 모든 머신의 전원이 나갑니다.';
 
-/** 옛 카프카의 규칙 때문에 레코드를 잃은 경우. */
+/** Explains a loss caused by legacy truncation behaviour. */
 export const oldBugLossKo =
   '카프카가 보존을 보장한 레코드를 잃었습니다. 지금은 옛 카프카를 재현하고 있는데, 당시에는 복제본이 커밋된 레코드를 로그에서 잘라 내는 버그가 있었고 KIP-101, KIP-279, KIP-320에서 고쳐졌습니다. 옛 규칙에서는 예상된 일이므로 검사는 실패하지 않습니다.';

@@ -1,4 +1,4 @@
-/** Around the lessons; their own texts are in the lessons. */
+/** English strings for the lesson UI. Lessons contain their own texts. */
 export const lessonsEn = {
   title: 'Lessons',
   hint: 'Each takes under two minutes, on a real cluster. Say what will happen, do it, and see.',

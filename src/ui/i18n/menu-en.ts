@@ -1,4 +1,4 @@
-/** Menus of machines and cables, in English. */
+/** English strings for the machine and network link menus. */
 export const menuEn = {
   stop: 'Stop',
   stopHint: 'SIGTERM: in good order',

@@ -1,6 +1,6 @@
 import type { Dictionary } from './en.ts';
 
-/** Menus of machines and cables, in Korean. */
+/** Korean strings for the machine and network link menus. */
 export const menuKo: Dictionary['menu'] = {
   stop: '종료',
   stopHint: 'SIGTERM: 정상 종료',

@@ -19,7 +19,7 @@ const UNITS: Readonly<Record<MetricUnit, string>> = {
   ratio: '',
 };
 
-/** What a metric says, by the id of its series. */
+/** The description of each metric, by series id. */
 const MEANINGS: Readonly<Record<string, string>> = {
   MessagesInPerSec: 'records that it appends as leader',
   BytesInPerSec: 'and their bytes',
@@ -53,7 +53,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   NumOffsets: 'committed offsets that it keeps',
 };
 
-/** Charts of Kafka's own metrics, in English. */
+/** English strings for the Metrics panel. */
 export const metricsEn = {
   offsetsOf: (key: string) => `${key}: who stands where`,
   offsets: 'offsets',
@@ -65,7 +65,7 @@ export const metricsEn = {
   units: UNITS,
   meanings: MEANINGS,
   noValue: 'no value',
-  /** Over which time a rate or an average is taken, here and by JMX. */
+  /** Describes the time window of rates and averages, here and in JMX. */
   windows: {
     broker:
       'Names are JMX’s. Rates and averages are over the last 4 s, so that a change shows at once; JMX weighs about a minute (OneMinuteRate).',

@@ -1,6 +1,6 @@
 import type { PanelWords } from './panel-words-en.ts';
 
-/** The same in Korean. */
+/** The Korean translation of the English strings of the same name. */
 export const metricsKo: PanelWords['metrics'] = {
   offsetsOf: (key) => `${key}: 각자의 위치`,
   offsets: '오프셋',

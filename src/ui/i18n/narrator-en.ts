@@ -1,4 +1,4 @@
-/** What is told of the run: the sentence that is read, the log of all, and the stage in words. */
+/** English strings for the greeting, the narrator, the event log and the stage's screen reader text. */
 export const greetingEn = {
   steps: [
     'Records land in the tanks dry, and may still be lost. Water rises over them once they are committed.',
@@ -16,7 +16,7 @@ export const narratorEn = {
   nothingNew: 'Nothing new just now. What happened earlier is under Events.',
   why: 'Why?',
   alike: (count: number) => (count === 1 ? 'There was one similar event.' : `There were ${count} similar events.`),
-  /** Two lines where room is short. */
+  /** The line break applies where space is short. */
   passedOver: (count: number) => `${count} more\n${count === 1 ? 'event' : 'events'}`,
   passedOverHint: 'while you read: open the log',
   logSubject: 'Kind',

@@ -1,9 +1,9 @@
 import type { TruncationRule } from '../../engine/protocol/features.ts';
 
-/** What happens, and which versions of Kafka did so. */
+/** A legacy behaviour and the Kafka versions that had it. */
 export type Rule = readonly [text: string, versions: string];
 
-/** Words for runs that behave in part as Kafka did before 3.9. */
+/** Strings for runs that use behaviour from before Kafka 3.9. */
 export interface OldRulesWords {
   readonly pill: (count: number) => string;
   readonly pillShort: (count: number) => string;

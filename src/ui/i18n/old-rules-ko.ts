@@ -1,6 +1,6 @@
 import type { OldRulesWords } from './old-rules-en.ts';
 
-/** The same in Korean. */
+/** The Korean translation of the English strings of the same name. */
 export const oldRulesKo: OldRulesWords = {
   pill: (count) => `다른 규칙 ${count}개`,
   pillShort: (count) => `다름 ${count}`,

@@ -1,4 +1,4 @@
-/** What an operator asks of topics and partitions, in English. */
+/** English strings for topic and partition operations. */
 export const operatorEn = {
   menuOf: (key: string) => `Menu of ${key}`,
   reassign: 'Move its replicas…',

@@ -1,7 +1,7 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { OperatorWords } from './operator-en.ts';
 
-/** What an operator asks of topics and partitions, in Korean. */
+/** Korean strings for topic and partition operations. */
 export const operatorKo: OperatorWords = {
   menuOf: (key: string) => `${key} 메뉴`,
   reassign: '복제본 옮기기…',

@@ -1,4 +1,4 @@
-/** The command palette and the keyboard, in English. */
+/** English strings for the command palette and keyboard shortcuts. */
 export const paletteEn = {
   title: 'Commands',
   find: 'Find an action, or type a Kafka command line',
@@ -29,7 +29,7 @@ export const paletteEn = {
   fold: 'Fold all',
   unfold: 'Unfold all',
   usualTime: 'Draw time at its usual size',
-  /** Other words that find an action; they are not shown. */
+  /** Hidden search keywords for actions. */
   also: { fold: 'collapse rows', unfold: 'expand rows', whole: 'fit reset zoom' },
   group: (id: string) => `Group ${id}`,
 };

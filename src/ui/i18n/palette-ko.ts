@@ -1,6 +1,6 @@
 import type { Dictionary } from './en.ts';
 
-/** The command palette and the keyboard, in Korean. */
+/** Korean strings for the command palette and keyboard shortcuts. */
 export const paletteKo: Dictionary['palette'] = {
   title: '명령',
   find: '할 일을 찾거나 카프카 명령을 입력하세요',

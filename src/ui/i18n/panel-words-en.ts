@@ -6,7 +6,7 @@ import { metricsEn } from './metrics-en.ts';
 import { znodesEn } from './znodes-en.ts';
 import type { Dictionary, Widened } from './en.ts';
 
-/** The words that only panels need whose scripts come after the first picture, in English. */
+/** The English strings that only lazily loaded panels use. */
 export const panelWordsEn = {
   clients: clientsEn,
   configs: configsEn,
@@ -18,5 +18,5 @@ export const panelWordsEn = {
 
 export type PanelWords = Widened<typeof panelWordsEn>;
 
-/** All that such a panel can say. */
+/** All strings available to a lazily loaded panel. */
 export type PanelDictionary = Dictionary & PanelWords;

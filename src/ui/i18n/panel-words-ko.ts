@@ -6,7 +6,7 @@ import { metricsKo } from './metrics-ko.ts';
 import { znodesKo } from './znodes-ko.ts';
 import type { PanelWords } from './panel-words-en.ts';
 
-/** The same in Korean. */
+/** The Korean translation of the English strings of the same name. */
 export const panelWordsKo: PanelWords = {
   clients: clientsKo,
   configs: configsKo,

@@ -1,4 +1,4 @@
-/** What is said while there is no run to look at, and when one has failed, in English. */
+/** English strings for the loading and failure states. */
 export const runStatesEn = {
   loading: 'Starting the cluster…',
   loadingHint: 'Each machine starts in a Worker of its own.',

@@ -1,6 +1,6 @@
 import type { Dictionary } from './en.ts';
 
-/** What is said while there is no run to look at, and when one has failed, in Korean. */
+/** Korean strings for the loading and failure states. */
 export const runStatesKo: Dictionary['states'] = {
   loading: '클러스터를 시작하는 중…',
   loadingHint: '머신마다 Worker 하나에서 시작합니다.',

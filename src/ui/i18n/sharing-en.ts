@@ -1,4 +1,4 @@
-/** Links, and ways in and out, in English. */
+/** English strings for sharing, import and export. */
 export const sharingEn = {
   title: 'Share this moment',
   link: 'Link',

@@ -1,6 +1,6 @@
 import type { Dictionary } from './en.ts';
 
-/** Links, and ways in and out, in Korean. */
+/** Korean strings for sharing, import and export. */
 export const sharingKo: Dictionary['sharing'] = {
   title: '이 순간 공유하기',
   link: '링크',

@@ -2,7 +2,7 @@ import { crowdEn } from './crowd-en.ts';
 import { carryEn, zoomEn } from './hand-en.ts';
 import { diskTroubleEn } from './files-en.ts';
 
-/** What stands on the stage, in English. */
+/** English strings for the stage. */
 export const stageEn = {
   label: 'Cluster',
   broker: (id: number) => `Broker ${id}`,
@@ -127,10 +127,10 @@ export const stageEn = {
   acknowledged: 'acked',
   failed: 'failed',
   refused: 'refused',
-  /** What compression leaves of a producer's records. */
+  /** The size of a producer's records after compression. */
   size: (percent: string) => `size ${percent}`,
   assigned: (partitions: string) => `assigned ${partitions}`,
-  /** Of a consumer; “lag” is what a group has not committed. */
+  /** A single consumer's unread records, as opposed to a group's uncommitted lag. */
   unread: 'unread',
   group: 'group',
   groupStates: { empty: 'no members', stable: 'stable', rebalancing: 'rebalancing' },
@@ -139,10 +139,10 @@ export const stageEn = {
   noPosition: 'no position',
   joining: 'joining its group',
   memberShort: { idle: 'idle', joining: 'joining', rebalancing: 'rebalance' },
-  /** What a consumer reads, by its `isolation.level`. */
+  /** The label for each `isolation.level`. */
   reads: { read_committed: 'committed', read_uncommitted: 'uncommitted' },
   admin: 'admin client',
-  /** What the tag of a packet says besides Kafka's names. */
+  /** Packet labels other than Kafka's API names. */
   tag: { empty: 'empty', refused: 'refused', epoch: 'epoch' },
   crowd: crowdEn,
   carry: carryEn,

@@ -4,7 +4,7 @@ import { diskTroubleKo } from './files-ko.ts';
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { Dictionary } from './en.ts';
 
-/** What stands on the stage, in Korean. */
+/** Korean strings for the stage. */
 export const stageKo: Dictionary['stage'] = {
   label: '클러스터',
   broker: (id) => `브로커 ${id}`,

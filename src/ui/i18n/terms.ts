@@ -1,10 +1,10 @@
-/** How texts write a term, as sources of regular expressions; Korean texts use the English form, too. */
+/** Regular expression sources that match a term. Korean texts also match the English form. */
 interface Forms {
   readonly en: string;
   readonly ko: string;
 }
 
-/** Every term of the glossary. What it means stands in `term-facts.ts` and `i18n/glossary-*.ts`, which are loaded when somebody asks. */
+/** All glossary terms. Their definitions are in separate modules that are loaded on demand. */
 export const TERMS = {
   broker: { en: 'brokers?', ko: '브로커' },
   controller: { en: 'controllers?', ko: '컨트롤러' },

@@ -1,4 +1,4 @@
-/** Of the past, and of other futures. */
+/** English strings for time travel and branches. */
 export const timeEn = {
   past: 'This is the past. The cluster waits.',
   pastHint: 'Play, or do anything here, and another future begins.',

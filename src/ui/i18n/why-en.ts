@@ -1,7 +1,7 @@
-/** The Why panel and the ways to it; the answers themselves are told by `src/projection/why`. */
+/** English strings for the Why panel. The explanations come from `src/projection/why`. */
 export const whyEn = {
   ask: 'Why?',
-  /** Where a part of the answer is told already. */
+  /** Used where part of the explanation is already shown. */
   whole: 'What led to this?',
   stood: (clock: string) => `Looking back at ${clock}: why did the high watermark stand where it did?`,
   label: 'Why?',

@@ -14,7 +14,7 @@ import { panelWordsKo } from './panel-words-ko.ts';
 
 type Leaf = readonly [path: string, text: string];
 
-/** Every text with its path; of a template its source, which has the words. */
+/** Returns every string with its path. For a template function it returns the source. */
 function leaves(words: object, path = ''): readonly Leaf[] {
   return Object.entries(words).flatMap(([key, value]: [string, unknown]) => {
     const at = path === '' ? key : `${path}.${key}`;
@@ -46,7 +46,7 @@ const KOREAN = new Map(
   }),
 );
 
-/** What a reader sees of a template: neither its parameters nor what is put in. */
+/** Returns the literal text of a template, without parameters or interpolations. */
 function visible(text: string): string {
   const parts = [...text.matchAll(/`((?:[^`\\]|\\.)*)`|'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"/g)].map(
     ([, a, b, c]) => a ?? b ?? c ?? '',
@@ -55,7 +55,7 @@ function visible(text: string): string {
   return words.replaceAll(/\$\{[^}]*\}|\\x\w\w/g, '').trim();
 }
 
-/** What reads the same in both languages: names, units, what Kafka and its tools call something. */
+/** Strings that are the same in both languages, such as names, units and Kafka identifiers. */
 const NAMES: ReadonlySet<string> = new Set(
   [
     'highwater, kafka, Kafka:, ZooKeeper, Znodes, IndexedDB, API, SIGCONT, KafkaConsumer.resume(), zxid, v, HW, LSO, LEO, ISR, acks, ack, all',
@@ -63,12 +63,12 @@ const NAMES: ReadonlySet<string> = new Set(
   ].flatMap((names) => names.split(', ')),
 );
 
-describe('words of the page', () => {
-  test('both languages have the same words', () => {
+describe('translations', () => {
+  test('have the same keys in both languages', () => {
     expect([...KOREAN.keys()].toSorted()).toEqual(ENGLISH.map(([path]) => path).toSorted());
   });
 
-  test('every word is translated, but for names', () => {
+  test('translate every string except names', () => {
     const left = ENGLISH.filter(([path, text]) => {
       const words = visible(text);
       return words === visible(KOREAN.get(path) ?? '') && /\p{L}/u.test(words) && !NAMES.has(words);
@@ -76,20 +76,20 @@ describe('words of the page', () => {
     expect(left).toEqual([]);
   });
 
-  test('every word is used', () => {
+  test('contain no unused keys', () => {
     const code = sources(SRC)
       .filter((file) => !/i18n\/.*-?(en|ko)\.ts$/.test(file) && !/\/(cli|testing)\//.test(file))
       .map((file) => readFileSync(file, 'utf8'))
       .join('\n');
     const said = new Set(code.match(/[\w-]+/g));
-    // The hint of an action is looked up by the action's name.
+    // An action's hint is looked up by the action's name.
     const isUsed = (key: string): boolean => said.has(key) || said.has(key.replace(/Hint$/, ''));
     const unused = ENGLISH.filter(([path]) => !path.split('.').every(isUsed));
     expect(unused.map(([path]) => path)).toEqual([]);
   });
 });
 
-/** Korean texts wherever they stand: the page's, the narrator's, scenarios', lessons'. */
+/** All Korean text in the UI, narration, scenarios and lessons. */
 const KOREAN_TEXTS = sources(SRC)
   .filter((file) => /\/(ui|projection|playground)\//.test(file) && !/\/glossary\/|particles\.ts$/.test(file))
   .flatMap((file) =>
@@ -110,7 +110,7 @@ describe('the glossary', () => {
     ['zombie', /acks=0.*1/],
     ['fencing', /leader from committing|리더가 커밋/],
     ['minIsr', /NOT_ENOUGH_REPLICAS.*acks=0.*1/],
-  ])('%s does not promise that no write is taken', (term, says) => {
+  ])('does not claim that %s prevents all writes', (term, says) => {
     const texts = [glossaryEn, glossaryKo].map(
       (words) => leaves(words).find(([path]) => path.endsWith(`${term}.text`))?.[1],
     );
@@ -119,7 +119,7 @@ describe('the glossary', () => {
 });
 
 describe('Korean', () => {
-  test('nothing is said word for word as in English', () => {
+  test('avoids known literal translations from English', () => {
     expect(
       found(/파티션을 정리합니다|아래에서 로그가|로그를? 청소|ZooKeeper도 잊|쓰이지 않아 잊|확인된 레코드/),
     ).toEqual([]);
@@ -138,12 +138,12 @@ describe('Korean', () => {
     ['오프셋', /옵셋|오프세트|오프셑/],
     ['컨슈머', /컨수머|콘슈머|소비자/],
     ['프로듀서', /프로듀써|생산자/],
-  ])('%s is written as the field writes it', (_, others) => {
+  ])('uses the standard spelling of %s', (_, others) => {
     expect(found(others)).toEqual([]);
   });
 
-  test('a particle after a name or number is chosen by how that is read', () => {
-    // What is put in by `span`, and sizes (which are read as bytes), always end alike.
+  test('chooses the particle after a name or number by its pronunciation', () => {
+    // Durations and byte sizes always end in the same sound.
     expect(
       found(
         /(?<!span\([^)]*\)|size|zeros|byteSize\([^)]*\)|under\([^)]*\)|\(이\)라'\))\}(?:은|는|이|가|을|를|과|와|으로|로)(?![가-힣])/i,
@@ -151,7 +151,7 @@ describe('Korean', () => {
     ).toEqual([]);
   });
 
-  test('no particle is left open', () => {
+  test('leaves no particle unresolved', () => {
     const open = [...KOREAN].filter(
       ([, text]) => /\((?:은|이|을|과|으)\)/.test(visible(text)) && !/withParticle/.test(text),
     );

@@ -1,4 +1,4 @@
-/** Words of the Znodes panel in English. */
+/** English strings for the Znodes panel. */
 export const znodesEn = {
   servers: 'ZooKeeper server',
   treeLabel: (host: string) => `Znodes as ${host} has them`,

@@ -1,6 +1,6 @@
 import type { ZnodesWords } from './znodes-en.ts';
 
-/** Words of the Znodes panel in Korean. */
+/** Korean strings for the Znodes panel. */
 export const znodesKo: ZnodesWords = {
   servers: 'ZooKeeper 서버',
   treeLabel: (host: string) => `${host}에 있는 znode`,

@@ -1,4 +1,6 @@
-/** False when the browser refuses: the page is not in front, or not trusted. */
+/**
+ * Copies text to the clipboard. Returns false if the browser denies it, for example on an unfocused or insecure page.
+ */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);

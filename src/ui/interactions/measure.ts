@@ -4,7 +4,7 @@ const FONT =
   'Inter, "Noto Sans CJK KR", "Noto Sans KR", "Apple SD Gothic Neo", "Malgun Gothic", "Segoe UI", system-ui, sans-serif';
 const MONO = '"JetBrains Mono", "Noto Sans Mono CJK KR", "SF Mono", "Cascadia Mono", ui-monospace, monospace';
 
-/** Fonts as the canvas wants them; the families are those of the tokens. */
+/** Returns a canvas font string that uses the theme's font families. */
 export function canvasFont(style: { readonly size: number; readonly bold?: boolean; readonly mono?: boolean }): string {
   return `${style.bold === true ? 700 : 400} ${style.size}px ${style.mono === true ? MONO : FONT}`;
 }
@@ -15,5 +15,5 @@ function newContext(): CanvasRenderingContext2D | null {
 
 const first = newContext();
 
-/** Text widths as the page draws them; by the rule of thumb where there is no canvas. */
+/** Measures text width with a canvas, or estimates it if there is none. */
 export const measure: Measure = first === null ? roughMeasure : canvasMeasure(canvasFont, () => newContext() ?? first);

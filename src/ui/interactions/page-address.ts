@@ -1,4 +1,4 @@
-/** Where this page lies, without a link and without what was asked of it besides. */
+/** Returns the page's URL without its query or fragment. */
 export function pageAddress(): string {
   return window.location.origin + window.location.pathname;
 }

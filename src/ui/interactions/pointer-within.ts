@@ -6,7 +6,7 @@ export function zoomOf(element: Element): number {
   return zoom * Number(element.closest('[data-scale]')?.getAttribute('data-scale') ?? 1);
 }
 
-/** Where a pointer is within an element, in the pixels that the element is laid out in. */
+/** Returns the pointer's position in an element's layout pixels. */
 export function pointerWithin(
   element: Element,
   pointer: { readonly clientX: number; readonly clientY: number },

@@ -1,6 +1,6 @@
 import type { KeyboardEvent, MouseEvent } from 'react';
 
-/** Where a press happened, so that what it opens can stand there. */
+/** The position of a click, used to place the menu that it opens. */
 export interface PressPlace {
   readonly x: number;
   readonly y: number;
@@ -13,7 +13,7 @@ export interface PressProps {
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
 
-/** Makes a drawn thing a button: click, Enter and Space. */
+/** Returns the props that make an SVG element a button, activated by click, Enter or Space. */
 export function pressable(press: (at: PressPlace) => void): PressProps {
   return {
     role: 'button',

@@ -1,4 +1,4 @@
-/** Gives a file to the reader's own disk, as the browser saves what it downloads. */
+/** Saves a file as a browser download. */
 export function saveFile(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   const link = document.createElement('a');

@@ -1,6 +1,9 @@
 import { useCallback, useRef, type RefCallback } from 'react';
 
-/** For a button, or a row of them, that a new `key` replaces: the focus goes on to the one that says the same, or else to the first. */
+/**
+ * Preserves focus when a button or a row of buttons is remounted. Focus moves to the button with the same text, or else
+ * the first.
+ */
 export function useKeptFocus(): RefCallback<HTMLElement> {
   const focusedText = useRef<string | null>(null);
   return useCallback((element: HTMLElement) => {

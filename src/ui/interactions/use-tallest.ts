@@ -1,6 +1,9 @@
 import { useEffect, type RefObject } from 'react';
 
-/** Keeps an element as tall as it has been at this width, so that what stands below it rests while its text comes and goes. */
+/**
+ * Keeps an element at the greatest height it has had at this width, so that changing text does not move the content
+ * below it.
+ */
 export function useTallest(element: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const target = element.current;

@@ -3,12 +3,12 @@ import { useEffect, useState, type RefObject } from 'react';
 const OVERSCAN = 6;
 
 export interface VirtualRows {
-  /** Rows to render: [first, end). */
+  /** The rows to render, with `end` exclusive. */
   readonly first: number;
   readonly end: number;
 }
 
-/** Which of many rows of one height are in a box that scrolls. */
+/** Returns the visible range of fixed-height rows in a scroll container. */
 export function useVirtual(box: RefObject<HTMLElement | null>, count: number, rowHeight: number): VirtualRows {
   const [view, setView] = useState({ top: 0, height: 0 });
   useEffect(() => {
@@ -33,7 +33,7 @@ export function useVirtual(box: RefObject<HTMLElement | null>, count: number, ro
   };
 }
 
-/** Scrolls only as far as it takes to see a row. */
+/** Scrolls a row into view if it is not visible. */
 export function revealRow(element: HTMLElement | null, row: number, rowHeight: number): void {
   if (element === null) return;
   const top = row * rowHeight;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bandsOf } from './bands.ts';
 
-test('bands are as large as their room allows, on whole pixels, exactly a gap apart, and what is left is the same on both sides', () => {
+test('bands are as large as possible, pixel-aligned, evenly spaced and centred', () => {
   const room = fc.record({
     from: fc.nat(200),
     length: fc.integer({ min: 600, max: 2000 }),

@@ -2,13 +2,13 @@ import { range } from 'd3-array';
 import { scaleBand } from 'd3-scale';
 import type { Rect } from './geometry.ts';
 
-/** Things of one size side by side, or below one another, on whole pixels. */
+/** Equally sized, pixel-aligned bands along one axis. */
 export interface Bands {
   readonly size: number;
-  /** Where the first begins, and where the last ends. */
+  /** The start of the first band and the end of the last. */
   readonly from: number;
   readonly to: number;
-  /** Where one of them begins, counted from 0. */
+  /** Returns the start of the band at a zero-based index. */
   readonly at: (index: number) => number;
 }
 
@@ -16,19 +16,19 @@ export interface BandsRoom {
   readonly from: number;
   readonly length: number;
   readonly gap: number;
-  /** None becomes larger, however much room there is. */
+  /** The maximum size of a band. */
   readonly greatest?: number;
-  /** Where they stand in room that is left: 0 at its beginning, 1 at its end; in the middle unless told. */
+  /** The alignment in any spare space, from 0 (start) to 1 (end). Defaults to the centre. */
   readonly align?: number;
 }
 
-/** So many, as large as their room allows: D3's band scale, with the gap in pixels. */
+/** Fits `count` bands into the space, using D3's band scale with a gap in pixels. */
 export function bandsOf(count: number, { from, length, gap, greatest = Infinity, align = 0.5 }: BandsRoom): Bands {
   const indexes = range(Math.max(1, count));
   const step = Math.max(gap + 1, Math.min(greatest + gap, Math.floor((length + gap) / indexes.length)));
   const span = indexes.length * step - gap;
   const start = from + Math.round((length - span) * align);
-  // With the gap after the last one as outer padding; without, D3 would make a single band narrower.
+  // The trailing gap acts as outer padding. Without it, D3 would make a single band narrower.
   const scale = scaleBand(indexes, [start, start + span + gap])
     .paddingInner(gap / step)
     .paddingOuter(gap / step / 2)
@@ -37,7 +37,7 @@ export function bandsOf(count: number, { from, length, gap, greatest = Infinity,
   return { size: Math.round(scale.bandwidth()), from: start, to: start + span, at };
 }
 
-/** So many of a size that is given. */
+/** Lays out `count` bands of a fixed size. */
 export function bandsFrom(
   count: number,
   { from, size, gap }: Readonly<Record<'from' | 'size' | 'gap', number>>,
@@ -45,14 +45,14 @@ export function bandsFrom(
   return bandsOf(count, { from, length: Math.max(1, count) * (size + gap), gap, greatest: size, align: 0 });
 }
 
-/** Bands both ways. */
+/** A grid of column and row bands. */
 export interface Grid {
   readonly columnCount: number;
   readonly columns: Bands;
   readonly rows: Bands;
 }
 
-/** Each thing with its cell, row by row. */
+/** Assigns each item a grid cell in row-major order. */
 export function inCells<T>(
   things: readonly T[],
   { columnCount, columns, rows }: Grid,

@@ -11,7 +11,7 @@ const branch = (id: number, parent: number | null, forkUs: number, edgeUs: numbe
   firstCommand: null,
 });
 
-test('the timeline has the futures that part from the open one, at their forks', () => {
+test('shows the branches that diverge from the open one, starting at their forks', () => {
   const all = [
     branch(0, null, 0, 60),
     branch(1, 0, 20, 50),
@@ -24,7 +24,7 @@ test('the timeline has the futures that part from the open one, at their forks',
     [1, 20, 50],
     [3, 40, 90],
   ]);
-  // From the branch of a branch: both lines that it left, and none that left those later.
+  // From a nested branch, both ancestors are shown but not their later children.
   expect(seen(2)).toEqual([
     [0, 20, 60],
     [1, 30, 50],

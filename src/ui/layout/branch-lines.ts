@@ -1,6 +1,6 @@
 import type { Branch, BranchId } from '../../runtime/api/time.ts';
 
-/** Another future beside the open one on the timeline: it leaves that at `fromUs` and was played up to `toUs`. */
+/** Another branch on the timeline, which diverges from the open one at `fromUs` and ends at `toUs`. */
 export interface BranchPath {
   readonly branch: Branch;
   readonly fromUs: number;
@@ -8,12 +8,12 @@ export interface BranchPath {
 }
 
 /**
- * Futures that part from the open one, each at its fork: those that left it, and those that it left itself. What parts from them in turn is told by the
- * list of branches alone.
+ * Returns the branches that diverge directly from the open branch's history, including its ancestors. Their descendants
+ * appear only in the branch list.
  */
 export function branchPaths(branches: readonly Branch[], openBranch: BranchId): BranchPath[] {
   const byId = new Map(branches.map((one) => [one.id, one]));
-  /** By ancestor, and the open one itself: until when the open future is the same. */
+  /** For the open branch and each ancestor, the time up to which the open branch shares its history. */
   const sharedUntil = new Map<BranchId, number>();
   let untilUs = Infinity;
   for (

@@ -1,39 +1,42 @@
 import { clamp, type Rect } from './geometry.ts';
 import { layoutField, type ReplicaField, type TopicLoad } from './replica-field.ts';
 
-/** Where things stand inside a broker's card, from the card's own top left corner. Every card of a stage has the same. */
+/** The layout of a broker's card, relative to its top left corner. All cards on a stage share it. */
 export interface CardLayout {
   readonly width: number;
   readonly height: number;
-  /** `full`: chips, topic names, disk bar. `compact`: fewer things, not smaller ones. `dense`: a head, and all replicas as bars or cells. */
+  /**
+   * `full` has chips, topic names and a disk bar. `compact` omits items without shrinking them. `dense` has a header
+   * and all replicas as bars or cells.
+   */
   readonly density: 'full' | 'compact' | 'dense';
   readonly tankTop: number;
   readonly tankHeight: number;
-  /** Rows of records in a tank. */
+  /** The number of record rows in a tank. */
   readonly rows: number;
   readonly slots: readonly TankSlot[];
   readonly groups: readonly TopicGroup[];
-  /** Between the tanks of two topics. */
+  /** The gap between the tanks of two topics. */
   readonly groupGap: number;
-  /** The replicas that have no tank of their own; null when all have one. */
+  /** The grid of replicas without their own tank, or null if all have one. */
   readonly field: ReplicaField | null;
   readonly beliefTop: number;
-  /** 0 when there is no room for it. */
+  /** 0 if there is no space for it. */
   readonly beliefHeight: number;
-  /** Null when there is no room for it. */
+  /** Null if there is no space for it. */
   readonly diskTop: number | null;
 }
 
 export interface TankSlot {
   readonly key: string;
   readonly partition: number;
-  /** The tank itself. */
+  /** The bounds of the tank. */
   readonly x: number;
   readonly width: number;
   readonly top: number;
   readonly height: number;
   readonly form: 'focus' | 'narrow' | 'bar';
-  /** What a click on the partition reaches. */
+  /** The partition's click target. */
   readonly hit: Rect;
 }
 
@@ -47,7 +50,7 @@ export interface CardInput {
   readonly width: number;
   readonly height: number;
   readonly partitions: readonly { readonly key: string; readonly topic: string; readonly partition: number }[];
-  /** How many replicas of each topic one broker has at most. */
+  /** The maximum number of replicas per broker for each topic. */
   readonly loads: readonly TopicLoad[];
   readonly focus: string | null;
 }
@@ -64,20 +67,20 @@ const LEAST_SLOT = 6;
 const ROW_PIXELS = 13.4;
 const GREATEST_ROWS = 24;
 const FULL_HEIGHT = 380;
-/** Below a narrow tank: its number and its high watermark. */
+/** The space below a narrow tank for its partition number and high watermark. */
 const NUMBERS_HEIGHT = 24;
 
-/** Numbers that differ with the room there is, in pixels. */
+/** The pixel dimensions for each density. */
 const FULL = { tankTop: 108, fieldTop: 60, belowTank: 126, belief: 42, beliefHeight: 38, disk: 98 } as const;
 const COMPACT = { tankTop: 62, fieldTop: 41, belowTank: 66, belief: 34, beliefHeight: 24, disk: null } as const;
 const TINY = { tankTop: 62, fieldTop: 41, belowTank: 28, belief: 28, beliefHeight: 0, disk: null } as const;
 const LEAST_HEIGHT_FOR_BELIEF = 176;
-/** A lower card has no room for a tank whose records can be told apart. */
+/** A shorter card cannot show a tank with distinguishable records. */
 export const LEAST_HEIGHT_FOR_TANKS = 150;
-/** A wide tank and a field of bars stand side by side from here on. */
+/** The minimum card size for a wide tank beside a replica grid. */
 const LEAST_FOR_BOTH = { width: 180, height: 330 } as const;
 const DENSE = { roomy: { top: 52, pad: 9 }, tight: { top: 45, pad: 6 } } as const;
-/** On a narrower card the marks need every pixel. */
+/** A narrower card uses tight padding. */
 const LEAST_ROOMY_DENSE = 100;
 
 export function layoutCard(input: CardInput): CardLayout {
@@ -110,7 +113,7 @@ export function layoutCard(input: CardInput): CardLayout {
   };
 }
 
-/** A low card on which most tanks would be missing, as their partitions are elsewhere, shows marks by topic instead. */
+/** A short card uses the dense layout if the broker hosts less than this share of the partitions. */
 const LEAST_SHARE = 0.6;
 
 function hasRoomForDetail({ width, height, partitions, loads }: CardInput, inOneRow: boolean): boolean {
@@ -119,7 +122,7 @@ function hasRoomForDetail({ width, height, partitions, loads }: CardInput, inOne
   return height >= FULL_HEIGHT || (height >= LEAST_HEIGHT_FOR_TANKS && own >= LEAST_SHARE * partitions.length);
 }
 
-/** A head of two lines, and below it every replica. */
+/** Lays out a dense card with a two-line header above all replicas. */
 export function denseCard(input: CardInput): CardLayout {
   const { top, pad } = input.width < LEAST_ROOMY_DENSE ? DENSE.tight : DENSE.roomy;
   const room = { x: pad, y: top, width: input.width - 2 * pad, height: Math.max(8, input.height - top - pad + 1) };
@@ -141,13 +144,13 @@ export function denseCard(input: CardInput): CardLayout {
 }
 
 interface Band {
-  /** Of the tanks themselves. */
+  /** The vertical extent of the tanks. */
   readonly tankTop: number;
   readonly tankHeight: number;
-  /** Of what a click reaches: cap and numbers too. */
+  /** The vertical extent of the click target, including the cap and numbers. */
   readonly top: number;
   readonly height: number;
-  /** Of what stands beside the wide tank. */
+  /** The top of the replica grid beside the wide tank. */
   readonly fieldTop: number;
 }
 
@@ -156,9 +159,9 @@ type Slots = Pick<CardLayout, 'slots' | 'groups' | 'field'>;
 interface RowRoom {
   readonly topics: readonly string[];
   readonly others: number;
-  /** Of the wide tank; 0 without one. */
+  /** The width of the wide tank, or 0 if there is none. */
   readonly focusWidth: number;
-  /** What is left for the other tanks. */
+  /** The width remaining for the other tanks. */
   readonly left: number;
 }
 
@@ -172,17 +175,17 @@ function rowRoom(input: CardInput): RowRoom {
   return { topics, others, focusWidth, left: room - focusWidth - gaps };
 }
 
-/** Every partition can have a tank of its own beside the others. */
+/** Returns whether all partitions fit as tanks in one row. */
 function hasRoomForTanks(input: CardInput): boolean {
   const { others, left } = rowRoom(input);
   return others * LEAST_SLOT <= left;
 }
 
-/** One wide tank for the partition in focus, the others side by side in the room that is left; they keep their order. */
+/** Lays out a wide tank for the focused partition and narrow ones for the rest, in partition order. */
 function layoutSlots(input: CardInput, band: Band): Slots & Pick<CardLayout, 'groupGap'> {
   const { topics, others, focusWidth, left } = rowRoom(input);
   const slot = others === 0 ? GREATEST_SLOT : clamp(Math.floor(left / others), LEAST_SLOT, GREATEST_SLOT);
-  // What the tanks leave is for the names of their topics.
+  // Spare width goes to the gaps, which leaves space for topic names.
   const groupGap = Math.min(
     GREATEST_GROUP_GAP,
     GROUP_GAP + Math.floor(Math.max(0, left - others * slot) / topics.length),
@@ -207,7 +210,7 @@ function layoutSlots(input: CardInput, band: Band): Slots & Pick<CardLayout, 'gr
   return { slots, groups, groupGap, field: null };
 }
 
-/** Too many for one row: the wide tank first, and beside it all replicas as bars. */
+/** Lays out the wide tank with a replica grid beside it, for partitions that do not fit in one row. */
 function layoutTankAndField(input: CardInput, band: Band): Slots {
   const focus = input.partitions.find((partition) => partition.key === input.focus);
   const focusWidth = focus === undefined ? 0 : TAGGED_SLOT;
@@ -224,11 +227,14 @@ function layoutTankAndField(input: CardInput, band: Band): Slots {
   };
 }
 
-/** Room for the wide tank and the tags at its right wall; on a narrow card the other partitions come before the tags. */
+/**
+ * Returns the width for the wide tank and its labels. On a narrow card, the other partitions take priority over the
+ * labels.
+ */
 function focusSlotWidth(room: number, beside: { readonly others: number; readonly gaps: number }): number {
   if (room < 110) return beside.others === 0 ? room : Math.min(room, TAGLESS_SLOT);
   const slotWith = (width: number): number => (room - width - beside.gaps) / Math.max(1, beside.others);
-  // A little less for the tags, where that gives the others their numbers.
+  // Narrow the labels if that leaves space for the other tanks' numbers.
   return room < 170 || (slotWith(WIDE_SLOT) < LEAST_NUMBERED_SLOT && slotWith(TAGGED_SLOT) >= LEAST_NUMBERED_SLOT)
     ? TAGGED_SLOT
     : WIDE_SLOT;

@@ -1,6 +1,6 @@
 import type { Measure, TextStyle } from './text-measure.ts';
 
-/** A text in its line: it begins at `x` and takes `width` pixels; one that is wider is cut. */
+/** A positioned label. Text wider than `width` is truncated. */
 export interface PlacedLabel {
   readonly text: string;
   readonly x: number;
@@ -15,12 +15,12 @@ const MARK_ROOM = 18;
 const EDGE = 10;
 const APART = 8;
 
-/** The first line of a broker among many: its name, the controller's mark, and at the right a word about it. */
+/** The header of a dense card: the broker's name, the controller marker and a status. */
 export interface CardHead {
   readonly title: PlacedLabel;
-  /** Of the controller's mark; null without one. */
+  /** The position of the controller marker, if any. */
   readonly markX: number | null;
-  /** Null where it does not fit. */
+  /** Null if it does not fit. */
   readonly word: PlacedLabel | null;
 }
 
@@ -36,7 +36,7 @@ export function placeHead(
 ): CardHead {
   const markRoom = input.hasMark ? MARK_ROOM : 0;
   const widthOf = (text: string): number => measure(text, HEAD_TITLE);
-  // A title that loses its number says nothing.
+  // Use the id alone instead of truncating it off the name.
   const text = widthOf(input.name) <= input.width - TITLE_X - EDGE - markRoom ? input.name : String(input.brokerId);
   const title = { text, x: TITLE_X, width: widthOf(text) };
   const end = TITLE_X + title.width + markRoom;
@@ -49,7 +49,7 @@ export function placeHead(
   };
 }
 
-/** The line over the replicas of a topic: its name, how many there are, and between them the partition in focus over itself. */
+/** The header of a topic's block: its name, its replica count and a label above the focused partition. */
 export interface BlockHead {
   readonly name: PlacedLabel;
   readonly count: PlacedLabel | null;

@@ -4,7 +4,7 @@ import { layoutChart } from './chart-layout.ts';
 import { overlaps } from './geometry.ts';
 
 test.each(Object.entries(charts))(
-  'no arrow of %s passes behind a state, leaves the chart, or begins where another ends',
+  'arrows in %s avoid states, stay in bounds and never start where another ends',
   (_, chart) => {
     const { states, edges, width } = layoutChart<string>(chart, 292);
     const ends = edges.map(({ points }) => points.at(-1));

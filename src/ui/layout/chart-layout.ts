@@ -1,7 +1,7 @@
 import type { Chart } from '../../projection/controller/controller-view.ts';
 import type { Point, Rect } from './geometry.ts';
 
-/** Where the states and transitions of a chart stand. */
+/** The layout of a state machine diagram. */
 export interface ChartLayout {
   readonly width: number;
   readonly height: number;
@@ -11,7 +11,7 @@ export interface ChartLayout {
 
 export interface PlacedState extends Rect {
   readonly name: string;
-  /** It may be entered again from itself. */
+  /** True if the state has a self-transition. */
   readonly repeats: boolean;
 }
 
@@ -24,22 +24,22 @@ export interface PlacedEdge {
 const BOX_HEIGHT = 36;
 const ROW_GAP = 16;
 const STEP = BOX_HEIGHT + ROW_GAP;
-/** From the boxes to the first lane beside them, and from lane to lane. */
+/** The distance from the boxes to the first lane, and between lanes. */
 const LANES = { first: 20, apart: 12 } as const;
-/** From the middle of a side, so that what leaves a state and what enters it never share a line. */
+/** The offset from the middle of a side, so that incoming and outgoing arrows never overlap. */
 const APART = 7;
-/** Corners are cut, so that a way that joins a lane differs from one that crosses it. */
+/** Corners are chamfered, so that joining a lane looks different from crossing it. */
 const CORNER = 5;
 
-/** A transition, by the rows of its states. */
+/** A transition between two row indexes. */
 interface Move {
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * States in one column, so that no arrow passes behind one. Neighbours are joined directly; other ways run down at the left and up at the right, in one
- * lane for each state that they lead to.
+ * Lays out the states in one column, so that no arrow passes behind one. Neighbours are joined directly. Other arrows
+ * run down on the left and up on the right, in one lane per target state.
  */
 export function layoutChart<State extends string>(chart: Chart<State>, width: number): ChartLayout {
   const names = Object.keys(chart.states) as State[];
@@ -75,7 +75,7 @@ export function layoutChart<State extends string>(chart: Chart<State>, width: nu
   };
 }
 
-/** The rows that are led to, from the innermost lane out: short ways lie within long ones. */
+/** Returns the target rows from the innermost lane outwards, so that short arrows nest inside long ones. */
 function lanesOf(moves: readonly Move[]): number[] {
   const reach = (row: number): number =>
     Math.max(...moves.filter(({ to }) => to === row).map(({ from }) => Math.abs(from - row)));

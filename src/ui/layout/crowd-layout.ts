@@ -6,16 +6,16 @@ import { layoutCells, layoutLine } from './side-column.ts';
 import { LEGEND, topicLoads, ZOOM_BUTTONS, type StageInput, type StageLayout } from './stage-types.ts';
 import { layoutStrip, STRIP_HEIGHT } from './strip-layout.ts';
 
-/** From so many brokers on, messages become a table. */
+/** From this many brokers on, messages are shown as a table. */
 export const CROWD = 7;
 const MARGIN = 14;
 const TOP = 12;
 const GAP = 10;
 const CLIENT_LINE = 44;
-/** So that names with numbers can be read. */
+/** The minimum width at which numbered client names are readable. */
 const LEAST_CLIENT = 118;
 
-/** Many brokers: no lanes, so that all the room is theirs. Clients stand in a line below them. */
+/** Lays out a large cluster without message lanes, with the clients in a row below the brokers. */
 export function layoutCrowd(input: StageInput): StageLayout {
   const room = { x: MARGIN, width: input.width - 2 * MARGIN };
   const strip = layoutStrip({ ...room, servers: input.servers, greatest: room.width, top: TOP });
@@ -23,13 +23,14 @@ export function layoutCrowd(input: StageInput): StageLayout {
   const lineY = input.height - LEGEND - CLIENT_LINE - 2;
   const line = { y: lineY, height: CLIENT_LINE };
   const free = room.width - 3 * GAP;
-  // Each side as wide as it has clients; the button that adds one counts as one.
+  // Each side's width is proportional to its client count, including the add button.
   const left = Math.round(
     free * clamp((input.producers.length + 1) / (input.producers.length + input.consumers.length + 2), 0.25, 0.75),
   );
   return {
     ...grid(input, { ...room, y: top, height: lineY - GAP - top }, { width: 170, height: 250, cardOf: layoutCard }),
     ...strip,
+    serverHosts: input.servers,
     form: 'wide',
     matrix: null,
     left: layoutLine(input.producers, { ...line, x: room.x, width: left }, { from: 'left', least: LEAST_CLIENT }),
@@ -44,7 +45,7 @@ export function layoutCrowd(input: StageInput): StageLayout {
 
 const PHONE = { margin: 12, strip: { y: 10, height: 40 }, top: 58, box: 42, boxGap: 6 } as const;
 
-/** The same on a phone: below the brokers the table of who reads from whom, with the clients beside it. */
+/** Lays out a large cluster on a phone, with the replication table and clients below the brokers. */
 export function layoutPhoneCrowd(input: StageInput): StageLayout {
   const width = input.width - 2 * PHONE.margin;
   const strip = { x: PHONE.margin, ...PHONE.strip, width };
@@ -91,16 +92,19 @@ function hasClearMarks({ card: { field } }: Cards): boolean {
   return field?.form !== 'cells' || field.mark.width >= LEAST_CELL;
 }
 
-/** In a smaller cell, hollow cannot be told from full. */
+/** In a smaller cell, hollow and filled look the same. */
 const LEAST_CELL = 3.5;
-/** Cards come first: where they would be lower than this together, or their cells too small, the table is left to the lens, and clients stand in one line. */
+/**
+ * If the cards would be shorter than this or their cells too small, the table moves to the Partition panel and the
+ * clients form one row.
+ */
 const LEAST_GRID = 170;
-/** Above the table on a phone: what it shows. */
+/** The height of the table's caption on a phone. */
 const MATRIX_CAPTION = 18;
-/** Around the cells of the table: the brokers' numbers. */
+/** The size of the table's headers, which show broker ids. */
 export const MATRIX_HEAD = 15;
 
-/** A table for so many brokers, square. */
+/** Returns the side length of the square table. */
 export function matrixSize(brokerCount: number): number {
   return MATRIX_HEAD + brokerCount * clamp(Math.floor(112 / brokerCount), 9, 18);
 }
@@ -110,7 +114,7 @@ type Cards = Omit<
   'form' | 'strip' | 'servers' | 'serverHosts' | 'truth' | 'matrix' | 'left' | 'right' | 'legend'
 >;
 
-/** As many columns as bring the cards nearest to a good size. */
+/** Chooses the column count that brings the cards closest to the preferred size. */
 function grid(
   input: StageInput,
   room: Rect,

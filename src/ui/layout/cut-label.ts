@@ -11,10 +11,10 @@ export interface CutLabel extends Rect {
 }
 
 const GAP = 4;
-/** The cross and the round ends. */
+/** The width of the cross icon and the rounded ends. */
 const BESIDE_TEXT = 28;
 
-/** The labels of cut cables. Those of one lane stand side by side, as many as it has room for. */
+/** Returns the labels of cut network links. Labels in one lane are placed side by side, as far as they fit. */
 export function cutLabels(layout: StageLayout, isCut: (a: string, b: string) => boolean, measure: Measure): CutLabel[] {
   const each = brokerPairs(layout).flatMap((pair) =>
     isCut(pair[0].host, pair[1].host) ? (cutLabel(layout, pair, measure) ?? []) : [],
@@ -32,7 +32,7 @@ export function cutLabels(layout: StageLayout, isCut: (a: string, b: string) => 
   });
 }
 
-/** A phone has one lane for all cables: cuts that are all of one broker have one label, which leads to the first of them. */
+/** Merges labels that share a broker into one that opens the first link, because a phone has a single lane. */
 function joined(labels: readonly CutLabel[], measure: Measure): readonly CutLabel[] {
   const [first, second] = labels;
   const shared = first?.hosts.find((host) => labels.every(({ hosts }) => hosts.includes(host)));
@@ -43,7 +43,10 @@ function joined(labels: readonly CutLabel[], measure: Measure): readonly CutLabe
   return [{ ...first, text, x: middle - width / 2, width }];
 }
 
-/** The middle of a long cable lies by a broker that has no part in it, so a cut says whose it is. Null between neighbours, and where no cable is drawn. */
+/**
+ * Returns a label naming both ends, because the middle of a long link is next to an unrelated broker. Returns null for
+ * neighbours and links that are not drawn.
+ */
 function cutLabel(layout: StageLayout, [a, b]: readonly [PlacedCard, PlacedCard], measure: Measure): CutLabel | null {
   const route = haveGutter(layout, a, b) ? null : routeOf(layout, a.host, b.host, 'fetch');
   if (route === null) return null;

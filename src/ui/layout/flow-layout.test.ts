@@ -54,7 +54,7 @@ function laidOut(view: FlowView, width: number): FlowLayout {
   });
 }
 
-/** Points of a box, close enough together that nothing readable fits between them. */
+/** Samples the points of a box densely enough that no text fits between them. */
 function pointsOf({ middle, halfWidth, halfHeight, along }: SlantedBox): readonly Point[] {
   const points: Point[] = [];
   for (let u = -1; u <= 1; u += 0.1) {
@@ -72,14 +72,14 @@ function holds({ middle, halfWidth, halfHeight, along }: SlantedBox, { x, y }: P
   return Math.abs(dx * along.x + dy * along.y) < halfWidth && Math.abs(dy * along.x - dx * along.y) < halfHeight;
 }
 
-describe('the message flow', () => {
+describe('message flow layout', () => {
   const runs = [
     { name: 'at rest', of: views(firstLook, 20, [26, 31]) },
     { name: 'a killed leader', of: views(killTheLeader, 24, [27, 34, 40]) },
     { name: 'a rebalance', of: views(rebalance, 20, [30, 40]) },
   ];
 
-  test('[14] on a phone the name of an ordinary message lies on nothing that waits', () => {
+  test('on a phone, keeps ordinary labels off the wait bars', () => {
     const covering = runs
       .flatMap(({ of }) => of.map((view) => laidOut(view, 390)))
       .flatMap(({ lines, waits }) => {
@@ -95,7 +95,7 @@ describe('the message flow', () => {
     expect(covering.map(({ label }) => label?.text)).toEqual([]);
   });
 
-  test.each(runs)('[14] $name: no name lies on another one, on an event or on a fold', ({ of }) => {
+  test.each(runs)('$name: no label overlaps another label, an event or a collapsed interval', ({ of }) => {
     for (const view of of) {
       for (const width of [390, 1080]) {
         const { lines, marks, scale } = laidOut(view, width);
@@ -118,7 +118,7 @@ describe('the message flow', () => {
     }
   });
 
-  test('[14] no name lies across the line of the present, where the packets are', () => {
+  test('keeps labels off the current time line', () => {
     for (const view of runs.flatMap(({ of }) => of)) {
       const { lines, scale } = laidOut(view, 390);
       const present = uprightBox(0, scale.yOf(view.stretches.at(-1)?.toUs ?? 0) + 3, 390, 1);
@@ -128,14 +128,14 @@ describe('the message flow', () => {
     }
   });
 
-  test('[14] a request says its epoch as a word, and only its name where the line is short', () => {
+  test('labels a request with its epoch, or only its name on a short line', () => {
     const textsAt = (width: number) =>
       (runs[1]?.of ?? []).flatMap((view) => laidOut(view, width).lines.map(({ label }) => label?.text));
     expect(textsAt(1080)).toContain('LeaderAndIsr, epoch 1');
     expect(textsAt(390)).toContain('LeaderAndIsr');
   });
 
-  test('[15] time runs down without a step back, and each height is a moment', () => {
+  test('maps time to height monotonically and reversibly', () => {
     for (const { of } of runs) {
       for (const { stretches } of of) {
         const scale = flowScale(stretches, 0.0003);
@@ -153,7 +153,7 @@ describe('the message flow', () => {
     }
   });
 
-  test('times have as many digits as they need', () => {
+  test('formats times with only the digits needed', () => {
     expect([
       secondsText(24_100_000, 100_000),
       secondsText(84_100_000, 100_000),
@@ -163,7 +163,7 @@ describe('the message flow', () => {
   });
 });
 
-test('[14] two slanted boxes touch when one has a point of the other', () => {
+test('two rotated boxes intersect if they share a point', () => {
   const box = fc
     .record({
       x: fc.integer({ min: 0, max: 120 }),

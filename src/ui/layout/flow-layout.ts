@@ -7,11 +7,11 @@ import type { Measure, TextStyle } from './text-measure.ts';
 export const MESSAGE_TEXT: TextStyle = { size: 12 };
 export const MARK_TEXT: TextStyle = { size: 12, bold: true };
 
-/** Where the message flow's parts stand, in pixels of its drawing. */
+/** The layout of the message flow in pixels. */
 export interface FlowLayout {
   readonly scale: FlowScale;
   readonly width: number;
-  /** By column, in order from left to right. */
+  /** The x position of each column, from left to right. */
   readonly columns: ReadonlyMap<string, number>;
   readonly lines: readonly PlacedLine[];
   readonly marks: readonly PlacedMark[];
@@ -22,7 +22,7 @@ export interface PlacedLine {
   readonly message: FlowMessage;
   readonly from: Point;
   readonly to: Point;
-  /** Null: there is no room for it, or heavier ones have it. */
+  /** Null if it does not fit or a more important label took the space. */
   readonly label: PlacedLabel | null;
 }
 
@@ -36,9 +36,9 @@ export interface PlacedLabel {
 export interface PlacedMark {
   readonly mark: FlowMark;
   readonly text: string;
-  /** On the column. */
+  /** The position on the column. */
   readonly at: Point;
-  /** Left top corner of its pill, and its size; null: there is no room for words. */
+  /** The bounds of the label, or null if it does not fit. */
   readonly pill: { readonly x: number; readonly y: number; readonly width: number; readonly height: number } | null;
 }
 
@@ -46,7 +46,7 @@ export interface PlacedWait {
   readonly wait: FlowWait;
   readonly x: number;
   readonly top: number;
-  /** Null: it still waits. */
+  /** Null if the request is still waiting. */
   readonly bottom: number | null;
 }
 
@@ -57,18 +57,18 @@ export interface FlowInput {
   readonly pixelsPerUs: number;
   readonly measure: Measure;
   readonly textOf: (message: FlowMessage) => string;
-  /** Null for an event without words. */
+  /** Returns null for an event without a label. */
   readonly markText: (mark: FlowMark) => string | null;
-  /** Messages whose names were there before: they keep their place unless something much heavier comes. */
+  /** The messages labelled in the previous layout. They keep their labels unless a much more important one appears. */
   readonly named: ReadonlySet<number>;
 }
 
-/** Left of the first column stand the times. */
+/** The width of the time axis. */
 export const AXIS_PIXELS = 56;
 const RIGHT_PIXELS = 14;
 const PILL_HEIGHT = 21;
 const TEXT_HEIGHT = 14;
-/** Of a name above its line, and below it. */
+/** The offsets of a label above and below its line. */
 const ABOVE = -6;
 const BELOW = 15;
 
@@ -96,7 +96,7 @@ export function placeColumns(names: readonly string[], width: number): ReadonlyM
   return new Map(names.map((name, i) => [name, Math.round(AXIS_PIXELS + gap * (i + 0.5))]));
 }
 
-/** Events first: they are fewest and say most. */
+/** Places the events first, because they are fewer and more important. */
 function placeMarks(
   { view, measure, markText, width }: FlowInput,
   { scale, columns, taken }: Ground,
@@ -142,7 +142,7 @@ function isFree(box: SlantedBox, taken: readonly SlantedBox[]): boolean {
 }
 
 const HEAVY = 8;
-/** In a narrower flow lines are so close that only a weighty name may lie across another message's, or across what waits. */
+/** In a narrower flow, only important labels may cross another line or a wait bar. */
 const LEAST_WIDE = 600;
 const NEAR = BELOW + TEXT_HEIGHT;
 const PRESENT_REACH = 2;
@@ -154,7 +154,7 @@ function placeLines(input: FlowInput, ground: Ground, waits: readonly PlacedWait
     const [fromX, toX] = [columns.get(message.from), columns.get(message.to)];
     if (fromX === undefined || toX === undefined) return [];
     const from = { x: fromX, y: scale.yOf(message.sentUs) };
-    // What a cable holds has come half-way.
+    // A message held by a cut link is drawn half-way.
     const to =
       message.fate === 'held' ? { x: (fromX + toX) / 2, y: from.y + 18 } : { x: toX, y: scale.yOf(message.arrivesUs) };
     return [{ message, from, to }];
@@ -165,7 +165,7 @@ function placeLines(input: FlowInput, ground: Ground, waits: readonly PlacedWait
     .slice()
     .sort((a, b) => rank(b) - rank(a) || b.message.weight - a.message.weight || a.message.sentUs - b.message.sentUs);
   const nowUs = view.stretches.at(-1)?.toUs ?? 0;
-  // What is under way stands as a packet on the line of the present.
+  // Reserve the current time line for in-flight packets.
   const present = uprightBox(0, scale.yOf(nowUs) - PRESENT_REACH, input.width, 2 * PRESENT_REACH);
   const strokes = input.width < LEAST_WIDE ? ways.map((way) => ({ way, box: strokeOf(passed(way, nowUs)) })) : [];
   const bars =
@@ -179,7 +179,7 @@ function placeLines(input: FlowInput, ground: Ground, waits: readonly PlacedWait
     const place = (text: string): PlacedLabel | null =>
       placeLabel(text, passed(way, nowUs), input.measure, { ...ground, lines: [present, ...lines] });
     const { said } = way.message;
-    // An epoch is a whole word, or it is left out.
+    // Omit the epoch instead of abbreviating it.
     return (
       place(input.textOf(way.message)) ??
       (said.type === 'request' && said.leaderEpoch !== null ? place(said.api) : null)
@@ -201,14 +201,14 @@ function strokeOf({ from, to }: Pick<Way, 'from' | 'to'>): SlantedBox {
   return { middle: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, halfWidth: length / 2, halfHeight: 0, along };
 }
 
-/** The part of a way that lies behind the present: what is ahead has no names. */
+/** Returns the part of a line before the current time, since the rest has no labels. */
 function passed({ message, from, to }: Way, nowUs: number): Pick<Way, 'from' | 'to'> {
   if (message.fate !== 'underWay' || message.arrivesUs <= message.sentUs) return { from, to };
   const part = Math.max(0, Math.min(1, (nowUs - message.sentUs) / (message.arrivesUs - message.sentUs)));
   return { from, to: { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part } };
 }
 
-/** Along its line, above or below it: between two columns where that is long enough, else anywhere on the way. */
+/** Places a label above or below its line, between two columns if it fits and otherwise anywhere along it. */
 function placeLabel(
   text: string,
   { from, to }: Pick<Way, 'from' | 'to'>,
@@ -225,7 +225,7 @@ function placeLabel(
     const on = { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
     for (const offset of [ABOVE, BELOW]) {
       const at = { x: on.x - along.y * offset, y: on.y + along.x * offset };
-      // Letters stand on their line; their middle is a little above it.
+      // The text's centre is slightly above its baseline.
       const box = {
         middle: { x: at.x + along.y * 4, y: at.y - along.x * 4 },
         halfWidth: halfWidth + 3,
@@ -240,7 +240,10 @@ function placeLabel(
   return null;
 }
 
-/** Places of a name along its line, as parts of the way: the middle of each gap between two columns, the sender's first, then any. */
+/**
+ * Returns candidate label positions as fractions of the line: the middle of each column gap, starting at the sender,
+ * then fallbacks.
+ */
 function partsOf(
   from: Point,
   to: Point,
@@ -270,7 +273,7 @@ function partAt(from: Point, to: Point, x: number): number {
 const WAIT_PIXELS = 10;
 const WAIT_LANES = 3;
 
-/** Beside the column of its broker; those that overlap in time stand side by side. */
+/** Places wait bars beside their broker's column, side by side if they overlap in time. */
 function placeWaits(
   waits: readonly FlowWait[],
   scale: FlowScale,

@@ -1,9 +1,9 @@
 import type { FlowStretch } from '../../projection/flow/flow-view.ts';
 
-/** Where moments stand, from the top; time runs down. Folded stretches have one height, whatever they hold. */
+/** Maps time to vertical position. Collapsed intervals have a fixed height. */
 export interface FlowScale {
   yOf(atUs: number): number;
-  /** The moment at a height. */
+  /** Returns the time at a vertical position. */
   timeAt(y: number): number;
   readonly stretches: readonly PlacedStretch[];
   readonly pixelsPerUs: number;
@@ -15,13 +15,13 @@ export interface PlacedStretch {
   readonly bottom: number;
 }
 
-/** How large the reader can have time drawn. */
+/** The zoom levels of the time axis. */
 export const FLOW_ZOOMS = [0.25, 0.5, 1, 2, 4, 8] as const;
 
 export const FOLD_PIXELS = 38;
 const TOP = 14;
 
-/** Time goes on behind the last stretch as it does in an open one. */
+/** Builds the scale, which continues linearly after the last interval. */
 export function flowScale(stretches: readonly FlowStretch[], pixelsPerUs: number): FlowScale {
   const placed: PlacedStretch[] = [];
   let top = TOP;
@@ -57,7 +57,7 @@ export interface FlowTick {
 }
 
 const TICK_PIXELS = 36;
-/** Steps of 1, 2 and 5 from a microsecond to a minute. */
+/** Tick steps of 1, 2 and 5, from a microsecond up. */
 const TICK_STEPS = [1, 10, 100, 1000, 10_000, 100_000, 1_000_000, 10_000_000].flatMap((unit) => [
   unit,
   2 * unit,
@@ -65,7 +65,10 @@ const TICK_STEPS = [1, 10, 100, 1000, 10_000, 100_000, 1_000_000, 10_000_000].fl
 ]);
 const SECOND_US = 1_000_000;
 
-/** Round moments within open stretches, apart from the edges of folds; `untilUs` may lie ahead of the last one. */
+/**
+ * Returns ticks at round times in the expanded intervals, away from their edges. `untilUs` may be after the last
+ * interval.
+ */
 export function flowTicks(scale: FlowScale, untilUs: number): readonly FlowTick[] {
   const stepUs = TICK_STEPS.find((step) => step * scale.pixelsPerUs >= TICK_PIXELS) ?? 60 * SECOND_US;
   const ticks: FlowTick[] = [];
@@ -83,7 +86,7 @@ export function flowTicks(scale: FlowScale, untilUs: number): readonly FlowTick[
   return ticks;
 }
 
-/** `24.1`, `1:24.1`: as many digits as the step between two of them needs. */
+/** Formats a time such as `24.1` or `1:24.1`, with as many decimals as the step needs. */
 export function secondsText(atUs: number, stepUs: number): string {
   const digits = Math.max(0, Math.min(6, Math.ceil(-Math.log10(stepUs / SECOND_US) - 1e-9)));
   const seconds = atUs / SECOND_US;

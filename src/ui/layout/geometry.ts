@@ -1,4 +1,4 @@
-/** Places on the stage, in CSS pixels from its top left corner. */
+/** A point in CSS pixels from the stage's top left corner. */
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -19,7 +19,7 @@ export function bottomOf(rect: Rect): number {
   return rect.y + rect.height;
 }
 
-/** True when the two share more than `slack` pixels in both directions. */
+/** Returns whether the rectangles overlap by more than `slack` pixels on both axes. */
 export function overlaps(a: Rect, b: Rect, slack = 0): boolean {
   return a.x < rightOf(b) - slack && b.x < rightOf(a) - slack && a.y < bottomOf(b) - slack && b.y < bottomOf(a) - slack;
 }
@@ -28,7 +28,7 @@ export function clamp(value: number, least: number, greatest: number): number {
   return Math.max(least, Math.min(greatest, value));
 }
 
-/** Where a line of one pixel runs along the inner edge of a box. */
+/** Returns the path of a one-pixel stroke along the inside of a box. */
 export function outlineOf({ x, y, width, height }: Rect): Rect {
   return { x: x + 0.5, y: y + 0.5, width: width - 1, height: height - 1 };
 }

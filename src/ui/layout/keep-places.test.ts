@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { keepPlaces } from './keep-places.ts';
 
-test('what comes and goes moves nothing that stays', () => {
+test('keeps existing items in their slots as others come and go', () => {
   const first = keepPlaces([], [1, 2, 3], 4);
   expect(first).toEqual([1, 2, 3, null]);
   const second = keepPlaces(first, [2, 3, 4, 5, 6], 4);

@@ -1,4 +1,7 @@
-/** Who is still there keeps the place, who is new takes the first that is free, so that a list of what comes and goes rests. What finds no place is left out. */
+/**
+ * Assigns items to stable slots. Existing items keep theirs, new ones take the first free slot, and any excess is
+ * omitted.
+ */
 export function keepPlaces(
   places: readonly (number | null)[],
   present: readonly number[],

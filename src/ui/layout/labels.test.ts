@@ -6,7 +6,7 @@ import { epochAt, levelOf, offsetInRow, ownWindow, centreLabels, spreadLabels, t
 import { fitName, fitText, roughMeasure } from './text-measure.ts';
 import { clockText, partingsOf, placeMarkLabels, ticksOf, timeWindow } from './timeline-layout.ts';
 
-describe('tags of packets', () => {
+describe('packet tags', () => {
   const room = { x: 0, y: 91, width: 400, height: 18 };
   const wish = (id: number, x: number, change: Partial<TagWish> = {}): TagWish => ({
     id,
@@ -19,7 +19,7 @@ describe('tags of packets', () => {
     ...change,
   });
 
-  test('the right side first, the left when that is taken, none when both are', () => {
+  test('prefers the right side, then the left, and otherwise omits the tag', () => {
     const placed = placeTags([wish(1, 100), wish(2, 150)]);
     expect(placed.map((tag) => [tag.id, tag.place])).toEqual([
       [1, 'left'],
@@ -28,7 +28,7 @@ describe('tags of packets', () => {
     expect(placeTags([wish(1, 395), wish(2, 360), wish(3, 375)]).length).toBeLessThan(3);
   });
 
-  test('no tag covers a tag or another packet, however many there are', () => {
+  test('never covers another tag or packet', () => {
     for (let seed = 1; seed < 40; seed++) {
       const wishes = Array.from({ length: 9 }, (_, i) => wish(i, (i * 53 * seed + seed * 17) % 400, { weight: i % 4 }));
       const placed = placeTags(wishes);
@@ -41,12 +41,12 @@ describe('tags of packets', () => {
     }
   });
 
-  test('a tag keeps its side while that is free', () => {
+  test('keeps a tag on its previous side while that is free', () => {
     expect(placeTags([wish(1, 200, { before: 'left' })])[0]?.place).toBe('left');
     expect(placeTags([wish(1, 30, { before: 'left' })])[0]?.place).toBe('right');
   });
 
-  test('in a gutter it stands above, shifted to stay off the cards; a wider one stands in the middle, and one too wide is left out', () => {
+  test('places a gutter tag above and clear of the cards, centres a wider one and omits one that is too wide', () => {
     const gutter = { x: 100, y: 70, width: 64, height: 18 };
     const leftOf = (x: number, width: number): number | undefined =>
       placeTags([wish(1, x, { tag: 'above', room: gutter, width })])[0]?.rect.x;
@@ -55,19 +55,19 @@ describe('tags of packets', () => {
     expect(placeTags([wish(1, 120, { tag: 'above', room: gutter, width: 80 })])).toEqual([]);
   });
 
-  test('no tag where its packet has left the lane', () => {
+  test('omits the tag once its packet leaves the lane', () => {
     expect(placeTags([wish(1, 100, { at: { x: 100, y: 140 } })])).toEqual([]);
   });
 });
 
-describe('a tank', () => {
-  test('shows all while it fits, then the newest, moving in steps', () => {
+describe('tank layout', () => {
+  test('shows all records while they fit, then scrolls in steps', () => {
     expect(tankWindow(5, 20, 5)).toEqual({ base: 0, rows: 20, fold: null });
     expect(tankWindow(18, 20, 14)).toEqual({ base: 0, rows: 20, fold: null });
     expect([15, 16, 17, 18, 19].map((end) => tankWindow(end, 20, end).base)).toEqual([4, 4, 4, 4, 8]);
   });
 
-  test('whatever arrives and is committed, the surface of leader and follower stays within a quarter of the height', () => {
+  test("keeps the leader's and follower's high watermarks within a quarter of the height", () => {
     const surfaces = new Set<number>();
     for (let logEndOffset = 14; logEndOffset < 60; logEndOffset++)
       for (let water = 14; water <= logEndOffset; water++)
@@ -81,7 +81,7 @@ describe('a tank', () => {
     expect([Math.min(...surfaces), Math.max(...surfaces)]).toEqual([9, 14]);
   });
 
-  test('after a burst it folds the dry middle: water and the newest record are both in sight', () => {
+  test('collapses uncommitted records after a burst, keeping the high watermark and newest record visible', () => {
     expect(tankWindow(356, 17, 315)).toEqual({ base: 307, rows: 17, fold: { first: 316, end: 352 } });
     const faults: string[] = [];
     for (let rows = 3; rows <= 24; rows++)
@@ -99,11 +99,11 @@ describe('a tank', () => {
     expect(faults).toEqual([]);
   });
 
-  test('of few rows keeps only one free', () => {
+  test('keeps only one row free in a short tank', () => {
     expect([6, 7, 20].map((end) => tankWindow(end, 7, end - 1).base)).toEqual([0, 1, 14]);
   });
 
-  test('the epoch of a record is that of the last span that begins at or before it', () => {
+  test("finds a record's epoch from the last span that starts at or before it", () => {
     const spans = [
       { epoch: 1, startOffset: 0 },
       { epoch: 4, startOffset: 7 },
@@ -112,12 +112,12 @@ describe('a tank', () => {
     expect(epochAt([], 3)).toBe(0);
   });
 
-  test('labels stand apart and not below the floor', () => {
+  test('spreads labels apart above the lower bound', () => {
     expect(spreadLabels([10, 12, 50], 16)).toEqual([10, 26, 50]);
     expect(spreadLabels([90, 95, 99], 16, 100)).toEqual([68, 84, 100]);
   });
 
-  test('tags of one level stand around it, and never outside the tank', () => {
+  test('centres tags around their level within the tank', () => {
     const bounds = { apart: 16, highest: 10, lowest: 100 };
     expect(centreLabels([50, 50, 50], bounds)).toEqual([34, 50, 66]);
     expect(centreLabels([50, 56, 90], bounds)).toEqual([45, 61, 90]);
@@ -126,7 +126,7 @@ describe('a tank', () => {
     expect(centreLabels([99, 100, 100], bounds)).toEqual([68, 84, 100]);
   });
 
-  test('a topic’s name stays over its own tanks, and is whole where they are wide', () => {
+  test("keeps a topic's name above its own tanks, untruncated if they are wide", () => {
     const things = [
       { x: 8, width: 94, textWidth: 56 },
       ...[114, 137, 160, 183].map((x) => ({ x, width: 15, textWidth: 60 })),
@@ -143,7 +143,7 @@ describe('a tank', () => {
     });
   });
 
-  test('names in a line are shifted, and made narrower only when they must', () => {
+  test('shifts labels in a row and narrows them only if necessary', () => {
     const free = spreadAlong(
       [
         { centre: 20, width: 30 },
@@ -166,10 +166,10 @@ describe('a tank', () => {
   });
 });
 
-describe('text', () => {
+describe('text fitting', () => {
   const room = { width: 60, measure: roughMeasure };
 
-  test('a name that is cut keeps its short end, which tells it from its neighbours', () => {
+  test('keeps the distinguishing suffix of a truncated name', () => {
     const narrow = { width: 70, measure: roughMeasure };
     const cut = fitName('cooperative-12', { size: 12 }, narrow);
     expect(cut).toMatch(/^coop.*…-12$/);
@@ -178,7 +178,7 @@ describe('text', () => {
     expect(fitName('producer-all', { size: 12 }, narrow)).toMatch(/…-all$/);
   });
 
-  test('is cut with an ellipsis where it does not fit, whole letters only', () => {
+  test('truncates with an ellipsis at a character boundary', () => {
     expect(fitText('short', { size: 12 }, room)).toBe('short');
     const cut = fitText('a rather long sentence', { size: 12 }, room);
     expect(cut.endsWith('…')).toBe(true);
@@ -188,8 +188,8 @@ describe('text', () => {
   });
 });
 
-describe('the timeline', () => {
-  test('shows the run from its beginning, later the latest part; the present is always in it', () => {
+describe('timeline layout', () => {
+  test('shows the start of the run and later its end, always including the current time', () => {
     const span = 40_000_000;
     expect(timeWindow({ nowUs: 0, edgeUs: 0, spanUs: span })).toEqual({ fromUs: 0, toUs: span });
     for (let nowUs = 0; nowUs < 400_000_000; nowUs += 1_700_000) {
@@ -200,7 +200,7 @@ describe('the timeline', () => {
     }
   });
 
-  test('looking at the past, the moment that is shown is always in it, and small steps leave it where it is', () => {
+  test('keeps a past time in view and moves rarely for small steps', () => {
     const spanUs = 40_000_000;
     const edgeUs = 3_600_000_000;
     let moved = 0;
@@ -215,7 +215,7 @@ describe('the timeline', () => {
     expect(moved).toBeLessThan((edgeUs / spanUs) * 2 + 2);
   });
 
-  test('ticks stand on round times, every fifth with a label', () => {
+  test('places ticks at round times and labels every fifth', () => {
     const ticks = ticksOf({ fromUs: 0, toUs: 40_000_000 }, 0, 1200);
     expect(ticks.filter((tick) => tick.label !== null).map((tick) => tick.label)).toEqual([
       '00:00',
@@ -231,7 +231,7 @@ describe('the timeline', () => {
     expect(ticks[1]?.x).toBeCloseTo(30);
   });
 
-  test('labels never touch, and the weightier stays', () => {
+  test('keeps the more important of two overlapping labels', () => {
     const spots = placeMarkLabels(
       [
         { x: 100, width: 60, weight: 1 },
@@ -255,7 +255,7 @@ describe('the timeline', () => {
   });
 });
 
-test('a label that may step aside keeps its mark beside a neighbour, as long as it reaches it', () => {
+test('shifts a movable label aside as long as it still covers its marker', () => {
   const beside = (x: number) =>
     placeMarkLabels(
       [
@@ -269,7 +269,7 @@ test('a label that may step aside keeps its mark beside a neighbour, as long as 
   expect(beside(215)).toBeNull();
 });
 
-test('a stroke parts labels that would be read as one, and no others', () => {
+test('adds a separator only between labels that are too close', () => {
   const wishes = [100, 162, 300].map((x) => ({ x, width: 50, weight: 1 }));
   expect(partingsOf(wishes, placeMarkLabels(wishes, 0, 600))).toEqual([131]);
 });

@@ -9,8 +9,8 @@ const MARKS: readonly NamedMark[] = [
 const measure = (text: string): number => text.length * 5;
 const texts = (width: number): string[] => placeMarks(MARKS, { width, measure }).map((mark) => mark.text);
 
-describe('a line of named marks', () => {
-  test('has whole names where there is room', () => {
+describe('legend row', () => {
+  test('uses full names if they fit', () => {
     expect(placeMarks(MARKS, { width: 263, measure })).toEqual([
       { x: 0, text: 'committed: under water' },
       { x: 141, text: 'leader' },
@@ -18,7 +18,7 @@ describe('a line of named marks', () => {
     ]);
   });
 
-  test('shortens names, then stands closer, and only then leaves out the last', () => {
+  test('shortens names, then narrows gaps, and only then drops the last entries', () => {
     expect(texts(262)).toEqual(['committed', 'leader', 'ZooKeeper']);
     expect(texts(190)).toEqual(['committed', 'leader', 'ZooKeeper']);
     expect(texts(180)).toEqual(['committed', 'leader']);

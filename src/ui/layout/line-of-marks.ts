@@ -1,8 +1,8 @@
-/** A mark with its name, in a line of such. */
+/** A legend entry with a symbol and a name. */
 export interface NamedMark {
   readonly markWidth: number;
   readonly text: string;
-  /** Fewer letters for the same, where the line is short of room. */
+  /** A shorter name for when space is tight. */
   readonly short: string;
 }
 
@@ -15,7 +15,10 @@ export const MARK_TO_TEXT = 6;
 const GAP = 15;
 const LEAST_GAP = 9;
 
-/** Names get shorter, then marks stand closer, before one is left out: the last first. The answer has a place for each that stays. */
+/**
+ * Positions the entries that fit in one row. It first shortens names, then narrows gaps, and finally drops entries from
+ * the end.
+ */
 export function placeMarks(
   marks: readonly NamedMark[],
   room: { readonly width: number; readonly measure: (text: string) => number },

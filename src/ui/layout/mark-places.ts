@@ -4,7 +4,7 @@ import type { Rect } from './geometry.ts';
 import type { PlacedCard, StageLayout } from './stage-types.ts';
 
 export const MARK_RADIUS = 10;
-/** Between the marks of one thing. */
+/** The spacing between markers on the same target. */
 const STEP = 2 * MARK_RADIUS + 3;
 
 export interface PlacedLessonMark {
@@ -13,7 +13,10 @@ export interface PlacedLessonMark {
   readonly y: number;
 }
 
-/** Where the numbers of a lesson's sentences stand: at the corner of what they speak of, in a tank where no text is. Several of one thing stand side by side, in a narrow tank below one another. */
+/**
+ * Positions a lesson's numbered markers at the corner of their targets, or in a text-free part of a tank. Markers on
+ * the same target are placed side by side, or stacked in a narrow tank.
+ */
 export function placeLessonMarks(layout: StageLayout, marks: readonly StageMark[]): readonly PlacedLessonMark[] {
   const taken = new Map<string, number>();
   return marks.flatMap(({ number, target }) =>
@@ -60,7 +63,7 @@ function machinesOf({ cards, servers, left, right }: StageLayout): readonly (Rec
   return [...cards, ...servers, ...left.boxes, ...right.boxes];
 }
 
-/** Null: the card has no tank of its own for the partition. */
+/** Returns the marker position in a partition's tank, or null if the card has no tank for it. */
 function inTank({ card, cardForm }: StageLayout, placed: PlacedCard, key: string): MarkPlace | null {
   const slot = card.slots.find((one) => one.key === key);
   if (slot === undefined) return null;
@@ -69,7 +72,7 @@ function inTank({ card, cardForm }: StageLayout, placed: PlacedCard, key: string
   const { hit } = slot;
   return {
     x: placed.x + hit.x + hit.width - MARK_RADIUS,
-    // On a phone tags reach down to the floor of the tank, so the line below it has the mark.
+    // On a phone, tags reach the bottom of the tank, so the marker goes below it.
     y:
       placed.y +
       (cardForm === 'phone'

@@ -9,7 +9,7 @@ function cut(names: readonly string[], width: number): string[] {
   return names.map((name) => fitNameAmong(name, names, STYLE, { width, measure: roughMeasure }));
 }
 
-test('a name that is cut keeps the word by which it differs from the others, and its number', () => {
+test('keeps the distinguishing word and number of a truncated name', () => {
   expect(cut(['payments-eu-settled-0', 'payments-us-settled-0', 'payments-us-settled-1'], 84)).toEqual([
     'payme…eu…-0',
     'payme…us…-0',
@@ -19,7 +19,7 @@ test('a name that is cut keeps the word by which it differs from the others, and
   expect(cut(['cooperative-1', 'cooperative-2'], 60)).toEqual(['coope…-1', 'coope…-2']);
 });
 
-test('no two names look the same, in whatever room, and none is wider than that', () => {
+test('keeps truncated names distinct and within any width', () => {
   const name = fc
     .array(fc.constantFrom('orders', 'order', 'eu', 'us', '-', '.', '-1', '-2', '1'), { minLength: 1, maxLength: 6 })
     .map((parts) => parts.join(''));

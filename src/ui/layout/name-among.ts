@@ -1,8 +1,8 @@
 import { ELLIPSIS, fitName, fitText, type Measure, type TextStyle } from './text-measure.ts';
 
 /**
- * A name that is cut so that it can be read as none of the other `names`: it keeps the word by which it differs, or a letter of that. Where even
- * that has no room, it has its number among them, behind a sign that no name has.
+ * Truncates a name so that it stays distinct from the other `names`, keeping all or part of the word that differs. If
+ * even that does not fit, it uses the name's index with a reserved prefix.
  */
 export function fitNameAmong(
   name: string,
@@ -36,12 +36,12 @@ export function fitNameAmong(
   );
 }
 
-/** As all of it, or as its end alone. */
+/** Returns whether the truncated text could stand for the name or its suffix. */
 function canBeReadAs(shown: string, name: string): boolean {
   return standsFor(shown, name) || standsFor(shown, name.replace(/.*-/, ''));
 }
 
-/** An ellipsis stands for any letters. */
+/** Matches a name against truncated text, treating each ellipsis as a wildcard. */
 function standsFor(shown: string, name: string): boolean {
   const [head = '', ...rest] = shown.split(ELLIPSIS);
   const tail = rest.pop();
@@ -50,7 +50,7 @@ function standsFor(shown: string, name: string): boolean {
   return name.startsWith(head) && name.endsWith(tail) && rest.every((part) => between.includes(part));
 }
 
-/** Of a name that is the beginning of the other, its last letter. */
+/** Returns the index of the first difference, or the last index if `name` is a prefix of `other`. */
 function firstDifference(name: string, other: string): number {
   let at = 0;
   while (at < name.length - 1 && name[at] === other[at]) at++;

@@ -1,4 +1,4 @@
-/** As much of a canvas as packets need. */
+/** The subset of the canvas API that the painters use. */
 export type Pen = Pick<
   CanvasRenderingContext2D,
   | 'arc'

@@ -5,21 +5,21 @@ import { layoutCellsWithAdd } from './side-column.ts';
 import { topicLoads, type StageInput, type StageLayout } from './stage-types.ts';
 
 /**
- * Above the cards of a phone: the strip, and the controller's lane. Below them: one lane for all other traffic,
- * and the line of clients. On a low stage these move closer.
+ * The vertical layout on a phone. The ZooKeeper strip and controller lane are above the cards, and one traffic lane and
+ * the clients are below. A short stage uses tighter spacing.
  */
 const HEIGHTS = {
   roomy: { strip: { y: 10, height: 40 }, top: 92, lane: 19, line: 38, below: 88 },
   low: { strip: { y: 2, height: 28 }, top: 70, lane: 13, line: 26, below: 72 },
 } as const;
 const CLIENT_HEIGHT = 44;
-/** With a tank of four rows. */
+/** The height of a card whose tank has four rows. */
 const LEAST_PHONE_CARD = 140;
 export const LEAST_PHONE_HEIGHT = HEIGHTS.low.top + LEAST_PHONE_CARD + HEIGHTS.low.below;
 const LEAST_ROOMY_HEIGHT = 360;
-/** A narrower card has everything closer to its edges. */
+/** A narrower card uses smaller padding. */
 export const ROOMY_PHONE_CARD = 104;
-/** A narrower one has no room for a tank and its tags. */
+/** A narrower card cannot fit a tank and its tags. */
 const LEAST_PHONE_WIDTH = 80;
 const SPACINGS = { roomy: { margin: 12, gap: 9 }, tight: { margin: 8, gap: 5 } } as const;
 
@@ -34,7 +34,10 @@ export function hasRoomSideBySide(input: StageInput): boolean {
   return columnsOf(input, SPACINGS.tight).size >= LEAST_PHONE_WIDTH;
 }
 
-/** Brokers side by side, the truth in one line above, clients in one line below: less room shows fewer things. */
+/**
+ * Lays out the phone stage, with brokers side by side, cluster metadata above and clients below. Items are omitted as
+ * space shrinks.
+ */
 export function layoutPhone(input: StageInput): StageLayout {
   const { margin, gap } = columnsOf(input, SPACINGS.roomy).size >= ROOMY_PHONE_CARD ? SPACINGS.roomy : SPACINGS.tight;
   const heights = input.height < LEAST_ROOMY_HEIGHT ? HEIGHTS.low : HEIGHTS.roomy;
@@ -80,10 +83,10 @@ export function layoutPhone(input: StageInput): StageLayout {
   };
 }
 
-/** The card of a phone: name, crown, tank, and, where it is high enough, belief. */
+/** Lays out a phone card with name, leader icon, tank and, if it is tall enough, the replica's role. */
 export function phoneCard({ width, height, partitions, focus }: StageInput): CardLayout {
   const focused = partitions.filter((partition) => partition.key === focus);
-  // It has its tank however low it is.
+  // A phone card always has a tank, however short it is.
   const card = {
     ...layoutCard({
       width,
@@ -111,6 +114,6 @@ export function phoneCard({ width, height, partitions, focus }: StageInput): Car
   };
 }
 
-/** A record's offset can still be read in it. */
+/** The minimum row height at which an offset is readable. */
 const LEAST_ROW_HEIGHT = 13;
 const LEAST_HEIGHT_FOR_BELIEF = 250;

@@ -13,7 +13,9 @@ import { roughMeasure } from './text-measure.ts';
 import { placeMarkLabels } from './timeline-layout.ts';
 import { pointAlong } from './track.ts';
 
-/** Of the stage on a page of 1440 by 900, 1280 by 720, 1024 by 768 and 390 by 844 pixels, within another page, and the lowest that is laid out. */
+/**
+ * The stage sizes for viewports of 1440×900, 1280×720, 1024×768 and 390×844, for the embedded page, and the minimum.
+ */
 const SIZES = [
   { width: 1109, height: 716 },
   { width: 960, height: 536 },
@@ -86,7 +88,7 @@ function clusterOf(shape: Shape): Omit<StageInput, 'width' | 'height'> {
   };
 }
 
-/** What `check` finds wrong on one of 100 clusters, the smallest it can find; null when all is well. */
+/** Runs `check` on 100 random clusters and returns the smallest failure, or null. */
 function faultOnRandomClusters(check: (layout: StageLayout, input: StageInput) => void): string | null {
   const property = fc.property(clusters, (cluster) => {
     for (const size of SIZES) {
@@ -128,17 +130,17 @@ function expectWithin(rect: Rect, room: Rect): void {
   if (!isWithin) throw new Error(`${JSON.stringify(rect)} is not within ${JSON.stringify(room)}`);
 }
 
-/** A text that stands on a line, with what reaches below it. */
+/** Returns the bounds of a label on a baseline, including descenders. */
 function textRect(label: { readonly x: number; readonly width: number }, baseline: number, size = 11): Rect {
   return { x: label.x, y: baseline - size * 0.8, width: label.width, height: size };
 }
 
-/** A share between 0 and 1 for each `i`, evenly spread; another `seed` gives others. */
+/** Returns an evenly distributed value between 0 and 1 for each `i` and `seed`. */
 function scattered(i: number, seed: number): number {
   return ((i + seed) * 0.618034) % 1;
 }
 
-/** A packet somewhere on each way to a broker. */
+/** Returns one packet on each route to a broker. */
 function packetsOn(layout: StageLayout, seed: number): TagWish[] {
   const hosts = [...layout.cards, ...layout.left.boxes.slice(0, 2), ...layout.right.boxes.slice(0, 2)].map(
     ({ host }) => host,
@@ -154,8 +156,8 @@ function packetsOn(layout: StageLayout, seed: number): TagWish[] {
   });
 }
 
-describe('on 100 random clusters, at six sizes', () => {
-  test('no two boxes overlap, and none is clipped', () => {
+describe('100 random clusters at six sizes', () => {
+  test('no boxes overlap or are clipped', () => {
     const fault = faultOnRandomClusters((layout) => {
       const boxes = boxesOf(layout);
       for (const box of boxes) expectWithin(box, { x: 0, y: 0, width: layout.width, height: layout.height });
@@ -164,7 +166,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(fault).toBeNull();
   });
 
-  test('no way lies over a box, where all text stands', () => {
+  test('no route crosses a box', () => {
     const fault = faultOnRandomClusters((layout) => {
       if (layout.traffic === 'matrix') return;
       const solid = boxesOf(layout).filter((box) => box !== layout.legend);
@@ -192,7 +194,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(fault).toBeNull();
   });
 
-  test('every replica has a mark of its own within its card, whatever their number', () => {
+  test('every replica has its own mark within its card', () => {
     const fault = faultOnRandomClusters((layout, input) => {
       const { card } = layout;
       const tanks = card.slots.map((slot) => ({ x: slot.x, y: slot.top, width: slot.width, height: slot.height }));
@@ -211,7 +213,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(fault).toBeNull();
   });
 
-  test('the water and the newest record of a replica are within its tank, however far it lags', () => {
+  test("a replica's high watermark and newest record stay in its tank at any lag", () => {
     let count = 0;
     const fault = faultOnRandomClusters(({ card: { slots, rows } }, input) => {
       if (slots.length === 0) return;
@@ -232,7 +234,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(count).toBeGreaterThan(500);
   });
 
-  test('the tags of a tank stand apart, beside it and clear of the name below it, wherever the water is', () => {
+  test("a tank's tags never overlap each other or its name", () => {
     const fault = faultOnRandomClusters(({ card }, input) => {
       const end = input.partitions.length;
       for (const slot of card.slots.filter(({ form }) => form === 'focus'))
@@ -250,7 +252,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(fault).toBeNull();
   });
 
-  test('the tags of packets cover no text, no cut cable’s label and no other tag', () => {
+  test('packet tags cover no text, cut link label or other tag', () => {
     let count = 0;
     const fault = faultOnRandomClusters((layout, input) => {
       if (layout.traffic === 'matrix') return;
@@ -259,7 +261,7 @@ describe('on 100 random clusters, at six sizes', () => {
       count += tags.length;
       for (const tag of tags) expectWithin(tag, { x: 0, y: 0, width: layout.width, height: layout.height });
       expectApart([...tags, ...texts]);
-      // A box keeps its edge free of text.
+      // The edge of a box contains no text.
       for (const tag of tags)
         if (boxesOf(layout).some((box) => overlaps(tag, box, 7)))
           throw new Error(`${JSON.stringify(tag)} covers a box`);
@@ -268,7 +270,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(count).toBeGreaterThan(500);
   });
 
-  test('the labels of the timeline stand apart, within it, and each over its mark', () => {
+  test('timeline labels stay apart, in bounds and above their markers', () => {
     const fault = faultOnRandomClusters(({ width }, input) => {
       const wishes = input.consumers.map((_, i) => ({
         x: scattered(i, input.partitions.length) * width,
@@ -289,7 +291,7 @@ describe('on 100 random clusters, at six sizes', () => {
     expect(fault).toBeNull();
   });
 
-  test('no two texts of a broker among many overlap, and none covers a mark', () => {
+  test('texts on a dense card overlap neither each other nor a mark', () => {
     const fault = faultOnRandomClusters((layout, input) => {
       const { card } = layout;
       const { field } = card;

@@ -1,29 +1,35 @@
 import { bottomOf, clamp, rightOf, type Point, type Rect } from './geometry.ts';
 import { roughMeasure } from './text-measure.ts';
 
-/** Where the replicas of a broker stand that are too many for tanks side by side: a block for each topic, with its name, one after another like words. */
+/**
+ * The replica grid of a broker with too many replicas for tanks. It has one named block per topic, and blocks wrap like
+ * words.
+ */
 export interface ReplicaField extends Rect {
-  /** `tanks` are wide enough for a number below; `bars` are not; `cells` stand where bars would be too low to compare. */
+  /**
+   * `tanks` are wide enough for a number below and `bars` are not. `cells` replace bars that would be too short to
+   * compare.
+   */
   readonly form: 'tanks' | 'bars' | 'cells';
   readonly blocks: readonly FieldBlock[];
-  /** Size of one mark, and how far it is from one to the next. */
+  /** The size of one mark and the distance between marks. */
   readonly mark: { readonly width: number; readonly height: number };
   readonly pitch: { readonly x: number; readonly y: number };
 }
 
-/** The replicas of one topic. Every card of a stage has the same blocks, so that one topic stands at one height everywhere. */
+/** The replicas of one topic. All cards share the same blocks, so a topic is at the same position on each. */
 export interface FieldBlock extends Rect {
-  /** Topics of which this block has replicas: more than one only where there is no room for names. */
+  /** The block's topics. There are several only if names do not fit. */
   readonly topics: readonly string[];
-  /** The line that its name stands on; null where there is no room for names. */
+  /** The baseline of the name, or null if names do not fit. */
   readonly nameY: number | null;
-  /** Top of its first mark. */
+  /** The top of the first mark. */
   readonly markY: number;
   readonly perLine: number;
   readonly capacity: number;
 }
 
-/** A topic with the most replicas that one broker has of it. */
+/** A topic and its maximum number of replicas on one broker. */
 export interface TopicLoad {
   readonly topic: string;
   readonly count: number;
@@ -32,26 +38,26 @@ export interface TopicLoad {
 const NAME_HEIGHT = 15;
 const BLOCK_GAP_X = 10;
 const BLOCK_GAP_Y = 5;
-/** Above a bar: who leads, who is out. */
+/** The space above a bar for the leader and out-of-sync indicators. */
 export const FIELD_CAP = 7;
-/** Between a name and the cells below it, for the ring around the one in focus. */
+/** The space between a name and its cells, for the focus ring. */
 const ABOVE_CELLS = 2;
-/** Below a tank: its number. */
+/** The space below a tank for its partition number. */
 export const FIELD_NUMBER = 13;
 const LEAST_NAMED_BLOCK = 34;
 const GREATEST_NAMED_BLOCK = 84;
 const GREATEST_BAR = 190;
 const PITCHES = [20, 18, 16, 14, 12, 10, 8, 7, 6, 5, 4.4, 3.8, 3.2, 2.8, 2.5];
 const CELLS = [15, 13, 12, 11, 10, 9, 8, 7, 6, 5.2, 4.6, 4, 3.5, 3];
-/** In a field as narrow as a phone's, names would take half the room: they give way before cells become specks. */
+/** In a narrower grid, names would take half the space, so they are dropped before the cells become too small. */
 const LEAST_WIDE_FIELD = 90;
 const LEAST_NAMED_PITCH = 4.6;
 const LEAST_NUMBERED = 14;
 const LEAST_BAR = 15;
-/** A bar is so many times as high as it is wide, or it reads as a cell. */
+/** The minimum height-to-width ratio of a bar, below which it looks like a cell. */
 const SLENDER = 3.2;
 
-/** As large as they can be: tanks, else bars, else cells; names are left out last. */
+/** Lays out the replicas as large as possible: as tanks, else bars, else cells. Names are dropped last. */
 export function layoutField(room: Rect, topics: readonly TopicLoad[]): ReplicaField {
   for (const pitch of PITCHES) {
     const isNumbered = pitch >= LEAST_NUMBERED;
@@ -82,7 +88,7 @@ function cells(room: Rect, pitch: number, blocks: readonly FieldBlock[]): Replic
   return { ...room, form: 'cells', mark: { width: size, height: size }, pitch: { x: pitch, y: pitch }, blocks };
 }
 
-/** Too many topics for names: all of them run on in one block. */
+/** Puts all topics in one block, for when there are too many for names. */
 function namelessCells(room: Rect, topics: readonly TopicLoad[]): ReplicaField {
   const capacity = topics.reduce((sum, topic) => sum + topic.count, 0);
   let pitch = 12;
@@ -101,7 +107,7 @@ interface FlowBlock {
   readonly perLine: number;
 }
 
-/** Blocks that stand side by side; the one with most lines says how high they are. */
+/** A row of blocks, whose height is that of the block with the most lines. */
 interface FlowLine {
   readonly blocks: FlowBlock[];
   lineCount: number;
@@ -128,7 +134,7 @@ function flow(topics: readonly TopicLoad[], size: { readonly width: number; read
   return lines;
 }
 
-/** What is left for one line of marks. */
+/** Returns the height available for one line of marks. */
 function lineHeight(lines: readonly FlowLine[], height: number): number {
   const count = lines.reduce((sum, line) => sum + line.lineCount, 0);
   return (height - lines.length * NAME_HEIGHT - (lines.length - 1) * BLOCK_GAP_Y) / Math.max(1, count);
@@ -156,14 +162,14 @@ function placed(lines: readonly FlowLine[], room: Rect, pitchY: number, cap: num
   return blocks;
 }
 
-/** Where the replica stands that is the `index`th of its block. */
+/** Returns the bounds of the replica at an index in its block. */
 export function markAt(field: ReplicaField, block: FieldBlock, index: number): Rect {
   const line = Math.floor(index / block.perLine);
   const x = block.x + (index - line * block.perLine) * field.pitch.x;
   return { x, y: block.markY + line * field.pitch.y, ...field.mark };
 }
 
-/** A partition that a broker has a replica of, with the place of that. */
+/** A broker's replica and its position in the grid. */
 export interface FieldPlace extends Rect {
   readonly key: string;
   readonly partition: number;
@@ -177,7 +183,10 @@ interface Assigned {
   readonly replicas: readonly number[];
 }
 
-/** Where the replicas of one broker stand, in the order of partitions. They go by their assignment, so that none moves when another one's state changes. */
+/**
+ * Returns the positions of a broker's replicas in partition order. They depend only on the assignment, so state changes
+ * move nothing.
+ */
 export function fieldPlaces(
   field: ReplicaField,
   input: { readonly brokerId: number; readonly partitions: readonly Assigned[] },
@@ -198,12 +207,12 @@ export function fieldPlaces(
 
 const OUTLINE_PAD = 4;
 
-/** What is pressed of a field, and shows the focus: clear of the names and marks at its edges. Above it is the card's head. */
+/** Returns the grid's click target and focus outline, padded on all sides but the top, where the card's header is. */
 export function fieldOutline({ x, y, width, height }: Rect): Rect {
   return { x: x - OUTLINE_PAD, y, width: width + 2 * OUTLINE_PAD, height: height + OUTLINE_PAD / 2 };
 }
 
-/** A point of the window in the field's own pixels, whose outline is drawn at `box`. */
+/** Converts a viewport point to grid coordinates. `box` is the rendered outline. */
 export function pointIn(
   field: ReplicaField,
   box: { readonly left: number; readonly top: number; readonly width: number },
@@ -214,7 +223,7 @@ export function pointIn(
   return { x: x + (at.x - box.left) * scale, y: y + (at.y - box.top) * scale };
 }
 
-/** The place under a point or, a little off, the nearest; for a press. */
+/** Returns the replica at or near a point, for hit testing. */
 export function placeAt(field: ReplicaField, places: readonly FieldPlace[], at: Point): FieldPlace | null {
   const reach = Math.max(REACH, field.pitch.x);
   let nearest: FieldPlace | null = null;

@@ -5,18 +5,18 @@ import { CARD_EDGE, TAG_HEIGHT } from './tag-placement.ts';
 import { reversed, trackMoved, trackThrough, type Track } from './track.ts';
 import type { Zoom } from './zoom.ts';
 
-/** A way from one machine to another, and where a tag may stand on it. */
+/** The path between two machines and where a packet's tag may be placed. */
 export interface Route {
   readonly track: Track;
-  /** `above`: the way is short, so the tag stands over it; `beside`: before or behind the packet, in its lane. */
+  /** `above` puts the tag over a short route, and `beside` puts it before or after the packet in its lane. */
   readonly tag: 'above' | 'beside' | 'none';
-  /** Tags stay within. */
+  /** The bounds that tags must stay within. */
   readonly tagRoom: Rect | null;
 }
 
 const LEAST_GUTTER_FOR_TAGS = 44;
 
-/** The way a message of that kind takes, or null when the stage does not show it. */
+/** Returns the route of a message, or null if the stage does not show it. */
 export function routeOf(layout: StageLayout, from: string, to: string, kind: MessageKind): Route | null {
   const cardFrom = cardOf(layout, from);
   const cardTo = cardOf(layout, to);
@@ -34,7 +34,7 @@ export function routeOf(layout: StageLayout, from: string, to: string, kind: Mes
   return null;
 }
 
-/** The same way where the stage is zoomed: it grows, and the tags on it do not. */
+/** Applies the zoom to a route. The path scales but the tags do not. */
 export function routeInSight(route: Route, { k, x, y }: Zoom): Route {
   const track = trackMoved(route.track, (point) => ({ x: point.x * k + x, y: point.y * k + y }));
   if (route.tagRoom === null) return { ...route, track };
@@ -51,7 +51,7 @@ export function cardOf(layout: StageLayout, host: string): PlacedCard | null {
   return layout.cards.find((card) => card.host === host) ?? null;
 }
 
-/** On a phone single servers are not drawn, and the strip stands for them all. */
+/** On a phone the strip represents all ZooKeeper servers. */
 function isServer(layout: StageLayout, host: string): boolean {
   return (
     layout.servers.some((server) => server.host === host) ||
@@ -63,7 +63,7 @@ function backwards(route: Route | null): Route | null {
   return route === null ? null : { ...route, track: reversed(route.track) };
 }
 
-/** Nothing but tracks is drawn in a lane, so a tag may stand anywhere along it, also where its own way has turned off. */
+/** A lane contains only tracks, so a tag may be placed anywhere along it, even past its own route. */
 function laneRoute(layout: StageLayout, corners: readonly Point[], laneY: number, radius?: number): Route {
   const xs = [...corners.map((corner) => corner.x), ...layout.cards.flatMap((card) => [card.x, rightOf(card)])];
   const left = Math.min(...xs);
@@ -74,14 +74,17 @@ function laneRoute(layout: StageLayout, corners: readonly Point[], laneY: number
   };
 }
 
-/** Neighbours speak across their gutter, a lane for each direction; the others through the lanes below their row. */
+/**
+ * Routes between neighbours across their gutter, with one lane per direction, and between other brokers through the
+ * lanes below their row.
+ */
 function replicationRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard): Route | null {
   if (haveGutter(layout, from, to)) return gutterRoute(layout, from, to);
   const upper = Math.min(from.row, to.row);
   const lanes = layout.lanes[upper]?.brokers ?? [];
   const laneY = lanes[from.brokerId < to.brokerId ? 0 : lanes.length - 1];
   if (laneY === undefined) return null;
-  // In one lane there is one cable, for both directions.
+  // A single lane carries both directions on one track.
   if (lanes.length === 1 && from.brokerId > to.brokerId) return backwards(replicationRoute(layout, to, from));
   if (layout.form === 'phone') return busRoute(layout, busPort(from), to);
   const portOut = { x: Math.round(from.x + from.width * 0.42), y: from.row > upper ? from.y : bottomOf(from) };
@@ -91,12 +94,12 @@ function replicationRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard)
 
 const LEAST_GUTTER = 30;
 
-/** Neighbours, with room between them for the lanes of their cable. */
+/** Returns whether two cards are neighbours with space between them for their link. */
 export function haveGutter(layout: StageLayout, a: PlacedCard, b: PlacedCard): boolean {
   return layout.form === 'wide' && layout.gap >= LEAST_GUTTER && a.row === b.row && Math.abs(a.column - b.column) === 1;
 }
 
-/** Heights of the two gutter lanes, as shares of the tanks' height. */
+/** The positions of the two gutter lanes, as fractions of the tank height. */
 const GUTTER_RIGHTWARDS = 0.34;
 const GUTTER_LEFTWARDS = 0.6;
 
@@ -120,7 +123,7 @@ export function gutterY(layout: StageLayout, card: PlacedCard, rightwards: boole
   );
 }
 
-/** The controller speaks through the lane above the brokers, or, to the second row, through the lanes above that. */
+/** Routes controller traffic through the lane above the target's row. */
 function controlRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard): Route | null {
   const out = Math.round(from.x + from.width * (from.brokerId < to.brokerId ? 0.7 : 0.5));
   const into = Math.round(to.x + to.width * (from.brokerId < to.brokerId ? 0.5 : 0.7));
@@ -132,7 +135,7 @@ function controlRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard): Ro
   return laneRoute(layout, [start, { x: out, y: laneY }, { x: into, y: laneY }, end], laneY);
 }
 
-/** A broker's session stands straight between it and the strip; from the second row it goes round through the gutter. */
+/** Routes a ZooKeeper session straight up to the strip, or through the gutter from the second row. */
 export function sessionRoute(layout: StageLayout, card: PlacedCard, direction: 'up' | 'down'): Route {
   const corners = sessionCorners(layout, card);
   const track = trackThrough(direction === 'up' ? corners.slice().reverse() : corners);
@@ -178,7 +181,7 @@ function ensembleRoute(layout: StageLayout, from: string, to: string): Route | n
   };
 }
 
-/** Clients reach a broker through a channel beside their column and their lane below the broker's row. */
+/** Routes a client through a channel beside its column and its lane below the broker's row. */
 function clientRoute(layout: StageLayout, host: string, to: PlacedCard): Route | null {
   const producer = layout.left.boxes.findIndex((box) => box.host === host);
   const producerBox = layout.left.boxes[producer];
@@ -196,16 +199,18 @@ function clientRoute(layout: StageLayout, host: string, to: PlacedCard): Route |
     : rightRoute(layout, { box: consumerBox, lane: consumer % lanes.consumers.length }, to);
 }
 
-/** On a phone clients stand in a line below the lane. */
+/** Routes a client on a phone, where clients are in a row below the lane. */
 function lineRoute(layout: StageLayout, host: string, to: PlacedCard): Route | null {
   const box = [...layout.left.boxes, ...layout.right.boxes].find((one) => one.host === host);
   return box === undefined ? null : busRoute(layout, clientBusPort(layout, box), to);
 }
 
-/** Four rounder ones in one place would look like the controller's diamond. */
+/** Four larger corners meeting would look like the controller's diamond. */
 const BUS_CORNER = 3;
 
-/** A phone has one line below its brokers, on which each machine hangs by one cable: no two lines cross. */
+/**
+ * Routes through the phone's single bus below the brokers. Each machine has one connection to it, so no lines cross.
+ */
 function busRoute(layout: StageLayout, start: Point, to: PlacedCard): Route | null {
   const laneY = layout.lanes[to.row]?.brokers[0];
   if (laneY === undefined) return null;
@@ -222,10 +227,10 @@ export function busPort(card: PlacedCard): Point {
   return { x: Math.round(card.x + card.width / 2), y: bottomOf(card) };
 }
 
-/** So much of a client's edge is its round corner. */
+/** The width of a client box's rounded corner. */
 const CLIENT_CORNER = 14;
 
-/** Right below a broker's where the box allows it, so that the cable has no kink. */
+/** Returns a client's bus port, directly below a broker's if possible so that the link is straight. */
 export function clientBusPort({ cards }: StageLayout, box: Rect): Point {
   const above = cards
     .map(busPort)
@@ -238,7 +243,7 @@ interface Seat {
   readonly lane: number;
 }
 
-/** Upper boxes take the inner channel and the upper lane, so that their ways lie inside one another and do not cross. */
+/** Upper boxes use the inner channel and upper lane, so that routes nest without crossing. */
 function leftRoute(layout: StageLayout, seat: Seat, to: PlacedCard): Route | null {
   const lanes = layout.lanes[to.row]?.producers ?? [];
   const laneY = lanes[seat.lane];

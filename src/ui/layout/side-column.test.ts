@@ -5,7 +5,7 @@ import { GROUP_HEAD, layoutColumn } from './side-column.ts';
 const CLIENTS = ['a', 'b', null, 'a', 'b', 'a'].map((group, i) => ({ host: `c${i}`, height: 90, group }));
 
 test.each([900, 500, 420, 250, 130])(
-  'in %i pixels the members of a group stand together, below the head of its frame',
+  "keeps group members together below their frame's header in %i pixels",
   (height) => {
     const { boxes, frames = [], add, hiddenCount } = layoutColumn(CLIENTS, { x: 10, y: 0, width: 124, height });
     expect(boxes.map(({ host }) => host)).toEqual(

@@ -1,34 +1,34 @@
 import { bandsOf } from './bands.ts';
 import type { Rect } from './geometry.ts';
 
-/** A client's box, or the box of what there was no room for. */
+/** The box of a client. */
 export interface ColumnBox extends Rect {
   readonly host: string;
-  /** `line`: title and one line only. */
+  /** `line` shows only the title and one line. */
   readonly form: 'full' | 'line';
 }
 
 export interface ColumnClient {
   readonly host: string;
-  /** Of its box in full. */
+  /** The height of the full box. */
   readonly height: number;
-  /** The consumer group that it is of. */
+  /** The client's consumer group. */
   readonly group?: string | null;
 }
 
-/** Around the boxes of a consumer group, with a head above them. */
+/** The frame and header around a consumer group's boxes. */
 export interface GroupFrame extends Rect {
   readonly group: string;
 }
 
 export interface ColumnLayout {
-  /** Absent where clients stand in a line. */
+  /** Absent if the clients are in a row. */
   readonly frames?: readonly GroupFrame[];
   readonly boxes: readonly ColumnBox[];
-  /** Null where there is no room for a button that adds one more. */
+  /** The add button, or null if it does not fit. */
   readonly add: Rect | null;
   readonly hiddenCount: number;
-  /** Where those that found no room are counted, when there is no button to do it. */
+  /** The position of the hidden client count if there is no add button to show it. */
   readonly more?: Rect;
 }
 
@@ -38,10 +38,13 @@ const ADD_HEIGHT = 34;
 const LINE_GAP = 8;
 const GREATEST_LINE_WIDTH = 128;
 
-/** For the button at the end of a line; the greater where it also counts those that found no room. */
+/** The width of the add button at the end of a row, without and with the hidden client count. */
 const LINE_ADD = { plain: 96, counting: 160 } as const;
 
-/** Boxes side by side, as lines; those that do not fit are only counted. With `from` right the first stands at the right end. */
+/**
+ * Lays out one-line boxes in a row and counts those that do not fit. With `from: 'right'`, the first is at the right
+ * end.
+ */
 export function layoutLine(
   boxes: readonly { readonly host: string }[],
   room: Rect,
@@ -83,7 +86,10 @@ type Hosts = readonly { readonly host: string }[];
 
 const CELL = { least: 68, gap: 4 } as const;
 
-/** A phone's line of clients in equal cells: one side takes what the other leaves, and both read from left to right. */
+/**
+ * Lays out a phone's clients in equal cells from left to right. Each side can use the cells that the other does not
+ * need.
+ */
 export function layoutCells(
   { left, right }: Readonly<Record<'left' | 'right', Hosts>>,
   room: Rect,
@@ -107,13 +113,13 @@ export function layoutCells(
   };
 }
 
-/** With its word, while that leaves the clients room for their names, or as a sign alone. */
+/** The add button has a text label if client names still fit, and otherwise only an icon. */
 const CELL_ADDS = [
   { width: LINE_ADD.plain, leastCell: 104 },
   { width: 44, leastCell: CELL.least },
 ] as const;
 
-/** The same, and at its end the button that adds a consumer, as long as that takes nobody's place. */
+/** Like `layoutCells`, with an add consumer button at the end if it displaces no client. */
 export function layoutCellsWithAdd(
   hosts: Readonly<Record<'left' | 'right', Hosts>>,
   room: Rect,
@@ -125,7 +131,7 @@ export function layoutCellsWithAdd(
   return { left, right: { ...right, add: { ...room, x: room.x + room.width - width, width } } };
 }
 
-/** Where cells are too few, the last one counts the rest. */
+/** Fills the cells. If there are too few, the last shows the number of hidden clients. */
 function fillCells(hosts: Hosts, cells: readonly Rect[]): ColumnLayout {
   const more = hosts.length > cells.length ? cells.at(-1) : undefined;
   const boxes = hosts.flatMap(({ host }, i): ColumnBox[] => {
@@ -135,10 +141,10 @@ function fillCells(hosts: Hosts, cells: readonly Rect[]): ColumnLayout {
   return { boxes, add: null, hiddenCount: hosts.length - boxes.length, ...(more === undefined ? {} : { more }) };
 }
 
-/** Height of a group's name and state. */
+/** The height of a group's header. */
 export const GROUP_HEAD = 36;
 const FRAME_PAD = 4;
-/** Between boxes, between those of one group, and the height of a box as a line. */
+/** The gap between boxes, the gap within a group, and the height of a one-line box. */
 const SPACINGS = {
   full: { form: 'full', gap: GAP, within: 6, line: LINE_HEIGHT },
   line: { form: 'line', gap: GAP, within: 6, line: LINE_HEIGHT },
@@ -148,8 +154,8 @@ const SPACINGS = {
 type Column = ColumnLayout & { readonly add: Rect };
 
 /**
- * Boxes from the top down, those of a group together in a frame. When they do not fit they become lines; those move closer and begin up to `above` pixels higher,
- * and when that is not enough the last ones are only counted.
+ * Stacks boxes from the top, framing each group. If they do not fit, it uses one-line boxes, then tighter spacing
+ * starting up to `above` pixels higher, and finally hides the last ones.
  */
 export function layoutColumn(clients: readonly ColumnClient[], room: Rect, above = 0): Column {
   const roomy = [SPACINGS.full, SPACINGS.line]
@@ -186,7 +192,7 @@ function stack(
   return { boxes, frames, add: { x, y, width, height: ADD_HEIGHT }, hiddenCount: clients.length - boxes.length };
 }
 
-/** A group stands where its first member does; whoever is of none stands alone. */
+/** Groups the clients at the position of each group's first member. Clients without a group stay separate. */
 function byGroup(
   clients: readonly ColumnClient[],
 ): readonly { readonly group: string | null; readonly members: readonly ColumnClient[] }[] {

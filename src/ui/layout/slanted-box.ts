@@ -1,11 +1,11 @@
 import type { Point } from './geometry.ts';
 
-/** A rectangle that lies along a line: its middle, half its sides, and how it is turned. */
+/** A rotated rectangle, given by its centre, half extents and direction. */
 export interface SlantedBox {
   readonly middle: Point;
   readonly halfWidth: number;
   readonly halfHeight: number;
-  /** Direction of its width: cosine and sine. */
+  /** The unit vector along its width. */
   readonly along: Point;
 }
 
@@ -18,7 +18,7 @@ export function uprightBox(x: number, y: number, width: number, height: number):
   };
 }
 
-/** Whether two share a point: two convex shapes do unless a line along a side of one of them parts them. */
+/** Returns whether two boxes intersect, by the separating axis theorem. */
 export function boxesTouch(a: SlantedBox, b: SlantedBox): boolean {
   const between = { x: b.middle.x - a.middle.x, y: b.middle.y - a.middle.y };
   const reach = a.halfWidth + a.halfHeight + b.halfWidth + b.halfHeight;
@@ -36,7 +36,7 @@ function dot(a: Point, b: Point): number {
   return a.x * b.x + a.y * b.y;
 }
 
-/** Half the shadow that a box throws on an axis. */
+/** Returns half the length of a box's projection onto an axis. */
 function extent({ halfWidth, halfHeight, along }: SlantedBox, axis: Point): number {
   return halfWidth * Math.abs(dot(along, axis)) + halfHeight * Math.abs(dot(across(along), axis));
 }

@@ -1,4 +1,4 @@
-/** A text that would like to stand centred somewhere along a line. */
+/** A label's preferred centre and width along a line. */
 export interface Wish {
   readonly centre: number;
   readonly width: number;
@@ -11,8 +11,8 @@ interface Line {
 }
 
 /**
- * Places for texts side by side in one line, as near to their wishes as can be without touching. Where the line is too short,
- * all become narrower alike; the caller cuts the text.
+ * Places labels in a row as close to their preferred positions as possible without overlap. If they do not fit, all are
+ * narrowed proportionally and the caller truncates them.
  */
 export function spreadAlong(wishes: readonly Wish[], line: Line): Wish[] {
   const room = line.to - line.from - line.gap * Math.max(0, wishes.length - 1);
@@ -34,14 +34,17 @@ export function spreadAlong(wishes: readonly Wish[], line: Line): Wish[] {
   return placed;
 }
 
-/** A stretch of the line, and how wide its name is. */
+/** A range of the line and the width of its label. */
 interface Named {
   readonly x: number;
   readonly width: number;
   readonly textWidth: number;
 }
 
-/** Places for names whose middles stay over what they name. Where that cannot be, the longest become narrower; the caller cuts the text. */
+/**
+ * Places labels so that each centre stays above its range. If that is impossible, the longest are narrowed and the
+ * caller truncates them.
+ */
 export function spreadOver(things: readonly Named[], line: Line): Wish[] {
   for (let limit = Math.ceil(Math.max(0, ...things.map((thing) => thing.textWidth))); limit > 0; limit--) {
     const places = placesOver(
@@ -53,7 +56,7 @@ export function spreadOver(things: readonly Named[], line: Line): Wish[] {
   return things.map(({ x, width }) => ({ centre: x + width / 2, width: 0 }));
 }
 
-/** Null where a name would be pushed off its thing. */
+/** Returns null if a label would be pushed off its range. */
 function placesOver(things: readonly Named[], line: Line): Wish[] | null {
   let edge = line.from;
   const leftmost = things.map((thing) => {

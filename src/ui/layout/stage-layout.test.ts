@@ -62,8 +62,8 @@ function boxesOf(layout: StageLayout): Rect[] {
   ];
 }
 
-describe('a stage', () => {
-  test.each(WIDE)('nothing overlaps and nothing is outside: $brokers brokers at $width x $height', (change) => {
+describe('stage layout', () => {
+  test.each(WIDE)('keeps boxes apart and in bounds: $brokers brokers at $width x $height', (change) => {
     const layout = layoutStage(inputOf(change));
     const boxes = boxesOf(layout);
     boxes.forEach((box, i) => {
@@ -76,7 +76,7 @@ describe('a stage', () => {
   });
 
   test.each(WIDE)(
-    'ways run in lanes and gutters, never over a box: $brokers brokers at $width x $height',
+    'routes through lanes and gutters, never over a box: $brokers brokers at $width x $height',
     (change) => {
       const layout = layoutStage(inputOf(change));
       const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
@@ -94,20 +94,17 @@ describe('a stage', () => {
     },
   );
 
-  test.each(WIDE)(
-    'a tag beside a packet never stands over a card or a client: $brokers brokers at $width x $height',
-    (change) => {
-      const layout = layoutStage(inputOf(change));
-      const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
-      for (const [from, to, kind] of pairsOf(layout)) {
-        const route = routeOf(layout, from, to, kind);
-        if (route === null || route.tagRoom === null || route.tag !== 'beside') continue;
-        for (const box of solid) expect(overlaps(route.tagRoom, box, 3), `${from} to ${to}`).toBe(false);
-      }
-    },
-  );
+  test.each(WIDE)('keeps packet tags off cards and clients: $brokers brokers at $width x $height', (change) => {
+    const layout = layoutStage(inputOf(change));
+    const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
+    for (const [from, to, kind] of pairsOf(layout)) {
+      const route = routeOf(layout, from, to, kind);
+      if (route === null || route.tagRoom === null || route.tag !== 'beside') continue;
+      for (const box of solid) expect(overlaps(route.tagRoom, box, 3), `${from} to ${to}`).toBe(false);
+    }
+  });
 
-  test('everybody can reach everybody he speaks with', () => {
+  test('has a route between all machines that communicate', () => {
     const layout = layoutStage(inputOf({ width: 1120, height: 712, brokers: 6, producers: 2, consumers: 2 }));
     for (const [from, to, kind] of pairsOf(layout)) {
       const route = routeOf(layout, from, to, kind);
@@ -116,7 +113,7 @@ describe('a stage', () => {
     }
   });
 
-  test('tanks stay within their card and beside one another, in the order of partitions', () => {
+  test('keeps tanks within their card in partition order', () => {
     for (const change of WIDE) {
       const { card } = layoutStage(inputOf(change));
       card.slots.forEach((slot, i) => {
@@ -128,7 +125,7 @@ describe('a stage', () => {
     }
   });
 
-  test('less room shows fewer things: tanks with numbers, bars, then cells', () => {
+  test('degrades from numbered tanks to bars to cells as space shrinks', () => {
     const formOf = (change: Parameters<typeof inputOf>[0]): string => {
       const { card } = layoutStage(inputOf(change));
       return card.field === null ? card.density : `${card.density} ${card.field.form}`;
@@ -140,7 +137,7 @@ describe('a stage', () => {
     expect(formOf({ ...size, brokers: 12, partitions: 900 })).toBe('dense cells');
   });
 
-  test('what a broker shows ends within its card', () => {
+  test("keeps a broker's content within its card", () => {
     for (const change of WIDE) {
       const { card } = layoutStage(inputOf(change));
       expect(card.beliefTop + card.beliefHeight).toBeLessThanOrEqual(card.height);
@@ -148,7 +145,7 @@ describe('a stage', () => {
     }
   });
 
-  test('on a phone too, ways run in lanes and everybody reaches everybody he speaks with', () => {
+  test('on a phone, routes through lanes between all machines that communicate', () => {
     const layout = layoutStage(inputOf({ width: 390, height: 514, brokers: 3, producers: 2, consumers: 2 }));
     const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
     expect(layout.left.boxes).toHaveLength(2);
@@ -166,7 +163,7 @@ describe('a stage', () => {
     }
   });
 
-  test('below the brokers of a phone there is one line, and each machine has one cable to it', () => {
+  test('on a phone, connects each machine once to a single bus', () => {
     const layout = layoutStage(inputOf({ width: 390, height: 514, brokers: 3, producers: 2, consumers: 1 }));
     const below = pairsOf({ ...layout, admins: [] }).filter(([, , kind]) => kind !== 'control');
     const routes = below.flatMap((pair) => routeOf(layout, ...pair) ?? []);
@@ -174,7 +171,7 @@ describe('a stage', () => {
     expect(new Set(routes.map(({ track }) => JSON.stringify(track.points[0]))).size).toBe(6);
   });
 
-  test('a phone shows one partition on up to four brokers; of more it shows all replicas and who copies from whom', () => {
+  test('on a phone, shows one partition for up to four brokers, and all replicas with a table for more', () => {
     for (const brokers of [1, 2, 3, 4, 5, 8, 12]) {
       const layout = layoutStage(inputOf({ width: 390, height: 514, brokers }));
       expect(layout.form).toBe('phone');
@@ -209,7 +206,7 @@ test.each([
   [0, 9, 5],
   [6, 6, 9],
 ])(
-  'of %i producers and %i consumers a phone only counts %i, and shows the others in order',
+  'on a phone with %i producers and %i consumers, hides %i and shows the rest in order',
   (producers, consumers, hiddenCount) => {
     const { left, right } = layoutStage(inputOf({ width: 390, height: 460, brokers: 3, producers, consumers }));
     const places = [left, right].flatMap((side) => side.boxes.map((box) => box.x));
@@ -220,7 +217,7 @@ test.each([
 );
 
 test.each([282, 395, 514])(
-  'on a phone’s stage of %i a lesson’s number stands below the tags of a tank, within its card',
+  "on a phone stage of %i, puts a lesson marker below a tank's tags within its card",
   (height) => {
     const layout = layoutStage(inputOf({ width: 390, height, brokers: 2 }));
     const [mark] = placeLessonMarks(layout, [
@@ -234,7 +231,7 @@ test.each([282, 395, 514])(
   },
 );
 
-test('below a lesson the tanks of a phone shrink, and cables, clients and the button that adds a consumer stay', () => {
+test('on a phone with a lesson, shrinks the tanks but keeps links, clients and the add button', () => {
   const layout = layoutStage(inputOf({ width: 390, height: 370, brokers: 3, producers: 1, consumers: 3 }));
   expect(layout.card.rows).toBeGreaterThanOrEqual(5);
   expect(routeOf(layout, 'b1', 'b3', 'fetch')).not.toBeNull();
@@ -248,30 +245,27 @@ test.each([
   [360, 249],
   [320, 229],
   [800, 200],
-])(
-  'a phone’s stage of %i by %i fits its frame, with a tank on each broker, every way and every client',
-  (width, height) => {
-    const size = fitStage(inputOf({ width, height, brokers: 3 }));
-    expect(size.width * size.scale).toBeLessThanOrEqual(width);
-    expect(size.height * size.scale).toBeCloseTo(height);
-    expect(size.scale === 1).toBe(height >= 282);
-    for (const brokers of [3, 6, 12]) {
-      const layout = layoutStage(inputOf({ ...size, brokers }));
-      expect([...layout.left.boxes, ...layout.right.boxes]).toHaveLength(2);
-      for (const box of boxesOf(layout)) expect(bottomOf(box)).toBeLessThanOrEqual(size.height);
-    }
-    const layout = layoutStage(inputOf({ ...size, brokers: 3 }));
-    expect(layout.card.slots).toHaveLength(1);
-    expect(layout.card.rows).toBeGreaterThanOrEqual(4);
-    for (const pair of pairsOf(layout)) expect(routeOf(layout, ...pair), pair.join(' ')).not.toBeNull();
-  },
-);
+])('fits a phone stage of %i by %i with all tanks, routes and clients', (width, height) => {
+  const size = fitStage(inputOf({ width, height, brokers: 3 }));
+  expect(size.width * size.scale).toBeLessThanOrEqual(width);
+  expect(size.height * size.scale).toBeCloseTo(height);
+  expect(size.scale === 1).toBe(height >= 282);
+  for (const brokers of [3, 6, 12]) {
+    const layout = layoutStage(inputOf({ ...size, brokers }));
+    expect([...layout.left.boxes, ...layout.right.boxes]).toHaveLength(2);
+    for (const box of boxesOf(layout)) expect(bottomOf(box)).toBeLessThanOrEqual(size.height);
+  }
+  const layout = layoutStage(inputOf({ ...size, brokers: 3 }));
+  expect(layout.card.slots).toHaveLength(1);
+  expect(layout.card.rows).toBeGreaterThanOrEqual(4);
+  for (const pair of pairsOf(layout)) expect(routeOf(layout, ...pair), pair.join(' ')).not.toBeNull();
+});
 
 test.each([
   [390, 503, 3.9],
   [375, 394, 2.4],
 ])(
-  'on a phone’s stage of %i by %i, 12 brokers of up to 200 replicas have cells of %d px or more',
+  'on a phone stage of %i by %i, 12 brokers with 200 replicas have cells of at least %d px',
   (width, height, least) => {
     expect(
       layoutStage(inputOf({ width, height, brokers: 12, partitions: 200 })).card.field?.mark.width,
@@ -284,20 +278,17 @@ test.each([
   [1024, 305, 1, 1],
   [960, 280, 2, 0],
   [960, 230, 1, 0],
-])(
-  'a low stage of %i by %i shows its %i producers, and %i admin clients in the room that they leave',
-  (width, height, producers, admins) => {
-    const layout = layoutStage(inputOf({ width, height, brokers: 3, producers }));
-    expect(layout.left.boxes).toHaveLength(producers);
-    expect(layout.admins).toHaveLength(admins);
-    const boxes = boxesOf(layout);
-    expect(
-      boxes.filter((box) => bottomOf(box) > height || boxes.some((other) => other !== box && overlaps(box, other))),
-    ).toEqual([]);
-  },
-);
+])('a short stage of %i by %i shows %i producers and %i admin clients', (width, height, producers, admins) => {
+  const layout = layoutStage(inputOf({ width, height, brokers: 3, producers }));
+  expect(layout.left.boxes).toHaveLength(producers);
+  expect(layout.admins).toHaveLength(admins);
+  const boxes = boxesOf(layout);
+  expect(
+    boxes.filter((box) => bottomOf(box) > height || boxes.some((other) => other !== box && overlaps(box, other))),
+  ).toEqual([]);
+});
 
-test('between a topic’s name and its cells there is room for the ring around one', () => {
+test("leaves space for the focus ring between a topic's name and its cells", () => {
   const { field } = layoutStage(inputOf({ width: 960, height: 280, brokers: 3 })).card;
   expect(field?.form).toBe('cells');
   expect(field?.blocks.map(({ markY, nameY }) => markY - (nameY ?? NaN))).toEqual([6]);
@@ -308,28 +299,25 @@ test.each([
   [1036, 245, 3],
   [960, 290, 6],
   [1109, 170, 12],
-])(
-  'a wide stage of %i by %i is too low for %i cards, and is drawn smaller until each has room for its head',
-  (width, height, brokers) => {
-    const input = inputOf({ width, height, brokers, partitions: 6 });
-    const size = fitStage(input);
-    expect([layoutStage(input).card.height < 60, layoutStage({ ...input, ...size }).card.height >= 60]).toEqual([
-      true,
-      true,
-    ]);
-    expect([size.width * size.scale <= width, size.height * size.scale <= height]).toEqual([true, true]);
-    expect(fitStage({ ...input, height: 420 }).scale).toBe(1);
-  },
-);
+])('scales down a wide stage of %i by %i until %i cards fit their headers', (width, height, brokers) => {
+  const input = inputOf({ width, height, brokers, partitions: 6 });
+  const size = fitStage(input);
+  expect([layoutStage(input).card.height < 60, layoutStage({ ...input, ...size }).card.height >= 60]).toEqual([
+    true,
+    true,
+  ]);
+  expect([size.width * size.scale <= width, size.height * size.scale <= height]).toEqual([true, true]);
+  expect(fitStage({ ...input, height: 420 }).scale).toBe(1);
+});
 
-test('the number that a lesson puts on ZooKeeper is whole on a low phone', () => {
+test('does not clip a lesson marker on ZooKeeper on a short phone', () => {
   const [mark] = placeLessonMarks(layoutStage(inputOf({ width: 320, height: 282, brokers: 3 })), [
     { number: 1, target: { kind: 'zookeeper' } },
   ]);
   expect(Math.min(mark?.x ?? 0, mark?.y ?? 0)).toBeGreaterThanOrEqual(MARK_RADIUS);
 });
 
-test('the lanes of a low stage make room for a legend that is asked for', () => {
+test('makes space for a requested legend on a short stage', () => {
   const input = inputOf({ width: 960, height: 420, brokers: 3 });
   const roomBelow = (isLegendAsked: boolean): number =>
     420 - Math.max(...(layoutStage({ ...input, isLegendAsked }).lanes[0]?.producers ?? []));

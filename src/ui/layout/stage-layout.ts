@@ -16,24 +16,29 @@ const SESSION_CHANNEL = 18;
 const LEAST_CARD = 166;
 const GREATEST_CARD = 300;
 const ADMIN_HEIGHT = 40;
-/** Of the columns of clients. Their names need the width, so the space around them gives way first; four brokers and more need that for their ways. */
+/**
+ * The dimensions of the client columns. The space around them shrinks before their width does, unless four or more
+ * brokers need it for routes.
+ */
 const SIDES = {
   roomy: { margin: MARGIN, sideWidth: 124, gutter: SIDE_GUTTER },
   close: { margin: 10, sideWidth: 124, gutter: 38 },
   narrow: { margin: MARGIN, sideWidth: 108, gutter: SIDE_GUTTER },
 } as const;
-/** On a lower stage the tanks get the legend's line. */
+/** A shorter stage gives the legend's row to the tanks. */
 const LEAST_FOR_LEGEND = 470;
 
-/** A broker's name, its counts, and one line of marks. */
+/** The height of a broker's name, its counts and one line of marks. */
 const LEAST_CARD_HEIGHT = 60;
-/** Below this nothing could be read. */
+/** Text is unreadable below this scale. */
 const LEAST_SCALE = 0.5;
 const SCALES = [1, 0.95, 0.9, 0.85, 0.8, 0.7, 0.6];
 
 type Frame = Pick<StageInput, 'width' | 'height'>;
 
-/** The size that a stage is laid out for. One that is too low for its lanes, clients and cards is laid out larger, and drawn by `scale` smaller. */
+/**
+ * Returns the size to lay the stage out at. A stage that is too short is laid out larger and scaled down by `scale`.
+ */
 export function fitStage(input: StageInput): Frame & { readonly scale: number } {
   const { width, height } = input;
   if (width >= PHONE_WIDTH) return fitWide(input);
@@ -47,7 +52,7 @@ function fitWide(input: StageInput): Frame & { readonly scale: number } {
     width: Math.floor(input.width / scale),
     height: Math.floor(input.height / scale),
   });
-  // Only the height of the cards is asked, which partitions have no say in.
+  // Only the card height is needed, and it does not depend on the partitions.
   const holds = (scale: number): boolean =>
     layoutStage({ ...input, ...at(scale), partitions: [] }).card.height >= LEAST_CARD_HEIGHT;
   const scale = SCALES.find(holds) ?? LEAST_SCALE;
@@ -60,7 +65,7 @@ export function layoutStage(input: StageInput): StageLayout {
   return input.brokers.length >= CROWD ? layoutCrowd(input) : layoutWide(input);
 }
 
-/** How the cards of a wide stage share its width. */
+/** The column grid of a wide stage. */
 interface Columns extends Omit<Grid, 'rows'> {
   readonly rowCount: number;
   readonly gap: number;
@@ -90,7 +95,7 @@ function layoutWide(input: StageInput): StageLayout {
     loads: topicLoads(input.partitions),
     focus: input.focus,
   });
-  // Sessions of a second row go up beside the first card, and still end at the strip.
+  // Widen the strip, because second-row sessions run up beside the first card.
   const beside = grid.rowCount > 1 ? SESSION_CHANNEL : 0;
   const strip = layoutStrip({
     x: x - beside,
@@ -98,7 +103,7 @@ function layoutWide(input: StageInput): StageLayout {
     servers: input.servers,
     greatest: input.width - 2 * MARGIN,
   });
-  // Ways run between the cards and these columns, so beside them there is room down to the legend.
+  // Routes run between the cards and the columns, so the columns can extend down to the legend.
   const sideRoom = { y: top + 36, height: input.height - LEGEND - 2 - top - 36 };
   const above = sideRoom.y - STRIP_TOP - STRIP_HEIGHT - 6;
   return {
@@ -126,7 +131,7 @@ function layoutWide(input: StageInput): StageLayout {
   };
 }
 
-/** Producers, and below them the admin clients, unless those would take a producer's place. */
+/** Lays out the producers, and the admin clients below them unless they would displace a producer. */
 function layoutLeft(
   { producers, admins }: StageInput,
   room: Rect,
@@ -175,7 +180,7 @@ function lanesNeeded(input: StageInput, grid: Columns): LaneCount {
   return { consumers, producers, brokers, total: consumers + producers + brokers };
 }
 
-/** Below a row of cards that ends at `bottom`. */
+/** Returns the lanes below a row of cards that ends at `bottom`. */
 function lanesBelow(bottom: number, count: LaneCount): RowLanes {
   const lanes = range(count.total).map(bandsFrom(count.total, { from: bottom + 16, size: LANE, gap: 0 }).at);
   return {

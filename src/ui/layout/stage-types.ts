@@ -3,7 +3,7 @@ import type { Rect } from './geometry.ts';
 import type { TopicLoad } from './replica-field.ts';
 import type { ColumnClient, ColumnLayout } from './side-column.ts';
 
-/** What the layout needs to know of a cluster: who is there, not how they are. So it changes only when somebody comes. */
+/** The cluster's membership without its state, so the layout changes only when membership does. */
 export interface StageInput {
   readonly width: number;
   readonly height: number;
@@ -14,7 +14,7 @@ export interface StageInput {
   readonly admins: readonly string[];
   readonly partitions: readonly StagePartition[];
   readonly focus: string | null;
-  /** A stage too low for a legend leaves its line free, as the reader has asked for it. */
+  /** Reserves the legend's row on a short stage, because the user requested it. */
   readonly isLegendAsked?: boolean;
 }
 
@@ -27,11 +27,11 @@ export interface StagePartition {
 
 export interface StageLayout {
   readonly form: 'wide' | 'phone';
-  /** How a card shows itself: a phone with few brokers has one tank a card. */
+  /** The card style. A phone with few brokers shows one tank per card. */
   readonly cardForm: 'wide' | 'phone';
-  /** With many brokers no message is drawn on its way: who reads from whom is a table. */
+  /** With many brokers, a replication table replaces the animated packets. */
   readonly traffic: 'packets' | 'matrix';
-  /** Where that table stands; null where the panel beside the stage has it. */
+  /** The bounds of that table, or null if the side panel shows it. */
   readonly matrix: Rect | null;
   readonly width: number;
   readonly height: number;
@@ -39,22 +39,22 @@ export interface StageLayout {
   readonly servers: readonly (Rect & { readonly host: string })[];
   /** The hosts of all control-plane servers, including those that are not drawn separately. */
   readonly serverHosts: readonly string[];
-  /** Where the facts of the tree may stand inside the strip. */
+  /** The area of the strip that shows cluster metadata. */
   readonly truth: Rect;
   readonly cards: readonly PlacedCard[];
   readonly card: CardLayout;
   readonly rowCount: number;
-  /** Free pixels between two cards of one row. */
+  /** The gap between two cards in a row. */
   readonly gap: number;
-  /** Clients stand beside the brokers, on a phone below them. */
+  /** Clients are beside the brokers, or below them on a phone. */
   readonly left: ColumnLayout;
   readonly right: ColumnLayout;
   readonly admins: readonly (Rect & { readonly host: string })[];
-  /** Heights of the lane between ZooKeeper's servers, of the controller's lane, and of the text beside a lost session. */
+  /** The y positions of the ZooKeeper lane, the controller lane and the lost session label. */
   readonly ensembleLaneY: number;
   readonly controlLaneY: number;
   readonly sessionTextY: number;
-  /** Lanes below each row of cards: for consumers, for producers, and between brokers that are not neighbours. */
+  /** The lanes below each row of cards, for consumers, producers and non-adjacent brokers. */
   readonly lanes: readonly RowLanes[];
   readonly legend: Rect | null;
 }
@@ -72,12 +72,12 @@ export interface RowLanes {
   readonly brokers: readonly number[];
 }
 
-/** Height of the last line, which explains the marks. */
+/** The height of the legend row. */
 export const LEGEND = 28;
-/** Room at the right end of the last line for the buttons that zoom. */
+/** The width of the zoom buttons at the right end of the legend row. */
 export const ZOOM_BUTTONS = 92;
 
-/** The most replicas that one broker has of each topic, in the order of topics. */
+/** Returns the maximum number of replicas per broker for each topic, in topic order. */
 export function topicLoads(partitions: readonly StagePartition[]): readonly TopicLoad[] {
   const counts = new Map<string, Map<number, number>>();
   for (const { topic, replicas } of partitions) {

@@ -6,14 +6,14 @@ export const STRIP_HEIGHT = 54;
 export const SIDE_GUTTER = 50;
 const SERVER_WIDTH = 62;
 const STRIP_LABEL = 122;
-/** The facts of the tree want so much; the strip may reach over what stands at the sides for them. */
+/** The width that the cluster metadata needs. The strip may extend over the side columns to provide it. */
 const LEAST_TRUTH = 470;
 
 export function layoutStrip(input: {
   x: number;
   width: number;
   servers: readonly string[];
-  /** No wider than this, around the same middle. */
+  /** The maximum width. The strip grows around its centre. */
   greatest: number;
   top?: number;
 }): Pick<StageLayout, 'strip' | 'servers' | 'truth'> {

@@ -1,15 +1,15 @@
 import { clamp, overlaps, type Point, type Rect } from './geometry.ts';
 
-/** A packet that would like a tag. */
+/** A request for a packet's tag. */
 export interface TagWish {
   readonly id: number;
   readonly at: Point;
   readonly width: number;
   readonly tag: 'above' | 'beside' | 'none';
   readonly room: Rect | null;
-  /** Greater goes first. */
+  /** Tags with a higher weight are placed first. */
   readonly weight: number;
-  /** The place it had in the last frame, so that it does not jump while that is still free. */
+  /** The previous frame's position, which is kept while it is free. */
   readonly before: TagPlace | undefined;
 }
 
@@ -23,18 +23,18 @@ export interface PlacedTag {
 
 export interface TagLimits {
   readonly mostInLane?: number;
-  /** What stands in the lanes besides packets. */
+  /** The bounds of other labels in the lanes. */
   readonly texts?: readonly Rect[];
 }
 
 export const TAG_HEIGHT = 18;
-/** A card keeps its edge free of text, so the room of a tag in a gutter reaches so far over it. Only a tag that is wider than the gutter uses that. */
+/** The edge of a card has no text, so a tag that is wider than its gutter may overlap it by this much. */
 export const CARD_EDGE = 7;
 const BESIDE = 11;
-/** More would find no place, and nobody could read them. */
+/** More tags would not fit or be readable. */
 const MOST_TAGS = 40;
 
-/** Tags in the first place of each that is free. A tag that finds none is left out: it never covers text or another tag. */
+/** Places each tag in its first free position. A tag that would cover text or another tag is omitted. */
 export function placeTags(
   wishes: readonly TagWish[],
   { mostInLane = MOST_TAGS, texts = [] }: TagLimits = {},
@@ -67,7 +67,7 @@ function placesFor(wish: TagWish): TagPlace[] {
   return wish.before === 'left' ? ['left', 'right'] : places;
 }
 
-/** Where the tag would stand, or null when it would leave its room. */
+/** Returns the tag's bounds, or null if it would leave its allowed area. */
 function rectOf(wish: TagWish, place: TagPlace): Rect | null {
   const { room, at, width } = wish;
   if (room === null || width > room.width) return null;

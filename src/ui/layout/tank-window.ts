@@ -1,48 +1,53 @@
 import type { ReplicaView } from '../../projection/view.ts';
 import { clamp } from './geometry.ts';
 
-/** Which offsets a partition's tanks show. All replicas of a partition share it, so that levels can be compared by eye. */
+/** The offset range that a partition's tanks show. All replicas share it, so that their levels can be compared. */
 export interface TankWindow {
   /** The first offset shown. */
   readonly base: number;
-  /** Rows from the bottom to the rim. */
+  /** The number of rows in the tank. */
   readonly rows: number;
-  /** Dry records that share one row, so that the water stays in sight; `end` is not among them. */
+  /** Uncommitted records that are collapsed into one row to keep the high watermark visible. `end` is exclusive. */
   readonly fold: { readonly first: number; readonly end: number } | null;
 }
 
-/** Rows that stay free above the highest record, so that there is room to see one arrive. */
+/** The rows kept free above the newest record, so that arrivals are visible. */
 const HEADROOM_ROWS = 2;
-/** A tank with fewer rows spares only one: it needs the others for what is not committed yet. */
+/** A tank with fewer rows keeps only one free, because it needs the rest for uncommitted records. */
 const LEAST_ROOMY_ROWS = 10;
-/** With fewer, the fold begins at the water, and not above the first dry record. */
+/** With fewer rows, the collapsed range starts at the high watermark instead of one record above it. */
 const LEAST_FOR_FIRST_DRY = 7;
-/** Of the height: above it the window moves on, so that the water has no long way down when a burst needs room. */
+/**
+ * The window scrolls when the high watermark passes this fraction of the height, so that a burst does not move it far.
+ */
 const HIGHEST_WATER = 0.7;
 
-/** The rows that dry records never take from the water: half of them. */
+/** Returns the rows reserved for committed records, which is half of them. */
 function wetRowsOf(rows: number): number {
   return Math.floor(rows / 2);
 }
 
-/** Rounded up to a fifth of the height, so that the picture stands still while records arrive. */
+/** Rounds up to a fifth of the height, so that the window does not scroll with every record. */
 function inSteps(offset: number, rows: number): number {
   const step = Math.max(1, Math.floor(rows / 5));
   return Math.ceil(offset / step) * step;
 }
 
-/** The least base at which the newest record has its headroom without a fold. */
+/** Returns the lowest base at which the newest record has headroom without collapsing. */
 function unfoldedBase(greatestEnd: number, rows: number): number {
   return inSteps(greatestEnd - rows + (rows < LEAST_ROOMY_ROWS ? 1 : HEADROOM_ROWS), rows);
 }
 
-/** The first offset shown. It follows `water`, the greatest high watermark, whose surface so stays in the middle of the tank. */
+/** Returns the first offset shown. It follows the greatest high watermark, keeping that near the middle of the tank. */
 export function windowBase(greatestEnd: number, rows: number, water: number): number {
   const wished = Math.max(unfoldedBase(greatestEnd, rows), inSteps(water - Math.round(rows * HIGHEST_WATER), rows));
   return Math.max(0, Math.min(wished, water - wetRowsOf(rows)));
 }
 
-/** The window from `base` on that holds the newest record of the longest replica: where that is too far up, the dry middle is folded. */
+/**
+ * Returns the window from `base` that includes the longest replica's newest record, collapsing uncommitted records if
+ * necessary.
+ */
 export function windowFrom(
   base: number,
   { greatestEnd, rows }: { readonly greatestEnd: number; readonly rows: number },
@@ -57,8 +62,9 @@ export function tankWindow(greatestEnd: number, rows: number, water: number): Ta
 }
 
 /**
- * The shared window, unless this replica's water would sink in it, as it lags or has not heard the high watermark yet. Then its lower rows are its own:
- * water, and a fold above. Its end stays where the shared window has it, or in the second row when that is out of sight, also where it has no water at all.
+ * Returns the shared window, unless this replica's high watermark is too low for it because the replica lags. The lower
+ * rows then show its own committed records and a collapsed range. Its log end keeps its position in the shared window,
+ * or uses the second row if that is out of view.
  */
 export function ownWindow(
   shared: TankWindow,
@@ -83,20 +89,20 @@ export function ownWindow(
   };
 }
 
-/** How many rows above offset 0 an offset stands: as many as it says, unless some below it are folded. */
+/** Returns an offset's row counted from offset 0, allowing for the collapsed range. */
 export function levelOf({ fold }: TankWindow, offset: number): number {
   if (fold === null || offset <= fold.first) return offset;
   return fold.first + 1 + Math.max(0, offset - fold.end);
 }
 
-/** The one record that a row has, counted from the bottom; null for the folded row. */
+/** Returns the offset in a row counted from the bottom, or null for the collapsed row. */
 export function offsetInRow({ base, fold }: TankWindow, row: number): number | null {
   const level = base + row;
   if (fold === null || level < fold.first) return level;
   return level === fold.first ? null : level - fold.first - 1 + fold.end;
 }
 
-/** The leader epoch of the record at `offset`; 0 when the cache is empty. */
+/** Returns the leader epoch of the record at `offset`, or 0 if the epoch cache is empty. */
 export function epochAt(
   epochs: readonly { readonly epoch: number; readonly startOffset: number }[],
   offset: number,
@@ -109,7 +115,7 @@ export function epochAt(
   return epoch;
 }
 
-/** Places for labels near wished heights, in order, at least `apart` pixels from one another and above `lowest`. */
+/** Places labels in order near their preferred heights, at least `apart` pixels apart and above `lowest`. */
 export function spreadLabels(wished: readonly number[], apart: number, lowest = Number.POSITIVE_INFINITY): number[] {
   const placed: number[] = [];
   for (const wish of wished) {
@@ -126,12 +132,13 @@ export function spreadLabels(wished: readonly number[], apart: number, lowest = 
 
 interface Cluster {
   readonly count: number;
-  /** Of the wishes, each less what stands before it in the cluster. */
+  /** The sum of the preferred positions, each minus its offset within the cluster. */
   readonly sum: number;
 }
 
 /**
- * The same as near to the wishes as can be: those that want one place stand around it, none far from it. All between `highest` and `lowest`, where there is room.
+ * Places labels as close to their preferred heights as possible, centring colliding ones around their mean. They stay
+ * between `highest` and `lowest` if they fit.
  */
 export function centreLabels(
   wished: readonly number[],
@@ -160,18 +167,18 @@ export function centreLabels(
 }
 
 export const TANK_TAG_HEIGHT = 16;
-/** From the rim and from the floor to the middle of a tag: under the tank stands its name. */
+/** The minimum distance from a tank's top or bottom to a tag's centre, which keeps it clear of the tank's name. */
 const TAG_INSET = 6;
 const LEAST_TAGS = 2;
 
-/** A tag at the wall of a tank: the height of what it marks, and that of its middle. */
+/** A tag beside a tank, with the y position of the level that it marks and of its own centre. */
 export interface PlacedTankTag<Tag> {
   readonly tag: Tag;
   readonly level: number;
   readonly y: number;
 }
 
-/** From the top down, apart and beside the tank. Those that come last are left out where it is too low for all. */
+/** Places tags beside a tank from the top down without overlap. The last ones are omitted if the tank is too short. */
 export function placeTankTags<Tag extends { readonly at: number }>(
   tags: readonly Tag[],
   window: TankWindow,

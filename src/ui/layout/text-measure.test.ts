@@ -3,7 +3,10 @@ import { canvasMeasure, MOST_MEASURED, type Measure } from './text-measure.ts';
 
 const STYLE = { size: 10 };
 
-/** A letter is as wide as the font's size, a 1 half of that. `asked` has the texts of each canvas. */
+/**
+ * Creates a fake measure in which a letter is one em wide and `1` half of that. It records the texts measured by each
+ * canvas.
+ */
 function countedMeasure(): { readonly measure: Measure; readonly asked: string[][] } {
   const asked: string[][] = [];
   const measure = canvasMeasure(
@@ -23,19 +26,19 @@ function countedMeasure(): { readonly measure: Measure; readonly asked: string[]
   return { measure, asked };
 }
 
-describe('a canvas that measures', () => {
-  test('gives each figure its own width, in each font', () => {
+describe('canvas text measurement', () => {
+  test("measures each digit's width per font", () => {
     const { measure } = countedMeasure();
     expect([measure('HW 20', STYLE), measure('HW 11', STYLE), measure('HW 11', { size: 20 })]).toEqual([50, 40, 80]);
   });
 
-  test('is asked nothing new while a number counts up', () => {
+  test('measures nothing new while a number counts up', () => {
     const { measure, asked } = countedMeasure();
     for (let offset = 1000; offset < 10_000; offset++) measure(`HW ${offset}`, STYLE);
     expect(asked.flat().filter((text) => text.length > 1)).toEqual(['HW 0000']);
   });
 
-  test('gives way to a new one before it holds too many texts', () => {
+  test('replaces the canvas before it caches too many texts', () => {
     const { measure, asked } = countedMeasure();
     for (let length = 1; length <= MOST_MEASURED + 2; length++)
       expect(measure('a'.repeat(length), STYLE)).toBe(10 * length);

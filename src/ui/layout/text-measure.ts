@@ -1,16 +1,18 @@
-/** How a text is set; sizes are those of the type ladder, in pixels. */
+/** A text style, with a size in pixels from the theme's type scale. */
 export interface TextStyle {
   readonly size: number;
   readonly bold?: boolean;
   readonly mono?: boolean;
 }
 
-/** Width of a text in pixels. */
+/** Returns the width of a text in pixels. */
 export type Measure = (text: string, style: TextStyle) => number;
 
 export const ELLIPSIS = '…';
 
-/** A rule of thumb, for tests and wherever there is no canvas: wide letters are one em, others a little over half. */
+/**
+ * Estimates a text's width without a canvas. Wide characters count as about one em and others as a little over half.
+ */
 export function roughMeasure(text: string, style: TextStyle): number {
   let ems = 0;
   for (const letter of text) {
@@ -22,16 +24,16 @@ export function roughMeasure(text: string, style: TextStyle): number {
   return ems * style.size * (style.bold === true ? 1.05 : 1);
 }
 
-/** What of a canvas measures. */
+/** The part of a canvas context that measures text. */
 export type Ruler = Pick<CanvasRenderingContext2D, 'font'> & { measureText(text: string): { readonly width: number } };
 
-/** Several times what a crowded page shows. */
+/** The cache limit, several times the number of texts on a busy page. */
 export const MOST_MEASURED = 3000;
 
 /**
- * Measures with a canvas and remembers. A canvas that never draws keeps 2 kB of each text that it was
- * asked for, so the canvas goes when the answers do, and numbers that count up ask nothing new: a text is measured with zeros, and corrected for each
- * other figure (which leaves out the kerning between figures).
+ * Returns a cached canvas text measurer. A canvas that never draws retains 2 kB per measured text, so it is replaced
+ * when the cache is cleared. Numbers are measured as zeros and corrected per digit, which ignores kerning but avoids a
+ * new entry for every value.
  */
 export function canvasMeasure(fontOf: (style: TextStyle) => string, newRuler: () => Ruler): Measure {
   let ruler = newRuler();
@@ -61,8 +63,8 @@ export function canvasMeasure(fontOf: (style: TextStyle) => string, newRuler: ()
 }
 
 /**
- * A name like `cooperative-12` or `lines-gzip`, cut before its end where it is wider than `room`: the end tells it from its neighbours. In less room
- * still, the end alone.
+ * Truncates a name such as `cooperative-12` before its distinguishing suffix. If space is very tight, only the suffix
+ * is shown.
  */
 export function fitName(
   name: string,
@@ -76,7 +78,7 @@ export function fitName(
   return fitText(name.slice(0, -end.length), style, { ...room, width: left }) + end;
 }
 
-/** The text, cut with an ellipsis where it is wider than `room`. */
+/** Truncates a text with an ellipsis to fit the width. */
 export function fitText(
   text: string,
   style: TextStyle,

@@ -7,20 +7,20 @@ export interface TimeWindow {
 
 const SECOND_US = 1_000_000;
 
-/** From ten seconds to more than an hour. */
+/** The zoom levels span from ten seconds to more than an hour. */
 export const TIMELINE_ZOOMS = [0.25, 0.5, 1, 2, 4, 8, 25, 100] as const;
 
 interface Place {
-  /** The moment that is shown. */
+  /** The displayed time. */
   readonly nowUs: number;
-  /** How far the run has come. */
+  /** The latest simulated time. */
   readonly edgeUs: number;
   readonly spanUs: number;
 }
 
 /**
- * The stretch of virtual time that the line shows: the whole run while it is short, then the latest part with some room
- * ahead, or an earlier one when the moment that is shown lies before that. It moves in steps, so that marks stand still between.
+ * Returns the timeline's visible range: the entire run while it is short, then its end with some space ahead, or an
+ * earlier range that contains the displayed time. It moves in steps, so that markers mostly stay still.
  */
 export function timeWindow({ nowUs, edgeUs, spanUs }: Place): TimeWindow {
   const step = spanUs / 8;
@@ -31,7 +31,7 @@ export function timeWindow({ nowUs, edgeUs, spanUs }: Place): TimeWindow {
   return { fromUs, toUs: fromUs + spanUs };
 }
 
-/** A span that suits the timing profile. */
+/** Returns the visible duration for a timing profile and zoom level. */
 export function spanOf(timing: 'classroom' | 'kafka', zoom: number): number {
   const base = timing === 'classroom' ? 40 * SECOND_US : 20 * SECOND_US;
   return base * zoom;
@@ -43,7 +43,7 @@ export interface Tick {
   readonly label: string | null;
 }
 
-/** Ticks on round times; every fifth has a label. */
+/** Returns ticks at round times, with a label on every fifth. */
 export function ticksOf(window: TimeWindow, x0: number, x1: number): Tick[] {
   const scale = scaleLinear([window.fromUs, window.toUs], [x0, x1]);
   const major = majorStep((window.toUs - window.fromUs) / Math.max(2, (x1 - x0) / 130));
@@ -80,7 +80,7 @@ function majorStep(wishedUs: number): number {
   return MAJOR_STEPS_US.find((step) => step >= wishedUs) ?? Math.ceil(wishedUs / (600 * SECOND_US)) * 600 * SECOND_US;
 }
 
-/** `00:24`, `00:24.3`, `00:24.310`; hours only when there are some. */
+/** Formats a time as `00:24`, `00:24.3` or `00:24.310`, with hours only if needed. */
 export function clockText(atUs: number, detail: 'seconds' | 'tenths' | 'millis'): string {
   const millis = Math.floor(atUs / 1000);
   const hours = Math.floor(millis / 3_600_000);
@@ -100,20 +100,23 @@ export interface LabelWish {
   readonly x: number;
   readonly width: number;
   readonly weight: number;
-  /** Rather beside the middle of its mark than not at all. */
+  /** Allows the label to shift off centre instead of being hidden. */
   readonly stepsAside?: boolean;
 }
 
 export interface LabelSpot {
-  /** Left edge of the text. */
+  /** The left edge of the text. */
   readonly x: number;
 }
 
 const LABEL_GAP = 10;
-/** A label that ends this near to the middle of its mark still stands over it. */
+/** A label that ends within this distance of its marker's centre still counts as above it. */
 const MARK_REACH = 7;
 
-/** Labels centred over their marks, shifted to stay within; where two would touch, the weightier stays and the other is null, unless it steps aside as far as its mark reaches. */
+/**
+ * Centres labels above their markers within the bounds. Of two overlapping labels, the less important is null unless it
+ * can shift aside.
+ */
 export function placeMarkLabels(wishes: readonly LabelWish[], x0: number, x1: number): (LabelSpot | null)[] {
   const spots: (LabelSpot | null)[] = wishes.map(() => null);
   const taken: { from: number; to: number }[] = [];
@@ -139,10 +142,10 @@ export function placeMarkLabels(wishes: readonly LabelWish[], x0: number, x1: nu
   return spots;
 }
 
-/** Labels that stand closer would be read as one. */
+/** Labels closer than this would read as one. */
 const CLEAR_GAP = 20;
 
-/** Where a stroke parts two labels. */
+/** Returns the x positions of the separators between close labels. */
 export function partingsOf(wishes: readonly LabelWish[], spots: readonly (LabelSpot | null)[]): number[] {
   const taken = spots
     .flatMap((spot, i) => (spot === null ? [] : [{ from: spot.x, to: spot.x + (wishes[i]?.width ?? 0) }]))

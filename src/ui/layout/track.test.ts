@@ -7,8 +7,8 @@ const CORNER = trackThrough([
   { x: 100, y: 50 },
 ]);
 
-describe('a track', () => {
-  test('begins and ends at its ends, and rounds its corners', () => {
+describe('tracks', () => {
+  test('keeps its end points and rounds its corners', () => {
     expect(pointAlong(CORNER, -5)).toEqual({ x: 0, y: 0 });
     expect(pointAlong(CORNER, 9999)).toEqual({ x: 100, y: 50 });
     expect(CORNER.length).toBeLessThan(150);
@@ -16,7 +16,7 @@ describe('a track', () => {
     expect(trackPath(CORNER).startsWith('M0,0L')).toBe(true);
   });
 
-  test('equal steps along it are equal distances', () => {
+  test('is parameterised by distance', () => {
     const straight = trackThrough([
       { x: 10, y: 5 },
       { x: 110, y: 5 },
@@ -25,14 +25,14 @@ describe('a track', () => {
     expect(pointAlong(reversed(straight), 25)).toEqual({ x: 85, y: 5 });
   });
 
-  test('a tail follows the corner', () => {
+  test("bends a packet's tail around a corner", () => {
     const tail = stretchOf(CORNER, 80, CORNER.length - 10);
     expect(tail[0]).toEqual(pointAlong(CORNER, 80));
     expect(tail.length).toBeGreaterThan(3);
     expect(tail.every((point) => point.x <= 100 && point.y <= 50)).toBe(true);
   });
 
-  test('points in one place count once', () => {
+  test('merges duplicate points', () => {
     expect(
       trackThrough([
         { x: 0, y: 0 },
@@ -43,7 +43,7 @@ describe('a track', () => {
   });
 });
 
-describe('where a message is', () => {
+describe('message progress', () => {
   const message = { sentUs: 1000, arrivesUs: 3000 };
 
   test.each([
@@ -52,11 +52,11 @@ describe('where a message is', () => {
     [2000, 0.5],
     [3000, 1],
     [9000, 1],
-  ])('at %i it has come %f of its way', (nowUs, progress) => {
+  ])('at %i is %f', (nowUs, progress) => {
     expect(progressOf(message, nowUs)).toBe(progress);
   });
 
-  test('a message that takes no time is at one end or the other', () => {
+  test('is 0 or 1 for an instantaneous message', () => {
     expect(progressOf({ sentUs: 5, arrivesUs: 5 }, 4)).toBe(0);
     expect(progressOf({ sentUs: 5, arrivesUs: 5 }, 5)).toBe(1);
   });

@@ -1,10 +1,10 @@
 import { path as d3Path } from 'd3-path';
 import type { Point } from './geometry.ts';
 
-/** A line that messages travel: right angles with round corners, in lanes and gutters only. */
+/** An orthogonal path with rounded corners that packets travel along, in lanes and gutters. */
 export interface Track {
   readonly points: readonly Point[];
-  /** Lengths from the start to each point of `points`, the corners being cut as drawn. */
+  /** The distance along the track to each point. */
   readonly lengths: readonly number[];
   readonly length: number;
 }
@@ -12,7 +12,7 @@ export interface Track {
 const CORNER_RADIUS = 10;
 const CORNER_STEPS = 4;
 
-/** The flattened track through corner points. Points in one place count once. */
+/** Builds a flattened track through the corner points, merging duplicates. */
 export function trackThrough(corners: readonly Point[], radius = CORNER_RADIUS): Track {
   const points: Point[] = [];
   const push = (point: Point): void => {
@@ -67,7 +67,7 @@ function measured(points: readonly Point[]): Track {
   return { points, lengths, length };
 }
 
-/** The point that lies `at` pixels along the track; clamped to its ends. */
+/** Returns the point `at` pixels along the track, clamped to its ends. */
 export function pointAlong(track: Track, at: number): Point {
   const first = track.points[0] ?? { x: 0, y: 0 };
   if (at <= 0) return first;
@@ -86,7 +86,7 @@ export function pointAlong(track: Track, at: number): Point {
   return { x: start.x + (end.x - start.x) * t, y: start.y + (end.y - start.y) * t };
 }
 
-/** The points of the track between two lengths, both ends included: the tail of a packet. */
+/** Returns the points between two distances along the track, inclusive, for a packet's tail. */
 export function stretchOf(track: Track, from: number, to: number): Point[] {
   const points = [pointAlong(track, from)];
   track.points.forEach((point, i) => {
@@ -97,7 +97,7 @@ export function stretchOf(track: Track, from: number, to: number): Point[] {
   return points;
 }
 
-/** The same way elsewhere, or as large as `place` makes it. */
+/** Returns the track with every point transformed by `place`. */
 export function trackMoved(track: Track, place: (point: Point) => Point): Track {
   return measured(track.points.map(place));
 }
@@ -106,7 +106,7 @@ export function reversed(track: Track): Track {
   return measured(track.points.slice().reverse());
 }
 
-/** The track as SVG path data. */
+/** Returns the track as SVG path data. */
 export function trackPath(track: Track): string {
   const path = d3Path();
   track.points.forEach((point, i) =>
@@ -120,8 +120,8 @@ function round(value: number): number {
 }
 
 /**
- * Where a message is: linear in virtual time, so that pausing and going backwards need nothing. 0 at the sender, 1 at the
- * receiver.
+ * Returns a message's progress from 0 at the sender to 1 at the receiver. It depends only on virtual time, so pausing
+ * and seeking need no extra state.
  */
 export function progressOf(message: { readonly sentUs: number; readonly arrivesUs: number }, nowUs: number): number {
   const flight = message.arrivesUs - message.sentUs;

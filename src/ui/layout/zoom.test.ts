@@ -50,10 +50,10 @@ function isWithin(part: Rect, room: Rect): boolean {
   );
 }
 
-describe('what of the stage is in sight', () => {
+describe('the visible area', () => {
   const holds = (check: (zoom: Zoom) => boolean): boolean => !fc.check(fc.property(zooms, check), { seed: 3 }).failed;
 
-  test('is always a part of the stage, however it is moved or zoomed', () => {
+  test('stays within the stage at any pan and zoom', () => {
     const whole = { x: 0, y: 0, ...STAGE };
     const inStage = (zoom: Zoom): boolean => isWithin(sightOf(zoom, STAGE), whole);
     expect(
@@ -65,7 +65,7 @@ describe('what of the stage is in sight', () => {
     expect(zoomedBy({ k: 1.2, x: -30, y: -20 }, 0.5, STAGE)).toEqual(WHOLE);
   });
 
-  test('holds what has the focus, and does not move when it did', () => {
+  test('reveals the focused item and does not move if it is already visible', () => {
     const part = { x: 400, y: 300, width: 60, height: 40 };
     expect(holds((zoom) => isWithin(part, sightOf(revealing(zoom, part, STAGE), STAGE)))).toBe(true);
     expect(
@@ -75,7 +75,7 @@ describe('what of the stage is in sight', () => {
     ).toBe(true);
   });
 
-  test('keeps its middle while it is zoomed', () => {
+  test('keeps its centre while zooming', () => {
     const middle = { x: STAGE.width / 2, y: STAGE.height / 2 };
     const [before, after] = [{ k: 2, x: -500, y: -300 }, zoomedBy({ k: 2, x: -500, y: -300 }, 1.5, STAGE)].map((zoom) =>
       toStage(zoom, middle),
@@ -85,7 +85,7 @@ describe('what of the stage is in sight', () => {
   });
 });
 
-test('more room for a card shows more things before it shows larger ones', () => {
+test('adds detail to a zoomed card before enlarging it', () => {
   const layout = layoutStage(CROWD);
   const forms = [1, 2.2, 8].map((k) => {
     const { card, scale } = shownCard(layout, CROWD, k);

@@ -3,7 +3,7 @@ import { clamp, type Point, type Rect } from './geometry.ts';
 import { phoneCard } from './phone-layout.ts';
 import { topicLoads, type StageInput, type StageLayout } from './stage-types.ts';
 
-/** What of the stage is in sight: a point `p` of the stage stands at `p * k + (x, y)`. */
+/** A zoom transform, which renders stage point `p` at `p * k + (x, y)`. */
 export interface Zoom {
   readonly k: number;
   readonly x: number;
@@ -13,18 +13,18 @@ export interface Zoom {
 export const WHOLE: Zoom = { k: 1, x: 0, y: 0 };
 export const GREATEST_ZOOM = 8;
 
-/** A card as it is shown: more room shows more things, and only when all are shown they grow. */
+/** A card at the current zoom. It gains detail first and is enlarged only once everything is shown. */
 export interface ShownCard {
   readonly card: CardLayout;
-  /** How much larger than usual its contents are drawn. */
+  /** The scale factor of its content. */
   readonly scale: number;
 }
 
-/** With less than this a card has something left out; what is beyond makes it larger instead. */
+/** The size at which a card shows everything. Beyond it the content is enlarged. */
 const ENOUGH = { width: 300, height: 470 } as const;
 const ENOUGH_FOR_MANY = { width: 900, height: 640 } as const;
 const WIDEST_SLOT = 24;
-/** Here a phone's card has room for what other cards show. */
+/** The width at which a phone card switches to the wide form. */
 const LEAST_WIDE_CARD = 190;
 
 export function shownCard(layout: StageLayout, input: StageInput, k: number): ShownCard {
@@ -54,13 +54,13 @@ export function cardFormAt(layout: StageLayout, k: number): StageLayout['cardFor
   return layout.card.width * k >= LEAST_WIDE_CARD && k > 1 ? 'wide' : layout.cardForm;
 }
 
-/** The nearest that shows nothing beside the stage. */
+/** Clamps a zoom so that nothing outside the stage is visible. */
 export function within(zoom: Zoom, stage: { readonly width: number; readonly height: number }): Zoom {
   const k = clamp(zoom.k, 1, GREATEST_ZOOM);
   return { k, x: clamp(zoom.x, stage.width * (1 - k), 0), y: clamp(zoom.y, stage.height * (1 - k), 0) };
 }
 
-/** The part of the stage that is in sight. */
+/** Returns the visible part of the stage. */
 export function sightOf(zoom: Zoom, stage: { readonly width: number; readonly height: number }): Rect {
   return { x: -zoom.x / zoom.k, y: -zoom.y / zoom.k, width: stage.width / zoom.k, height: stage.height / zoom.k };
 }
@@ -69,7 +69,7 @@ export function toStage(zoom: Zoom, at: Point): Point {
   return { x: (at.x - zoom.x) / zoom.k, y: (at.y - zoom.y) / zoom.k };
 }
 
-/** Moved as little as it takes to have a part of the stage in sight. */
+/** Pans by the minimum needed to make `part` visible. */
 export function revealing(zoom: Zoom, part: Rect, stage: { readonly width: number; readonly height: number }): Zoom {
   const shift = (from: number, size: number, room: number): number =>
     from < 0 || size > room ? -from : Math.min(0, room - from - size);
@@ -91,7 +91,7 @@ export function movedBy(zoom: Zoom, by: Point, stage: { readonly width: number; 
   return within({ k: zoom.k, x: zoom.x + by.x, y: zoom.y + by.y }, stage);
 }
 
-/** So many times as large, around the middle of what is in sight. */
+/** Zooms by a factor around the centre of the visible area. */
 export function zoomedBy(zoom: Zoom, factor: number, stage: { readonly width: number; readonly height: number }): Zoom {
   const k = clamp(zoom.k * factor, 1, GREATEST_ZOOM);
   const [x, y] = [stage.width / 2, stage.height / 2];

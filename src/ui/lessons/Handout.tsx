@@ -13,7 +13,7 @@ interface HandoutProps {
   readonly words: Dictionary['lessons'];
 }
 
-/** The course on paper: a class of 50 minutes, and every lesson with its question, its idea and its link. */
+/** The printable course, with a 50-minute class plan and each lesson's question, takeaway and link. */
 export function Handout({ language, words }: HandoutProps) {
   const { paper } = words;
   const [seed, setSeed] = useState<number | null>(null);

@@ -8,7 +8,7 @@ import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { useGuide, useInLanguage, useLessons } from './use-lesson.ts';
 
-/** All lessons, in the order in which one leads to the next, or by what somebody asks. */
+/** Lists all lessons in course order or by question. */
 export function LessonMap() {
   const { playground } = usePage();
   const words = useWords().lessons;
@@ -65,7 +65,7 @@ export function LessonMap() {
 
 interface MapEntryProps {
   readonly lesson: Lesson;
-  /** In the course; null: an incident. */
+  /** The position in the course, or null for an incident. */
   readonly number: number | null;
   readonly order: 'byOrder' | 'byQuestion';
   readonly isFinished: boolean;

@@ -12,7 +12,7 @@ import { Task } from './Task.tsx';
 import { useArrowKeys } from './use-arrow-keys.ts';
 import { useGuide, useInLanguage, useLessons, useSaid } from './use-lesson.ts';
 
-/** The lesson that is played, at the left of its cluster. */
+/** Shows the open lesson to the left of the cluster. */
 export function LessonPanel() {
   const words = useWords().lessons;
   const open = useLessons((state) => state.open);
@@ -60,11 +60,11 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
   const part = partAt(open);
   const kind = open.steps[open.at]?.kind;
   const isVerdictNew = open.at === firstStepOf(open, 'after');
-  // What came last is read next; a verdict before what explains it.
+  // Scroll to the newest text, or to the verdict when it first appears.
   useEffect(() => {
     const newest = body.current?.querySelectorAll('[data-newest]') ?? [];
     if (isVerdictNew) body.current?.scrollTo({ top: 0 });
-    // Where the page scrolls in place of the lesson, the verdict may lie above the window.
+    // If the page scrolls instead of the panel, the verdict may be above the viewport.
     (isVerdictNew ? body.current?.querySelector('.lesson-verdict') : Array.from(newest).at(-1))?.scrollIntoView({
       block: 'nearest',
     });

@@ -13,7 +13,7 @@ import { RecordedBeside } from './RecordedBeside.tsx';
 import { SeedChoice } from './SeedChoice.tsx';
 import { useGuide, useInLanguage, useSaid } from './use-lesson.ts';
 
-/** What came of it, held against what the learner had said; at its last step also what to take home, and where to go on. */
+/** Compares the outcome with the learner's prediction. The last step adds the takeaway and next steps. */
 export function Outcome({ open, children }: { readonly open: OpenLesson; readonly children: ReactNode }) {
   const words = useWords().lessons;
   const isLast = open.at === open.steps.length - 1;

@@ -4,7 +4,7 @@ import { useWords } from '../context/playground-context.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { useGuide, useSaid } from './use-lesson.ts';
 
-/** What the learner expects, before anything moves. */
+/** Asks for the learner's prediction before the cluster runs. */
 export function Prediction({ open }: { readonly open: OpenLesson }) {
   const words = useWords().lessons;
   const guide = useGuide();

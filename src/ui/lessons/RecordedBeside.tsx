@@ -5,7 +5,7 @@ import { onOneClock } from '../../lessons/recorded/one-clock.ts';
 import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { useInLanguage } from './use-lesson.ts';
 
-/** What a real cluster did beside what this one did, on one clock; a second timeline is folded under its title. */
+/** Shows a real cluster's timeline aligned with this run's. A second timeline starts collapsed. */
 export function RecordedBeside({ lesson }: { readonly lesson: Lesson }) {
   const inLanguage = useInLanguage();
   const second = useMemo(() => withSecondRecording(lesson), [lesson]);

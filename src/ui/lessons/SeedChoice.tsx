@@ -3,13 +3,13 @@ import type { Dictionary } from '../i18n/en.ts';
 
 interface SeedChoiceProps {
   readonly words: Dictionary['lessons'];
-  /** What it is called to choose no other seed. */
+  /** The label of the option that keeps the default seed. */
   readonly unchanged: string;
   readonly seed: number | null;
   readonly onChange: (seed: number | null) => void;
 }
 
-/** The seed that links for a class carry: the same lesson, another run. */
+/** Selects the seed for class links, which gives the same lesson a different run. */
 export function SeedChoice({ words, unchanged, seed, onChange }: SeedChoiceProps) {
   return (
     <label className="field lesson-seed">

@@ -7,7 +7,7 @@ import { Unbroken } from '../components/Unbroken.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { useGuide, useSaid } from './use-lesson.ts';
 
-/** What to do, what there is to see, and help in three grades. */
+/** Shows the task, its goals and three levels of hints. */
 export function Task({ open }: { readonly open: OpenLesson }) {
   const words = useWords().lessons;
   const say = useSaid(open);
@@ -18,7 +18,7 @@ export function Task({ open }: { readonly open: OpenLesson }) {
     return text === undefined ? '' : (say(text) ?? '');
   };
   const task = useRef<HTMLElement>(null);
-  // The task is read from its beginning; a new hint comes into sight, with the buttons below it where both fit.
+  // Scroll to the start of the task, or to a new hint and the buttons below it.
   useEffect(() => {
     const newest = Array.from(task.current?.querySelectorAll('.lesson-turn, .lesson-hint') ?? []).at(-1);
     if (open.hints > 0) task.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });

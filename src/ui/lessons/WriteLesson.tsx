@@ -11,7 +11,7 @@ import { saveFile } from '../interactions/save-file.ts';
 import { lessonCheck, type FoundProblem } from './lesson-check.ts';
 import { useGuide, useInLanguage } from './use-lesson.ts';
 
-/** Where a teacher writes a lesson or opens one: its errors by place as it is written, what is untrue in it when it is played, and the lesson itself. */
+/** The lesson editor, which shows parse errors while typing, verifies the lesson by playing it, and opens it. */
 export function WriteLesson() {
   const { playground } = usePage();
   const words = useWords().lessons;

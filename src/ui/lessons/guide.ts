@@ -6,7 +6,7 @@ import { keepLeftLesson } from './left-lesson.ts';
 const KEY = 'highwater.lessons';
 const guides = new WeakMap<Playground, LessonGuide>();
 
-/** Who leads through lessons on this page: one, however many parts of the page ask. */
+/** Returns the page's single lesson guide. */
 export function guideOf(playground: Playground): LessonGuide {
   const known = guides.get(playground);
   if (known !== undefined) return known;
@@ -31,7 +31,7 @@ const KEPT: KeptProgress = {
     try {
       localStorage.setItem(KEY, JSON.stringify(finished));
     } catch {
-      // Storage may be refused; then progress lasts as long as the page.
+      // Without localStorage, progress lasts only for this page.
     }
   },
 };

@@ -1,6 +1,8 @@
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 
-/** A lesson that is open when the page goes, kept for the tab, as its run is. Whoever changes `OpenLesson` gives this another name. */
+/**
+ * The sessionStorage key for the lesson that is open when the page unloads. Change it whenever `OpenLesson` changes.
+ */
 const KEY = 'highwater.left-lesson.1';
 
 export function keepLeftLesson(open: OpenLesson | null): void {
@@ -8,7 +10,7 @@ export function keepLeftLesson(open: OpenLesson | null): void {
     if (open === null) sessionStorage.removeItem(KEY);
     else sessionStorage.setItem(KEY, JSON.stringify(open));
   } catch {
-    // Storage may be refused; then a lesson ends with the page.
+    // Without sessionStorage, the lesson ends with the page.
   }
 }
 
@@ -20,7 +22,7 @@ export function hasLeftLesson(): boolean {
   }
 }
 
-/** Only this page writes it, so it is what was kept. */
+/** Returns the saved lesson without validation, since only this page writes it. */
 export function readLeftLesson(): OpenLesson | null {
   return JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as OpenLesson | null;
 }

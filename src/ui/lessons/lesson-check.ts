@@ -3,16 +3,16 @@ import type { LessonProblem } from '../../lessons/check-lesson.ts';
 import type { FromLessonWorker } from '../../app/lessons/lesson-worker.ts';
 
 export interface FoundProblem extends LessonProblem {
-  /** Of the run in which it showed; null: it has nothing to do with one. */
+  /** The seed on which the error occurred, or null if it does not depend on one. */
   readonly seed: number | null;
 }
 
-/** What playing a lesson has found so far. */
+/** The results of the check so far. */
 interface Found {
-  /** The seed that is played now. */
+  /** The seed being played. */
   readonly seed: number | null;
   readonly problems: readonly FoundProblem[];
-  /** Of the slowest seed; null: it was not played to the end. */
+  /** The solution time on the slowest seed, or null if none has finished. */
   readonly solvedS: number | null;
 }
 
@@ -23,7 +23,7 @@ type CheckEvent =
   | { readonly type: 'changed' }
   | { readonly type: 'told'; readonly message: FromLessonWorker };
 
-/** A Worker of its own plays the lesson; it ends with the state that needs it. */
+/** Plays the lesson in a Worker, which is terminated when the state is exited. */
 const playing = fromCallback<CheckEvent, { readonly text: string }>(({ sendBack, input }) => {
   const worker = new Worker(new URL('../../app/lessons/lesson-worker.ts', import.meta.url), {
     type: 'module',
@@ -38,7 +38,7 @@ const playing = fromCallback<CheckEvent, { readonly text: string }>(({ sendBack,
   return () => worker.terminate();
 });
 
-/** The check of a lesson that somebody writes: another text makes what was found void. */
+/** The state machine for checking a lesson in the editor. Editing the text discards the results. */
 export const lessonCheck = setup({
   types: { context: {} as Found & { readonly text: string }, events: {} as CheckEvent },
   actors: { playing },

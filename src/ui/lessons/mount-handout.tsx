@@ -2,7 +2,7 @@ import { createRoot } from 'react-dom/client';
 import { fetchWords } from '../i18n/dictionary.ts';
 import { Handout } from './Handout.tsx';
 
-/** The page is the course on paper, and no cluster runs. */
+/** Renders the printable course without running a cluster. */
 export async function mountHandout(container: HTMLElement, language: 'en' | 'ko'): Promise<void> {
   const { lessons } = await fetchWords(language);
   document.documentElement.lang = language;

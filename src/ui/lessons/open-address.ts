@@ -4,7 +4,7 @@ import type { Playground } from '../../app/playground.ts';
 import type { DecodedLink } from '../../scenario/links/shared-run.ts';
 import { guideOf } from './guide.ts';
 
-/** What a link to a lesson opens: its run, for the session to begin with, and the lesson itself once there is a page. */
+/** Decodes a lesson link into the run to start and a callback that opens the lesson once the page exists. */
 export function openLessonAddress(hash: string): {
   readonly link: DecodedLink;
   readonly begin: (playground: Playground) => void;

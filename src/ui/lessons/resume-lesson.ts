@@ -2,7 +2,7 @@ import type { Playground } from '../../app/playground.ts';
 import { guideOf } from './guide.ts';
 import { readLeftLesson } from './left-lesson.ts';
 
-/** After a reload, goes on with the lesson that was open, once its run is there again; another run has none. */
+/** Resumes the saved lesson after a reload, if the restored run belongs to it. */
 export function resumeLesson(playground: Playground): void {
   const left = readLeftLesson();
   if (left === null) return;
@@ -13,7 +13,7 @@ export function resumeLesson(playground: Playground): void {
       (run) => {
         if (run.scenario.name === left.lesson.id && run.seed === left.seed) guideOf(playground).resume(left, run);
       },
-      // The page says why the run is gone, and its lesson goes with it.
+      // The page already reports why the run is unavailable.
       () => undefined,
     );
   });

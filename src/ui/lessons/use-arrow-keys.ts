@@ -6,7 +6,10 @@ import { useGuide } from './use-lesson.ts';
 const HAS_OWN_KEYS =
   'input:not([name="prediction"]), select, textarea, dialog, [role="menu"], [role="slider"], [role="radiogroup"], [role="tablist"]';
 
-/** A whole lesson by the keys of a presenter's remote; not while somebody types or moves within a control. A stage that is zoomed takes them first. */
+/**
+ * Lets the arrow and page keys of a presenter's remote drive a lesson. Focused controls and a zoomed stage take
+ * priority.
+ */
 export function useArrowKeys(): void {
   const { playground } = usePage();
   const guide = useGuide();
@@ -38,11 +41,11 @@ function actionOf({ key, repeat, target }: KeyboardEvent, guide: LessonGuide): (
   if (key === 'ArrowLeft' || key === 'PageUp') return guide.previous;
   const isOn = key === 'ArrowRight' || key === 'PageDown';
   if (isOn && canGoOn(open)) return guide.next;
-  // A key that is held down neither answers nor solves.
+  // Key repeat must not answer the prediction or solve the task.
   if (repeat) return null;
   const kind = open.steps[open.at]?.kind;
   if (kind === 'task' && isOn) return guide.showMove;
-  // Once an answer has the focus, up and down are the browser's.
+  // Once an answer has focus, the browser handles up and down.
   const isToAnswers = (key === 'ArrowDown' || key === 'ArrowUp') && !(target instanceof HTMLInputElement);
   if (kind !== 'prediction' || !(isOn || isToAnswers)) return null;
   return () => {

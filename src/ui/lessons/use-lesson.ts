@@ -15,7 +15,7 @@ export function useLessons<T>(selector: (state: LessonsState) => T): T {
   return useStore(useGuide().store, selector);
 }
 
-/** Says a text of the open lesson in the reader's language; null where it does not hold. */
+/** Returns a function that renders a lesson text in the user's language, or null if its condition does not hold. */
 export function useSaid(open: OpenLesson): (text: LessonText) => string | null {
   const language = usePlayground((state) => state.preferences.language);
   const values = valuesAt(open);

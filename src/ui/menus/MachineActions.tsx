@@ -26,13 +26,13 @@ export const ACTION_ICONS: Readonly<Record<MachineActionId, IconName>> = {
   speedDisk: 'clock',
 };
 
-/** What an action does, in a few words. A client keeps nothing on its disk, so there is nothing to say about that. */
+/** Returns a short hint for an action. Client hints omit the disk, since clients store nothing. */
 export function hintOf({ menu }: Dictionary, action: MachineActionId, isClient: boolean): string {
   if (isClient && action === 'kill') return menu.killHintClient;
   return isClient && action === 'powerOff' ? menu.powerOffHintClient : menu[`${action}Hint`];
 }
 
-/** The same actions as in the menu, as buttons of the panel. */
+/** Shows a machine's menu actions as buttons. */
 export function MachineActions({ host }: { readonly host: string }) {
   const { playground } = usePage();
   const words = useWords();
@@ -44,7 +44,7 @@ export function MachineActions({ host }: { readonly host: string }) {
   usePlayground((state) => state.view.links);
   const actions = machineActions(playground.store.getState().view, host);
   return (
-    // Other actions are another row: no button slides under the pointer.
+    // Remount the row when the actions change, so that no button slides under the pointer.
     <div key={actions.map(({ id }) => id).join()} ref={keptFocus} className="actions">
       {isClient ? null : (
         <button type="button" className="btn" onClick={() => showFiles(playground.store, host)}>

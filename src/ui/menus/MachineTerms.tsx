@@ -4,7 +4,10 @@ import { usePlayground } from '../context/playground-context.tsx';
 import { termsOf } from '../glossary/machine-terms.ts';
 import { explanationsIn } from '../glossary/TermCard.tsx';
 
-/** The terms that are written on a machine, for keyboard and finger: the one that has the focus is explained. All meanings share one place, so nothing moves. */
+/**
+ * Lists a machine's terms for keyboard and touch users, and defines the focused one. All definitions share one area to
+ * avoid layout shift.
+ */
 export function MachineTerms({ host }: { readonly host: string }) {
   const id = useId();
   const explanations = usePlayground((state) => explanationsIn(state.preferences.language));

@@ -4,7 +4,7 @@ import { usePage, usePlayground, useWords } from '../context/playground-context.
 import { partitionItems, topicItems } from './menu-items.ts';
 import { Item, Popover } from './Popover.tsx';
 
-/** What can be done with the partition in focus, and with its topic. */
+/** The menu of the focused partition and its topic. */
 export function PartitionMenu({ at }: { readonly at: WindowPlace }) {
   const { playground } = usePage();
   const words = useWords();

@@ -11,7 +11,7 @@ interface ItemProps {
   readonly text: string;
   readonly hint: string;
   readonly onPress: () => void;
-  /** The name of the submenu that it leads to. */
+  /** The name of the submenu that this item opens. */
   readonly opens?: string;
 }
 
@@ -37,7 +37,7 @@ const EDGE = 8;
 interface PopoverProps {
   readonly at: PressPlace;
   readonly title: string;
-  /** The submenu that is open. It takes the place of the menu, so no more of the stage is covered. */
+  /** The open submenu, which replaces the menu so that it covers no more of the stage. */
   readonly submenu?: { readonly name: string; readonly title: string; readonly onBack: () => void } | undefined;
   readonly children: ReactNode;
 }
@@ -61,7 +61,7 @@ export function Popover({ at: origin, title, submenu, children }: PopoverProps) 
 
   useEffect(() => {
     const items = Array.from(popup?.querySelectorAll<HTMLElement>('[role^="menuitem"]') ?? []);
-    // A submenu begins with the way back, which leads to the item that opened it.
+    // A submenu's first item is Back, which returns focus to the item that opened it.
     const first =
       opened === undefined
         ? items.find((item) => lastOpened.current !== undefined && item.dataset['opens'] === lastOpened.current)

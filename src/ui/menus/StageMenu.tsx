@@ -13,7 +13,7 @@ import { Item, Popover } from './Popover.tsx';
 import { useSend } from './use-send.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 
-/** The menu of the thing that was pressed on the stage. */
+/** Shows the menu of the item that was clicked on the stage. */
 export function StageMenu() {
   const menu = usePlayground((state) => state.look.menu);
   if (menu === null) return null;
@@ -30,7 +30,7 @@ const SUBMENUS = [
   { name: 'disk', icon: 'disk' },
   { name: 'cables', icon: 'cable' },
 ] as const;
-/** They change nothing, and stand last. */
+/** These items are read-only and come last. */
 const LOOKING: ReadonlySet<string> = new Set(['files', 'details']);
 
 function MachineMenu({ menu }: { readonly menu: MachineMenuPlace }) {
@@ -88,7 +88,7 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuPlace }) {
   );
 }
 
-/** A press cuts the cable to that machine, or heals it. */
+/** Shows a chip per peer that cuts or restores the network link to it. */
 function CableChips({ host }: { readonly host: string }) {
   const words = useWords();
   const send = useSend();
@@ -114,7 +114,7 @@ function CableChips({ host }: { readonly host: string }) {
   );
 }
 
-/** A phone draws one box for all ZooKeeper servers: here each has its own menu. */
+/** Lists the ZooKeeper servers, because a phone draws them as one box. */
 function EnsembleMenu({ at }: { readonly at: WindowPlace }) {
   const { playground } = usePage();
   const words = useWords();

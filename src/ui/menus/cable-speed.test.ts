@@ -8,7 +8,7 @@ test.each([
   ['classroom', 'b1', 'b2', 300],
   ['classroom', 'producer-1', 'b2', 350],
   ['kafka', 'b1', 'b2', 0.5],
-] as const)('in %s timing the cable from %s to %s gets its %d ms back', (timing, from, to, latencyMs) => {
+] as const)('in %s timing, restores the link from %s to %s to %d ms', (timing, from, to, latencyMs) => {
   const view = fixtureView('failover', 0);
   expect(atFullSpeed({ ...view, run: { ...view.run, timing } }, { from, to })).toEqual({
     type: 'slowLink',

@@ -15,8 +15,8 @@ function ids(view: View, host: string): string[] {
 
 const DISK = ['fillDisk', 'failDisk', 'slowDisk'];
 
-describe('what can be done to a machine', () => {
-  test('only what makes sense now', () => {
+describe('machine actions', () => {
+  test('offers only the actions that apply to the current state', () => {
     expect(ids(withProcess('running'), 'b2')).toEqual([
       'stop',
       'kill',
@@ -32,7 +32,7 @@ describe('what can be done to a machine', () => {
     expect(ids(VIEW, 'nobody')).toEqual([]);
   });
 
-  test('a fault of a disk can be undone, one by one; servers of the ensemble have no such menu', () => {
+  test('offers to undo each disk fault, and no disk actions for ZooKeeper servers', () => {
     const faults = { freeBytes: 0, failedDirs: [''], slowFactor: 20 };
     const view: View = {
       ...VIEW,
@@ -42,7 +42,7 @@ describe('what can be done to a machine', () => {
     expect(ids(VIEW, 'zk1')).not.toContain('fillDisk');
   });
 
-  test('of several log dirs each can be broken, and healed', () => {
+  test('fails and repairs each log dir separately', () => {
     const faults = { freeBytes: null, failedDirs: ['data-2'], slowFactor: 1 };
     const logDirs = ['/data-1', '/data-2'];
     const view: View = {
@@ -58,7 +58,7 @@ describe('what can be done to a machine', () => {
     ]);
   });
 
-  test('isolating cuts every cable that is whole; what is cut can be healed', () => {
+  test('isolates by cutting the intact links, and offers to restore cut ones', () => {
     const view: View = { ...VIEW, links: [{ a: 'zk1', b: 'b2', cut: 'both', slow: false }] };
     const isolate = machineActions(view, 'b2').find((action) => action.id === 'isolate');
     expect(isolate?.commands).not.toContainEqual({ type: 'cutLink', from: 'b2', to: 'zk1' });
@@ -68,7 +68,7 @@ describe('what can be done to a machine', () => {
     ]);
   });
 
-  test('clients have cables to brokers only', () => {
+  test('links clients only to brokers', () => {
     expect(peersOf(VIEW, 'producer-1')).toEqual(['b1', 'b2', 'b3']);
     expect(peersOf(VIEW, 'zk1')).toEqual(['zk2', 'zk3', 'b1', 'b2', 'b3']);
   });

@@ -11,17 +11,17 @@ export function isDiskFault({ id }: MachineAction): boolean {
   return DISK_FAULTS.some((one) => one === id);
 }
 
-/** How much slower a disk gets by one press. */
+/** The factor by which the action slows a disk. */
 const SLOW_FACTOR = 20;
 
 export interface MachineAction {
   readonly id: MachineActionId;
-  /** The log dir that it is about, on a broker with several. */
+  /** The affected log dir, if the broker has several. */
   readonly dir?: string;
   readonly commands: readonly Command[];
 }
 
-/** What makes sense to do to a machine as it is now, with the commands that do it. */
+/** Returns the actions that apply to a machine's current state, with their commands. */
 export function machineActions(view: View, host: string): MachineAction[] {
   const process = processOf(view, host);
   if (process === null) return [];
@@ -51,7 +51,7 @@ export function machineActions(view: View, host: string): MachineAction[] {
   return [...actions, ...diskActions(view, host)];
 }
 
-/** What can be done to the disk of a broker. A page rots where its bytes are shown, in the files. */
+/** Returns the actions for a broker's disk. Page corruption is in the Files panel instead. */
 function diskActions(view: View, host: string): MachineAction[] {
   const broker = view.brokers.find((row) => row.host === host);
   if (broker === undefined) return [];
@@ -69,7 +69,7 @@ function diskActions(view: View, host: string): MachineAction[] {
   ];
 }
 
-/** The disk fails or is healed; on a broker with several log dirs each of them does. */
+/** Returns the fail or repair action for the disk, or for each log dir if there are several. */
 function failures({ host, logDirs, disk }: BrokerView): MachineAction[] {
   const failedDirs = disk.faults?.failedDirs ?? [];
   if (logDirs.length < 2) {
@@ -82,7 +82,7 @@ function failures({ host, logDirs, disk }: BrokerView): MachineAction[] {
   });
 }
 
-/** Names the button of an action: `Break the disk`, and of which log dir. */
+/** Returns an action's label, including its log dir if it has one. */
 export function actionText(
   words: { readonly menu: Readonly<Record<MachineActionId, string>> },
   action: MachineAction,
@@ -99,12 +99,15 @@ export function processOf(view: View, host: string): ProcessView | null {
   return all.find((row) => row.host === host)?.process ?? null;
 }
 
-/** Brokers and ZooKeeper servers have something on their disks; clients have not. */
+/** Returns whether a machine stores files. Brokers and ZooKeeper servers do, and clients do not. */
 export function keepsFiles(view: Pick<View, 'brokers' | 'quorum'>, host: string): boolean {
   return view.brokers.some((row) => row.host === host) || view.quorum.servers.some((row) => row.host === host);
 }
 
-/** The machines that this one speaks with: clients speak with brokers, brokers with all but the admin, servers with servers and brokers. */
+/**
+ * Returns a machine's peers. Clients connect to brokers, brokers to all but the admin client, and ZooKeeper servers to
+ * each other and to brokers.
+ */
 export function peersOf(view: View, host: string): string[] {
   const brokers = view.brokers.map((row) => row.host);
   const servers = view.quorum.servers.map((row) => row.host);

@@ -10,21 +10,21 @@ import { actionText, isDiskFault, keepsFiles, machineActions, peersOf } from './
 import { ACTION_ICONS, hintOf } from './MachineActions.tsx';
 import { sendCommands } from './use-send.ts';
 
-/** Something that can be done: a line of a menu, and of the command palette. */
+/** An action in a menu or the command palette. */
 export interface MenuItem {
-  /** The same in every language. */
+  /** A language-independent id. */
   readonly id: string;
   readonly icon: IconName;
   readonly text: string;
   readonly hint: string;
   readonly press: () => void;
-  /** The submenu that it stands in; absent: it is one of the main deeds, or mends what was broken. */
+  /** The item's submenu. Main actions and repairs have none. */
   readonly under?: Submenu;
 }
 
 export type Submenu = 'disk' | 'cables' | 'terms';
 
-/** All that can be done with a machine as it is now, but for its single cables. */
+/** Returns the menu items for a machine, excluding its individual network links. */
 export function machineItems(playground: Playground, words: Dictionary, view: View, host: string): readonly MenuItem[] {
   const { store } = playground;
   const isProducer = view.producers.some((row) => row.host === host);
@@ -93,7 +93,7 @@ export function machineItems(playground: Playground, words: Dictionary, view: Vi
   ];
 }
 
-/** All that can be done with one cable. */
+/** Returns the menu items for one network link. */
 export function cableItems(playground: Playground, words: Dictionary, view: View, cable: Cable): readonly MenuItem[] {
   const cut = isCut(view.links, cable.from, cable.to);
   const press = (): void => sendCommands(playground, [{ type: cut ? 'healLink' : 'cutLink', ...cable }]);
@@ -103,7 +103,7 @@ export function cableItems(playground: Playground, words: Dictionary, view: View
   ];
 }
 
-/** Slows those of the cables that are not slow, and undoes it for those that are. */
+/** Returns items that add delay to the normal links and remove it from the delayed ones. */
 function speedItems(
   playground: Playground,
   { menu }: Dictionary,
@@ -140,7 +140,7 @@ function produceBy({ store }: Playground, host: string): void {
   changeLook(store, { menu: null, dialog: 'produce', selected: { kind: 'machine', host } });
 }
 
-/** All that can be done with a partition; dialogs are about the one in focus, so it gets the focus. */
+/** Returns the menu items for a partition. Those that open a dialog focus the partition first. */
 export function partitionItems(playground: Playground, words: Dictionary, row: PartitionView): readonly MenuItem[] {
   const { operator, why, panel } = words;
   const { topic, partition, key } = row;
@@ -203,7 +203,7 @@ export function partitionItems(playground: Playground, words: Dictionary, row: P
   ];
 }
 
-/** All that can be done with the topic of a partition. */
+/** Returns the menu items for a partition's topic. */
 export function topicItems(
   playground: Playground,
   { operator, panel }: Dictionary,

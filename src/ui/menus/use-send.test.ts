@@ -24,7 +24,7 @@ beforeEach(() => notices.setState([], true));
 
 const shown = (): string[] => notices.getState().map(({ kind, text }) => `${kind}: ${text}`);
 
-/** Gives a command that the world takes; the answer lets the run tell something. */
+/** Issues an accepted command and returns helpers that emit events from the run. */
 async function given(command: Command) {
   const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const playground = startPlayground(
@@ -43,7 +43,7 @@ async function given(command: Command) {
 }
 
 test.each<Command>([BEGIN, { type: 'commitTransaction', client }, { type: 'abortTransaction', client }, RESET, MOVE])(
-  'that Kafka refuses $type is told with its error and words, once',
+  "shows Kafka's error once when $type is rejected",
   async (command) => {
     const { tell } = await given(command);
     tell({ ...refused, commandId: ID - 1 });
@@ -54,14 +54,14 @@ test.each<Command>([BEGIN, { type: 'commitTransaction', client }, { type: 'abort
   },
 );
 
-test('that it went well is told of a move, and not of a transaction', async () => {
+test('shows a success notice for a reassignment but not for a transaction', async () => {
   (await given(BEGIN)).tell(done);
   expect(shown()).toEqual([]);
   (await given(MOVE)).tell(done);
   expect(shown()).toEqual(['done: It is done']);
 });
 
-test('the refusal of a command with the same number in another run is not told', async () => {
+test('ignores a rejection with the same command id in another run', async () => {
   const { tell, beginAnew } = await given(BEGIN);
   beginAnew();
   tell(refused);

@@ -11,19 +11,19 @@ export function useSend(): (commands: readonly Command[]) => void {
   return (commands) => sendCommands(playground, commands);
 }
 
-/** Gives commands in order and says so when the world refuses one, or Kafka does. */
+/** Issues commands in order and shows a notice if the world or Kafka rejects one. */
 export function sendCommands(playground: Playground, commands: readonly Command[]): void {
   sendWatched(playground, commands);
 }
 
-/** The same, for whoever has to know how it went. */
+/** Like `sendCommands`, but returns the outcome. */
 export function sendWatched(playground: Playground, commands: readonly Command[]): Sent {
   changeLook(playground.store, { menu: null });
   return { isTaken: give(playground, commands) };
 }
 
 async function give({ store, session }: Playground, commands: readonly Command[]): Promise<boolean> {
-  // Given together, so that no time passes between them.
+  // Send them together, so that no virtual time passes between them.
   const outcomes = await Promise.all(commands.map((command) => session.send(command)));
   for (const [i, outcome] of outcomes.entries()) {
     if (!outcome.ok) {
@@ -37,7 +37,7 @@ async function give({ store, session }: Playground, commands: readonly Command[]
   return true;
 }
 
-/** What Kafka says to some commands is shown where they were given: all of it, or that it refuses. */
+/** The commands whose Kafka response is shown as a notice, either always or only on error. */
 const TOLD: { readonly [Type in Command['type']]?: 'answer' | 'refusal' } = {
   alterPartitionReassignments: 'answer',
   resetOffsets: 'refusal',
@@ -46,7 +46,7 @@ const TOLD: { readonly [Type in Command['type']]?: 'answer' | 'refusal' } = {
   abortTransaction: 'refusal',
 };
 
-/** Shows what Kafka answers, once it does; another run forgets it. */
+/** Shows a notice when Kafka responds, unless another run is opened first. */
 function noticeAnswer(store: PlaygroundStore, commandId: number, told: 'answer' | 'refusal'): void {
   const forget = store.subscribe(({ view }, before) => {
     if (view.events === before.view.events) return;

@@ -5,7 +5,9 @@ import { IconButton } from '../components/IconButton.tsx';
 
 const KEY = 'highwater.greeted';
 
-/** Whether somebody is here for the first time. Where storage is refused nobody is greeted, as it would be each time. */
+/**
+ * Returns whether this is the first visit. Without localStorage it returns false, so that the greeting does not repeat.
+ */
 function isFirstVisit(): boolean {
   try {
     return localStorage.getItem(KEY) === null;
@@ -18,21 +20,21 @@ function remember(): void {
   try {
     localStorage.setItem(KEY, '1');
   } catch {
-    // Storage was taken away meanwhile.
+    // localStorage became unavailable after the check.
   }
 }
 
-/** Three sentences for a first visit, where the narrator speaks: they cover nothing, and never come again. */
+/** A three-step introduction shown once, in the narrator's line. */
 export interface Greeting {
-  /** From 0. */
+  /** The zero-based step. */
   readonly step: number;
-  /** Null ends it. */
+  /** Null ends the greeting. */
   readonly onStep: (step: number | null) => void;
 }
 
 /**
- * Null when there is none. It ends with the first command, as what comes of that must be told. Whoever follows a link came for its moment, and is greeted
- * another time; a lesson has its own words.
+ * Returns the current greeting, or null. The first command ends it, so that its effect can be narrated. It is postponed
+ * if the user arrives by a link or opens a lesson.
  */
 export function useGreeting(): Greeting | null {
   const [step, setStep] = useState(() => (isFirstVisit() ? 0 : null));
@@ -46,7 +48,7 @@ export function useGreeting(): Greeting | null {
     if (isDue && step === null) remember();
   }, [isDue, step]);
   const shown = isHeldBack ? null : step;
-  // The style sheet marks what the step speaks of.
+  // The style sheet highlights the subject of each step.
   useEffect(() => {
     document.documentElement.dataset['greeting'] = String(shown ?? '');
   }, [shown]);

@@ -26,10 +26,10 @@ const TONES: Readonly<Record<Tone, string | undefined>> = {
   water: 'var(--surf)',
 };
 
-/** There are many kinds of epochs; one in gold is a leader's. */
+/** An epoch in the leader colour is a leader epoch. */
 const EPOCH = /^(?:epoch|에포크) \d+$/;
 
-/** A sentence in its colours. Its terms explain themselves, but are no stops for the keyboard: there are many sentences. */
+/** Renders a coloured sentence. Its terms show definitions but are not tab stops, because there are many sentences. */
 export function Told({ sentence }: { readonly sentence: Sentence }) {
   const language = usePlayground((state) => state.preferences.language);
   const marked = useMemo(() => {
@@ -58,12 +58,12 @@ export function Told({ sentence }: { readonly sentence: Sentence }) {
   );
 }
 
-/** What came while the sentence before was read; it leads to the log. */
+/** Shows the number of events skipped while the previous sentence was displayed, and opens the event log. */
 function PassedOver({ count }: { readonly count: number }) {
   const { store } = usePage().playground;
   const words = useWords().narrator;
   const keptFocus = useKeptFocus();
-  // When it goes, the focus goes on to Why?, which stays.
+  // On unmount, move focus to the Why? button.
   useLayoutEffect(
     () => () => document.querySelector<HTMLElement>('.passed-over:focus ~ .why-button')?.focus({ preventScroll: true }),
     [],
@@ -85,12 +85,15 @@ function PassedOver({ count }: { readonly count: number }) {
   );
 }
 
-/** One sentence for the latest thing worth a word, as long as it takes to read it; also the live region for screen readers. */
+/**
+ * Narrates the latest notable event in one sentence, for long enough to read it. It is also the live region for screen
+ * readers.
+ */
 export function Narrator() {
   return <NarratorLine greeting={useGreeting()} />;
 }
 
-/** A greeting speaks through the same live region: one that is new to the page is not read out. */
+/** The greeting uses the same live region, because screen readers do not announce a newly added one. */
 export function NarratorLine({ greeting }: { readonly greeting: Greeting | null }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
@@ -123,7 +126,7 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
         aria-label={words.narrator.label}
         title={greets ?? whole}
       >
-        {/* Another event is another text, not the same words a little further on. */}
+        {/* Remount for each event to avoid layout shift. */}
         <Fragment key={`${told?.id} ${whole}`}>
           {greets ?? (sentence === null ? whole : <Told sentence={sentence} />)}
           {greeting === null ? more : null}

@@ -15,7 +15,7 @@ const LOOKS = {
   whole: { icon: 'check', level: 'good' },
 } as const;
 
-/** How the cluster stands now, beside what happened last: that may be long ago. */
+/** Shows the cluster's current health, since the narrated event may be old. */
 export function StandingNow() {
   const words = useWords().narrator.standing;
   const partitions = usePlayground((state) => state.view.partitions);
@@ -33,7 +33,7 @@ export function StandingNow() {
   );
   const isKnown = usePlayground(isChecked);
   if (standing.kind === 'empty' || !isKnown) return <span className="standing" />;
-  // A loss is for good: it has the first line, and hides nothing that is wrong now.
+  // Data loss is permanent, so it comes first but does not replace the current status.
   const isLost = lostRecordCount > 0;
   const said = (isLost ? `${words.lost(lostRecordCount)}\n` : '') + inWords(standing, words);
   const { icon, level } = LOOKS[isLost ? 'lost' : standing.kind];

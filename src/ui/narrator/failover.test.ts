@@ -16,7 +16,7 @@ const FRAME_MS = 200;
 const FROM_MS = 26_000;
 const UNTIL_MS = 64_000;
 
-/** From the kill on, a view for each frame. */
+/** Returns one view per frame, starting at the kill. */
 function viewsOf(scenario: Scenario, untilMs = UNTIL_MS): readonly View[] {
   const run = askedRun({ ...scenario, untilMs });
   return Array.from(
@@ -25,7 +25,7 @@ function viewsOf(scenario: Scenario, untilMs = UNTIL_MS): readonly View[] {
   );
 }
 
-/** Broker 1 leads orders-0; in the first it is the controller too. */
+/** Broker 1 leads orders-0. In the first scenario it is also the controller. */
 const FIRST_LOOK = viewsOf({ ...firstLook, commands: killTheLeader.commands.slice(0, 2) });
 const KILL_THE_LEADER = viewsOf(killTheLeader);
 
@@ -51,7 +51,7 @@ function pausedAt(atMs: number, focus: string, language: Language = 'en'): strin
   return textOf(readOn(NOTHING_READ, hearing(FIRST_LOOK[(atMs - FROM_MS) / FRAME_MS - 1], focus, language)), language);
 }
 
-/** All that is read while the run plays, and a while after. None of it may go before it is read. */
+/** Returns all sentences narrated during and shortly after playback, and checks that none is replaced too early. */
 function story(views: readonly View[], speed: number): readonly string[] {
   const read: string[] = [];
   let reading = NOTHING_READ;
@@ -68,8 +68,8 @@ function story(views: readonly View[], speed: number): readonly string[] {
   return read;
 }
 
-describe('the story of a failover', () => {
-  test('in the first scene it is whole', () => {
+describe('failover narration', () => {
+  test('narrates every step in the default scenario', () => {
     expect(story(FIRST_LOOK, 1)).toEqual([
       'Broker 1 was killed (SIGKILL): orders-0 has lost its leader. producer-1 cannot reach it and keeps trying.',
       'The ZooKeeper session of broker 1 expired; gone with it: /brokers/ids/1, /controller.',
@@ -81,14 +81,14 @@ describe('the story of a failover', () => {
     ]);
   });
 
-  test.each([1, 2, 4, 16])('at %s times the speed no turn of the partition in focus is passed over', (speed) => {
+  test.each([1, 2, 4, 16])('skips no key event of the focused partition at %s times speed', (speed) => {
     for (const views of [FIRST_LOOK, KILL_THE_LEADER])
       expect(story(views, speed).join('\n')).toMatch(
         /orders-0 has lost its leader.*session of broker 1 expired.*to lead orders-0.*in the ISR of orders-0/s,
       );
   });
 
-  test('who pauses is told of the partition in focus first, whichever it is', () => {
+  test('narrates the focused partition first when paused', () => {
     expect(pausedAt(37_000, 'orders-0')).toMatch(/^orders-0 has no leader/);
     expect(pausedAt(37_000, 'orders-1')).toBe(
       'Broker 1 is out of the ISR of orders-1; it is now 2, 3. It also left the ISR of orders-2.',
@@ -101,7 +101,7 @@ describe('the story of a failover', () => {
     );
   });
 
-  test('only a partition that the dead broker led has lost its leader, and only a producer that runs keeps trying', () => {
+  test("reports a lost leader only for the dead broker's partitions, and retries only for running producers", () => {
     expect(pausedAt(28_000, 'orders-0', 'ko')).toContain('orders-0이 리더를 잃었습니다. producer-1은');
     expect(pausedAt(28_000, 'orders-1')).not.toContain('leader');
     const now = hearing(FIRST_LOOK[0], 'orders-0');
@@ -112,7 +112,7 @@ describe('the story of a failover', () => {
   });
 
   test.each([{ process: 'killed' }, { offlineLogDirs: ['/tmp/kafka-logs'] }] as const)(
-    'where nobody can lead (%o), that is told while the run plays too',
+    'reports during playback that no replica can lead (%o)',
     (trouble) => {
       const now = hearing(FIRST_LOOK[(37_000 - FROM_MS) / FRAME_MS], 'orders-0');
       const brokers = now.cluster.brokers.map((row) => ({ ...row, ...trouble }));
@@ -122,7 +122,7 @@ describe('the story of a failover', () => {
     },
   );
 
-  test('the log says why writes to the other partitions time out meanwhile', () => {
+  test('explains in the log why writes to other partitions time out', () => {
     const refusals = logOf(servers, FIRST_LOOK.at(-1)?.events ?? [], { ...EVERYTHING, text: 'refuses Produce' }, 'en');
     expect(refusals.map((told) => plainText(narrate(servers, 'en', told))).at(-1)).toContain(
       'REQUEST_TIMED_OUT (acks=all waited in vain for a replica in the ISR)',
@@ -151,21 +151,21 @@ function producersWith(
   return { producers: configs.map((own, i) => ({ name: `producer-${i + 1}`, config: { ...config, ...own } })) };
 }
 
-describe('what the narrator says is true of the run', () => {
-  test('the end of the next leader is told too, though it comes while the election is read and a start follows', () => {
+describe('narration accuracy', () => {
+  test("narrates the next leader's failure even if it comes between an election and a start", () => {
     const start: Deed = [41, { type: 'start', machine: 'b2' }];
     expect(story(viewsOf(sceneOf([kill('b1'), kill('b2', 40), start])), 1).join('\n')).toMatch(
       /chose broker 2.*Broker 2 was killed .*lost its leader/s,
     );
   });
 
-  test('a broker that has found another ZooKeeper server is back; the log has no line for a first session', () => {
+  test('reports a reconnect to another ZooKeeper server, but not a first session', () => {
     const views = viewsOf(sceneOf([kill('zk1')]), 30_000);
     expect(story(views, 1).at(-1)).toBe('Broker 3 is connected to ZooKeeper again, in the same session.');
     expect(views.at(-1)?.events.filter(({ event }) => event.type === 'ZooKeeperSessionBack')).toHaveLength(1);
   });
 
-  test('of a broker that wakes after its session has expired, it is not said that the session counts', () => {
+  test('does not describe an expired session as valid when its broker resumes', () => {
     const views = viewsOf(
       sceneOf([
         [26, { type: 'pauseProcess', machine: 'b2' }],
@@ -179,7 +179,7 @@ describe('what the narrator says is true of the run', () => {
     expect(said('ko')).toMatch(/다시 연결을 시도합니다.$/);
   });
 
-  test('only a producer that has records for the dead leader keeps trying', () => {
+  test('says that a producer retries only if it has records for the dead leader', () => {
     const idle: Deed = [22, { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 0 } }];
     expect(story(viewsOf(sceneOf([idle, kill('b1')], producersWith({}, {})), 31_000), 1)).toEqual([
       expect.stringContaining('producer-2 cannot reach it'),
@@ -189,7 +189,7 @@ describe('what the narrator says is true of the run', () => {
     ]);
   });
 
-  test('a producer whose first record for the dead leader comes later is added once the sentence is read', () => {
+  test('adds a producer that starts retrying later, after the sentence has been read', () => {
     const byHand: Deed = [
       27,
       { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: null, value: 'a' },
@@ -198,14 +198,14 @@ describe('what the narrator says is true of the run', () => {
     expect(story(views, 1)).toEqual([expect.stringMatching(/leader\.$/), expect.stringMatching(/keeps trying\.$/)]);
   });
 
-  test('of other partitions it is said who left or joined, as their ISRs may differ', () => {
+  test('names only the broker that left or joined for other partitions, since their ISRs may differ', () => {
     const topics = [{ ...ordersTopic(3), replicationFactor: 2, assignment: { 0: [1, 3], 1: [2, 3], 2: [1, 2] } }];
     expect(story(viewsOf(sceneOf([kill('b3')], { topics }), 36_000), 1)).toContain(
       'Broker 3 is out of the ISR of orders-0; it is now 1. It also left the ISR of orders-1.',
     );
   });
 
-  test('a broker that dies of its disk is told with the reason; only a start by hand is news', () => {
+  test('gives the reason when a disk failure stops a broker, and narrates only a manual start', () => {
     const read = story(
       viewsOf(
         sceneOf([
@@ -220,7 +220,7 @@ describe('what the narrator says is true of the run', () => {
     expect(read.indexOf('Broker 2 starts.')).toBe(read.length - 1);
   });
 
-  test('a leader that is killed and then loses power is lost once', () => {
+  test('reports a lost leader once if it is killed and then powered off', () => {
     const read = story(viewsOf(sceneOf([kill('b1'), [29, { type: 'powerOff', machine: 'b1' }]]), 30_000), 1);
     expect(read).toEqual([
       expect.stringContaining('lost its leader'),
@@ -228,7 +228,7 @@ describe('what the narrator says is true of the run', () => {
     ]);
   });
 
-  test('of brokers that are killed in one instant, the leader of the partition in focus is told', () => {
+  test("narrates the focused partition's leader among brokers killed together", () => {
     const [view] = viewsOf(sceneOf(['b1', 'b2', 'b3'].map((host) => kill(host))), 27_000);
     for (const partition of [0, 1, 2]) {
       const reading = readOn(NOTHING_READ, hearing(view, `orders-${partition}`));

@@ -6,7 +6,7 @@ import { isAlike } from './headline.ts';
 import type { Heard } from './news.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 
-/** Null unless `told` is the end of the broker that ZooKeeper still has as the leader of the partition in focus. */
+/** Returns the lost leader if the event takes down the focused partition's registered leader, otherwise null. */
 export function lossBy(told: EventView, { events, cluster, focus }: Heard): LostLeader | null {
   if (!isBlow(told)) return null;
   const { id, host } = told;
@@ -23,7 +23,7 @@ export function lossBy(told: EventView, { events, cluster, focus }: Heard): Lost
   return { key: row.key, producer: producer?.name ?? null };
 }
 
-/** Of brokers that end in one moment, the leader of the partition in focus is the one to tell of. */
+/** Among brokers that fail together, prefers the focused partition's leader. */
 export function leaderFirst(news: EventView | null, now: Heard): EventView | null {
   if (news === null || !isBlow(news)) return news;
   return now.events.findLast((told) => isAlike(told, news) && lossBy(told, now) !== null) ?? news;
@@ -37,10 +37,12 @@ function hasEnded(told: EventView): boolean {
   return isBlow(told) || told.event.type === 'ProcessExited';
 }
 
-/** The removal of a leader whose successor is at hand: it would be untrue before one has read it, and the election tells of it. */
+/**
+ * Returns whether a leaderless state is transient because a successor is available. The election is narrated instead.
+ */
 export function isPassing({ event }: EventView, { cluster }: Heard): boolean {
   if (event.type !== 'LeaderElected' || event.leader >= 0) return false;
-  // The last one of an ISR stays in it, though he may run and be cut off, or have lost his disk.
+  // The last ISR member stays in the ISR even if it is isolated or has lost its disk.
   return cluster.brokers.some(
     ({ brokerId, process, offlineLogDirs }) =>
       event.isr.includes(brokerId) &&
@@ -51,8 +53,8 @@ export function isPassing({ event }: EventView, { cluster }: Heard): boolean {
 }
 
 /**
- * Of unread events the first that the story of the partition in focus cannot do without: the end of its leader, the last expiry of a session of one of its brokers, its last election,
- * and the last change of its ISR since then.
+ * Returns the first unread key event for the focused partition: its leader's failure, the latest session expiry of one
+ * of its brokers, its latest election, or the latest ISR change since then.
  */
 export function nextTurn(unread: readonly EventView[], now: Heard): EventView | undefined {
   const replicas = now.cluster.partitions.find(({ key }) => key === now.focus)?.replicas ?? [];

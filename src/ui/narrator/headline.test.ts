@@ -28,13 +28,13 @@ const QUIET: EventView = {
   event: { type: 'HighWatermarksCheckpointed', brokerId: 1 },
 };
 
-describe('the narrator', () => {
-  test('tells the latest headline, whatever quiet things came after', () => {
+describe('headline selection', () => {
+  test('picks the latest headline and ignores later minor events', () => {
     expect(headlineOf([elected(1, 0, 0), elected(2, 1, 500_000), QUIET], null)?.id).toBe(2);
     expect(headlineOf([QUIET], null)).toBeNull();
   });
 
-  test('brokers that lose their connection as ZooKeeper loses its majority do not hide that', () => {
+  test('prefers a quorum loss to the disconnects that it causes', () => {
     const lost: EventView = { id: 1, atUs: 0, host: 'zk2', event: { type: 'ZooKeeperQuorumLost', server: 2 } };
     const cut: EventView = {
       id: 2,
@@ -46,7 +46,7 @@ describe('the narrator', () => {
     expect(headlineOf([cut], null)?.id).toBe(2);
   });
 
-  test('a broker that is cut off long after one ZooKeeper server was is news of its own', () => {
+  test('picks a disconnect that comes long after a quorum loss', () => {
     const out: EventView = { id: 1, atUs: 0, host: 'zk1', event: { type: 'ZooKeeperQuorumLost', server: 1 } };
     const cut: EventView = {
       id: 2,
@@ -57,12 +57,12 @@ describe('the narrator', () => {
     expect(headlineOf([out, cut], null)).toBe(cut);
   });
 
-  test('of several of one kind in one moment, the one about the partition in focus', () => {
+  test('prefers the focused partition among simultaneous events of one type', () => {
     expect(headlineOf([elected(1, 0, 0), elected(2, 1, 10), elected(3, 2, 20)], 'orders-0')?.id).toBe(1);
     expect(headlineOf([elected(1, 0, 0), elected(2, 1, 800_000)], 'orders-0')?.id).toBe(2);
   });
 
-  test('a broker that is back is not said to be disconnected', () => {
+  test('does not report a reconnected broker as disconnected', () => {
     const cut: EventView = {
       id: 1,
       atUs: 0,

@@ -3,19 +3,19 @@ import { importanceOf } from '../../projection/narration/narrate.ts';
 import { isrChange } from '../../projection/narration/words.ts';
 import type { EventView } from '../../projection/view.ts';
 
-/** How far back the narrator looks for something about the partition in focus, in virtual time. */
+/** Events within this virtual time count as simultaneous. */
 const SAME_MOMENT_US = 60_000;
-/** A broker joins or leaves its ISRs one after the other, as each leader asks by itself. */
+/** A broker joins or leaves its ISRs one by one, because each leader requests its own change. */
 const SAME_CHANGE_US = 4_000_000;
 const SEARCHED_EVENTS = 60;
-/** A server that leaves the quorum closes its connections at once. Who loses his later has a reason of his own: the other servers may well be at work. */
+/** A server that leaves the quorum closes its connections immediately, so a later disconnect has another cause. */
 const AFTERMATH_US = 2_000_000;
-/** No supervisor waits longer (`restartDelayUs`): a later start is somebody's deed. */
+/** The supervisor restarts a process within this time (`restartDelayUs`), so a later start is manual. */
 const RESTART_US = 5_000_000;
 
 /**
- * The event that the narrator tells: the latest headline; of several about partitions in one moment, or of one change to several ISRs,
- * the one about the partition in focus.
+ * Returns the latest headline event. Among simultaneous partition events or related ISR changes, it prefers the focused
+ * partition.
  */
 export function headlineOf(events: readonly EventView[], focus: string | null): EventView | null {
   let latest: EventView | null = null;
@@ -32,7 +32,10 @@ export function headlineOf(events: readonly EventView[], focus: string | null): 
   return latest;
 }
 
-/** Two events that one sentence stands for: of one kind in one moment, or the same brokers coming into or going out of ISRs. */
+/**
+ * Returns whether one sentence covers both events, because they are simultaneous and of one type, or the same brokers
+ * joined or left ISRs.
+ */
 export function isAlike(a: EventView, b: EventView): boolean {
   const apartUs = Math.abs(a.atUs - b.atUs);
   if (a.event.type !== 'IsrChanged' || b.event.type !== 'IsrChanged')
@@ -40,7 +43,7 @@ export function isAlike(a: EventView, b: EventView): boolean {
   return apartUs <= SAME_CHANGE_US && JSON.stringify(isrChange(a.event)) === JSON.stringify(isrChange(b.event));
 }
 
-/** Brokers lose their connection when their ZooKeeper server leaves the quorum: the one thing to tell is the quorum. */
+/** Returns whether a disconnect was caused by a quorum loss, which is narrated instead. */
 function isAftermath(events: readonly EventView[], index: number): boolean {
   const told = events[index];
   if (told?.event.type !== 'ZooKeeperSessionLost' || told.event.state !== 'disconnected') return false;
@@ -53,7 +56,10 @@ function isAftermath(events: readonly EventView[], index: number): boolean {
   return false;
 }
 
-/** Why a program failed is the news: not that its supervisor starts it again, nor the exit of a consumer that has just said why. */
+/**
+ * Returns whether an event is only a consequence of a reported failure, such as a supervisor restart or a failed
+ * consumer's exit.
+ */
 function isOfFailure(events: readonly EventView[], index: number): boolean {
   const told = events[index];
   if (told?.event.type !== 'ProcessStarting' && told?.event.type !== 'ProcessExited') return false;
@@ -68,7 +74,7 @@ function isOfFailure(events: readonly EventView[], index: number): boolean {
   return false;
 }
 
-/** A broker's return to ZooKeeper is news only where the narrator would still say that it is away. */
+/** Returns the reconnect that follows a lost ZooKeeper session. It is narrated only to replace that message. */
 function returnAfter(events: readonly EventView[], index: number): EventView | undefined {
   const told = events[index];
   if (told?.event.type !== 'ZooKeeperSessionLost') return undefined;

@@ -5,7 +5,7 @@ import { askedRun } from '../../testing/asked-run.ts';
 import { EVERYTHING, logOf } from './log.ts';
 import { servers } from '../../testing/servers.ts';
 
-test('the log is looked through by kind, machine, partition and words, in the language that is read', () => {
+test('filters the log by subject, machine, partition and text in the current language', () => {
   const run = askedRun(killTheLeader);
   run.playTo(40_000);
   const { events } = run.view();

@@ -4,7 +4,7 @@ import { plainText, type Language } from '../../projection/narration/sentence.ts
 import type { EventView } from '../../projection/view.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 
-/** What the reader looks for; null and empty: whatever it is. */
+/** The event log filter. Null and empty values match everything. */
 export interface LogFilter {
   readonly subject: EventSubject | null;
   readonly host: string | null;
@@ -14,7 +14,7 @@ export interface LogFilter {
 
 export const EVERYTHING: LogFilter = { subject: null, host: null, partition: null, text: '' };
 
-/** The events worth a sentence that the reader looks for, the newest first. */
+/** Returns the notable events that match the filter, newest first. */
 export function logOf(
   servers: Servers,
   events: readonly EventView[],

@@ -3,24 +3,27 @@ import { focusKey } from '../../app/store/selectors.ts';
 import type { EventView, ToldEvent, View } from '../../projection/view.ts';
 import { headlineOf } from './headline.ts';
 
-/** What the narrator chooses from. */
+/** The input from which the narrator selects an event. */
 export interface Heard {
   readonly events: readonly EventView[];
-  /** As it is now. */
+  /** The current cluster state. */
   readonly cluster: Pick<View, 'partitions' | 'brokers' | 'producers' | 'metadata' | 'run'>;
   readonly focus: string | null;
-  /** As the store has it. */
+  /** The id of the last event before the user's latest command, as in the store. */
   readonly lastBeforeDeed: number | null;
-  /** What happened before is no news. */
+  /** Earlier events are not narrated. */
   readonly oldestUs: number;
 }
 
-/** A lesson opens long after its cluster was set up, and much that it shows makes no headline. Longer than a session of the classroom takes to expire. */
+/**
+ * In a lesson, only events this recent are narrated, because the cluster was set up long before. It is longer than the
+ * `classroom` session timeout.
+ */
 const FRESH_IN_LESSON_US = 8_000_000;
 
-/** All that is heard of some commands. */
+/** The only events that some commands produce. */
 const ANSWERS: ReadonlySet<ToldEvent['type']> = new Set(['CommandDone', 'LinkChanged']);
-/** Worth the narrator's line while no headline is fresh. */
+/** Minor events that are narrated when there is no recent headline. */
 const SMALL_NEWS: ReadonlySet<ToldEvent['type']> = new Set([
   ...ANSWERS,
   'SegmentRolled',
@@ -41,7 +44,10 @@ export function heardIn(state: PlaygroundState): Heard {
   };
 }
 
-/** The latest headline while it is news; the answer to a command of the reader's that made none; else something smaller that is fresh, or nothing. */
+/**
+ * Returns the event to narrate: a recent headline, the result of a user command that produced none, a recent minor
+ * event, or null.
+ */
 export function newsOf({ events, focus, lastBeforeDeed, oldestUs }: Heard): EventView | null {
   const headline = headlineOf(events, focus);
   const fresh = headline !== null && headline.atUs >= oldestUs ? headline : null;

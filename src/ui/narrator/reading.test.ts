@@ -9,7 +9,7 @@ const FRAME_MS = 50;
 const cluster = askedRun(killTheLeader).view();
 const UNTOUCHED = { cluster, lastBeforeDeed: null, oldestUs: 0 } as const;
 
-test('a run at four times its speed: each sentence stays until one has read it, and what came meanwhile is counted', () => {
+test('at four times speed, shows each sentence for its reading time and counts skipped events', () => {
   const run = askedRun(killTheLeader);
   run.playTo(60_000);
   const all = run.view().events;
@@ -29,7 +29,7 @@ test('a run at four times its speed: each sentence stays until one has read it, 
   expect(read.some((one) => one.reading.passedOver > 0)).toBe(true);
 });
 
-test('who steps through time sees the sentence of each moment at once, also of an earlier one', () => {
+test('updates immediately when stepping forward or back', () => {
   const run = askedRun(killTheLeader);
   run.playTo(30_000);
   const { events } = run.view();
@@ -44,7 +44,7 @@ test('who steps through time sees the sentence of each moment at once, also of a
   expect(readOn(earlier, { ...at, events, isPlaying: false }).told).toBe(last.told);
 });
 
-test('another branch tells its own sentence, also where its events have the same numbers', () => {
+test("narrates another branch's event even if it has the same id", () => {
   const killed = (host: string): EventView => ({ id: 7, atUs: 5, host, event: { type: 'ProcessKilled' } });
   const now = { ...UNTOUCHED, focus: null, language: 'en', nowMs: 0, isPlaying: false } as const;
   const here = readOn(NOTHING_READ, { ...now, events: [killed('b1')] });
@@ -63,7 +63,7 @@ const DONE: EventView = {
 const PLAYING = { ...UNTOUCHED, focus: null, language: 'ko', nowMs: 100, isPlaying: true } as const;
 const OPENING = readOn(NOTHING_READ, { ...PLAYING, events: [OLD], nowMs: 0 });
 
-test('what the reader did is told at once, and is given its time; what a script does waits for its turn', () => {
+test('narrates a user command immediately but queues a scripted one', () => {
   expect(readOn(OPENING, { ...PLAYING, events: [OLD, KILLED] })).toBe(OPENING);
   const killed = readOn(OPENING, { ...PLAYING, events: [OLD, KILLED], lastBeforeDeed: 0 });
   expect(killed.told).toBe(KILLED);
@@ -81,14 +81,14 @@ test('what the reader did is told at once, and is given its time; what a script 
   ).toBe(killed);
 });
 
-test('a command that makes no headline is answered too, until there is other news or the reader goes back', () => {
+test('narrates a command without a headline until a newer event or a seek back', () => {
   const answered = readOn(OPENING, { ...PLAYING, events: [OLD, DONE], lastBeforeDeed: 0 });
   expect(answered.told).toBe(DONE);
   expect(readOn(answered, { ...PLAYING, events: [OLD, DONE], lastBeforeDeed: 1 })).toBe(answered);
   expect(readOn(answered, { ...PLAYING, events: [OLD], lastBeforeDeed: 0 }).told).toBe(OLD);
 });
 
-test('what is too old is not told as news, once it was read; something smaller that is fresh is', () => {
+test('drops an old event after its reading time and narrates a recent minor one', () => {
   const late = { ...PLAYING, oldestUs: 50_000 };
   expect(readOn(NOTHING_READ, { ...late, events: [OLD] }).told).toBeNull();
   expect(readOn(OPENING, { ...late, events: [OLD] })).toBe(OPENING);

@@ -8,23 +8,23 @@ import { isAlike } from './headline.ts';
 import { isAnswer, newsOf, type Heard } from './news.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 
-/** An event, with what is told in one breath with it. */
+/** An event and the related events narrated with it. */
 interface Telling {
   readonly told: EventView | null;
-  /** Events of its kind in its moment, itself not counted. */
+  /** The number of other simultaneous events of the same type. */
   readonly alike: number;
-  /** Other partitions whose ISR changed in the same way; they are named, and not counted. */
+  /** The other partitions with the same ISR change, which are named instead of counted. */
   readonly others: readonly string[];
   readonly lost: LostLeader | null;
 }
 
-/** The sentence that is being read. */
+/** The sentence that the narrator is showing. */
 export interface Reading extends Telling {
-  /** Other headlines that came and went while the sentence before was read. */
+  /** The number of headlines skipped while the previous sentence was shown. */
   readonly passedOver: number;
-  /** The last event that was told or counted. */
+  /** The last event that was narrated or counted. */
   readonly throughId: number;
-  /** When one has read it, on the reader's clock. */
+  /** The wall time at which its reading time ends. */
   readonly untilMs: number;
 }
 
@@ -39,7 +39,7 @@ export const NOTHING_READ: Reading = {
 };
 
 const MS_PER_LETTER = 50;
-/** A syllable of Korean says as much as two letters. */
+/** A Korean syllable counts as two letters. */
 const SYLLABLES = /[가-힣]/g;
 const LEAST_MS = 1500;
 
@@ -58,13 +58,13 @@ export function readingMs(servers: Servers, language: Language, telling: Telling
 interface ReadingNow extends Heard {
   readonly language: Language;
   readonly nowMs: number;
-  /** Time runs by itself; who steps through it wants to see each moment at once. */
+  /** True during playback. When stepping, the narration updates immediately. */
   readonly isPlaying: boolean;
 }
 
 /**
- * What to read now: the sentence stays until one can have read it, and then follows the next turn of the partition in focus, or else the latest news; what came
- * between is counted. Whoever gives a command has stopped reading: what comes of it is told at once.
+ * Returns the next narration state. A sentence stays for its reading time and is followed by the focused partition's
+ * next key event or the latest event, with skipped ones counted. The result of a user command is narrated immediately.
  */
 export function readOn(before: Reading, now: ReadingNow): Reading {
   const { events, lastBeforeDeed, language, nowMs, isPlaying } = now;
@@ -76,7 +76,7 @@ export function readOn(before: Reading, now: ReadingNow): Reading {
     return readOn(before, { ...now, events: events.filter(({ id }) => id < latest.id) });
   const read = events.findLast((told) => isSame(told, before.told));
   const goesOn = read !== undefined && (latest === null || latest.id > read.id);
-  // The next command does not bring back the headline from before the last one's answer.
+  // A new command must not bring back the headline from before the previous command's result.
   if (read !== undefined && !goesOn && isAnswer(read)) return before;
   const isOfDeed =
     goesOn && latest !== null && lastBeforeDeed !== null && read.id <= lastBeforeDeed && latest.id > lastBeforeDeed;
@@ -107,7 +107,10 @@ function tellingOf(told: EventView, now: Heard): Telling {
   return { told, alike: 0, others: [...keys].filter((key) => key !== partitionOf(told)).toSorted(), lost: null };
 }
 
-/** The same event is told anew when more partitions have followed, or another one is in focus; a loss also when more brokers have, or a producer has come to feel it. */
+/**
+ * Updates the sentence for the same event if more partitions or brokers are affected, the focus changed, or a producer
+ * started retrying.
+ */
 function retold(before: Reading, telling: Telling, { cluster, language, nowMs }: ReadingNow): Reading {
   const { others, lost, alike } = telling;
   const hasGrown =
@@ -116,7 +119,7 @@ function retold(before: Reading, telling: Telling, { cluster, language, nowMs }:
   return { ...before, ...telling, untilMs: nowMs + readingMs(cluster.run.servers, language, telling) };
 }
 
-/** Numbers alone do not tell: each branch counts on from its fork. */
+/** Compares more than ids, because branches reuse them after a fork. */
 function isSame(a: EventView | null, b: EventView | null): boolean {
   return a?.id === b?.id && a?.atUs === b?.atUs && a?.host === b?.host && a?.event.type === b?.event.type;
 }

@@ -5,7 +5,7 @@ import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { heardIn, newsOf } from './news.ts';
 import { NOTHING_READ, readOn, type Reading } from './reading.ts';
 
-/** The sentence to read now. It changes no faster than one can read. */
+/** Returns the current narration, which changes no faster than it can be read. */
 export function useReading(): Reading {
   const { store } = usePage().playground;
   const latest = usePlayground((state) => newsOf(heardIn(state)));

@@ -16,7 +16,10 @@ export function optionId(id: string, at: number): string {
   return `${id}-${at}`;
 }
 
-/** The focus stays in the field; what is chosen there is told by its id. A low list goes on in columns, and the wheel moves through those. */
+/**
+ * Lists the actions while focus stays in the input, which refers to the active option by id. A short list wraps into
+ * columns that the wheel scrolls.
+ */
 export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
   const words = useWords();
   const onMac = isMac();
@@ -62,7 +65,7 @@ export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
   );
 }
 
-/** How many of a list's rows stand in columns beyond its right edge: whole columns fill it, so it looks complete. */
+/** Returns the number of rows in columns beyond the right edge, since the list would otherwise look complete. */
 function useCountBeyond(list: RefObject<HTMLElement | null>, rowCount: number): number {
   const [beyond, setBeyond] = useState(0);
   useEffect(() => {

@@ -10,7 +10,10 @@ import { TerminalLines } from './TerminalLines.tsx';
 import { usePalette, type PaletteState } from './use-palette.ts';
 import '../theme/palette.css';
 
-/** Everything that can be done, by its name, and Kafka's own tools by their command lines. It stands below the stage, where what it does shows. */
+/**
+ * The command palette, which finds any action by name and runs Kafka's command line tools. It appears below the stage,
+ * so that effects stay visible.
+ */
 export function PaletteDialog() {
   const words = useWords();
   const id = useId();
@@ -58,7 +61,7 @@ export function PaletteDialog() {
   );
 }
 
-/** Where one types. The focus stays here; what is chosen below is told by its id. */
+/** The palette's input. It keeps focus and refers to the active option by id. */
 function Field({ id, palette }: { readonly id: string; readonly palette: PaletteState }) {
   const words = useWords();
   const isReading = useStore(terminal, (state) => state.reading !== null);

@@ -4,7 +4,7 @@ import { Icon } from '../components/Icon.tsx';
 import { Waiting } from '../commands/Progress.tsx';
 import { terminal } from './terminal.ts';
 
-/** Command lines with what they printed, the newest right below the field. */
+/** Shows the command lines and their output, newest first. */
 export function TerminalLines({ id }: { readonly id: string }) {
   const words = useWords();
   const ran = useStore(terminal, (state) => state.ran);

@@ -1,18 +1,18 @@
 import type { MenuItem } from '../menus/menu-items.ts';
 import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
 
-/** One line of the palette. */
+/** An entry in the command palette. */
 export interface PaletteAction extends MenuItem {
-  /** What it is about: `Broker 1`, `orders-0`, `Panels`. */
+  /** The action's subject, such as `Broker 1`, `orders-0` or `Panels`. */
   readonly about: string;
   readonly keys: readonly string[];
-  /** Absent: it is done by a press. Else the command line that is begun by it. */
+  /** The command line that the action starts typing, if it does not run directly. */
   readonly line?: string;
-  /** Other words that find it; they are not shown. */
+  /** Hidden search keywords. */
   readonly also?: string;
 }
 
-/** An action before it is known what it is about. */
+/** An action without its subject. */
 export type Made = Omit<PaletteAction, 'hint' | 'about' | 'keys'> & {
   readonly hint?: string;
   readonly shortcut?: ShortcutId;

@@ -21,7 +21,7 @@ import { actionsInPanels } from './panel-actions.ts';
 import { viewActions } from './view-actions.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 
-/** Everything that can be done on the page now, what is wanted most often first. */
+/** Returns all currently available actions, most common first. */
 export function paletteActions(
   playground: Playground,
   pageWords: Dictionary,
@@ -225,7 +225,10 @@ function groupAction({ store }: Playground, words: PanelDictionary, group: strin
   };
 }
 
-/** Each scenario, also with another number of ZooKeeper servers, and this one in the other timing. */
+/**
+ * Returns actions that open each scenario, optionally with another ensemble size, or restart this one with the other
+ * timing.
+ */
 function scenarioActions(playground: Playground, words: PanelDictionary): readonly Made[] {
   const { status, preferences, view } = playground.store.getState();
   const other = view.run.timing === 'kafka' ? 'classroom' : 'kafka';
@@ -258,7 +261,7 @@ function scenarioActions(playground: Playground, words: PanelDictionary): readon
   ];
 }
 
-/** For each pair of machines that speak with each other. */
+/** Returns the actions for each network link. */
 function cableActions(playground: Playground, words: PanelDictionary, view: View): readonly PaletteAction[] {
   const servers = view.run.servers;
   return view.brokers.flatMap(({ host }) =>

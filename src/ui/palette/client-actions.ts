@@ -26,7 +26,7 @@ const CONSUMER_CONFIGS = [
   'isolation.level',
 ];
 
-/** What the Clients panel can do. What needs no value is done at once; for the rest the panel opens, with the focus on the control. */
+/** Returns the Clients panel's actions. Those that need a value open the panel and focus the control. */
 export function clientActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
   const { producers, consumers } = playground.store.getState().view;
   const groups = new Map(consumers.flatMap(({ group, host }) => (group === null ? [] : [[group, host] as const])));
@@ -42,7 +42,10 @@ export function clientActions(playground: Playground, words: PanelDictionary): r
   ];
 }
 
-/** Makes actions that lead to a client's controls, by their labels. A control that is not always there names another, which brings it. */
+/**
+ * Returns a factory for actions that focus a client's control by label. A conditional control names a fallback control
+ * that reveals it.
+ */
 function controlsOf(playground: Playground, host: string): (hint: string, label: string, otherwise?: string) => Made {
   return (hint, label, otherwise = label) =>
     controlAction(playground, {
@@ -67,7 +70,9 @@ function producerActions(playground: Playground, { clients }: PanelDictionary, h
   ];
 }
 
-/** The calls that the producer takes now. The panel opens too: it says what became of the transaction. */
+/**
+ * Returns the transaction calls that the producer currently accepts. They also open the panel, which shows the result.
+ */
 function transactionActions(
   playground: Playground,
   { clients }: PanelDictionary,

@@ -27,9 +27,9 @@ import { paletteActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
 import { opened, pressAKey, typeInto, wholePage } from './palette.test-support.ts';
 
-/** Whatever the page can do to the cluster, the palette can, or leads to where it is done. */
+/** These tests check that the palette can perform, or navigate to, everything that the page can do to the cluster. */
 
-/** The types of commands that some source of the page writes; those that only put commands into words are left out. */
+/** Returns the command types that the UI source issues, ignoring files that only format commands. */
 function typesOfThePage(): readonly string[] {
   const calls = TRANSACTION_CALLS.map((call) => `${call}Transaction`);
   const types = [...readFileSync('src/engine/world/command.ts', 'utf8').matchAll(/readonly type: '(\w+)'/g)].map(
@@ -43,7 +43,7 @@ function typesOfThePage(): readonly string[] {
   return types.filter((type) => calls.includes(type) || sources.some((source) => source.includes(`'${type}'`)));
 }
 
-/** Commands that need a value: the words that find their action, and where that leads. */
+/** For each command that needs a value, the search text and the UI state that it leads to. */
 const ASKED: { readonly [Type in Command['type']]?: readonly [wanted: string, look: Partial<Look>] } = {
   addBroker: ['add a broker', { dialog: 'addBroker' }],
   addProducer: ['add a producer', { dialog: 'addProducer' }],
@@ -72,7 +72,7 @@ const ASKED: { readonly [Type in Command['type']]?: readonly [wanted: string, lo
   ],
 };
 
-test('every command that the page can give has a way in the palette', () => {
+test('every command that the page can issue is reachable from the palette', () => {
   const sent: Command[] = [];
   const playground = opened(sent);
   const { view } = playground.store.getState();
@@ -86,7 +86,7 @@ test('every command that the page can give has a way in the palette', () => {
   expect(types.filter((type) => !(type in ASKED) && !sent.some((command) => command.type === type))).toEqual([]);
 });
 
-test.each(Object.entries(ASKED))('the palette leads to where %s is given its values', (_, [wanted, look]) => {
+test.each(Object.entries(ASKED))('the palette opens the form for %s', (_, [wanted, look]) => {
   const playground = opened();
   playground.store.setState(({ view }) => ({
     view: { ...view, groups: [{ groupId: 'billing', protocol: 'classic' } as View['groups'][number]] },
@@ -103,7 +103,7 @@ test.each([
   ['COMMITTING_TRANSACTION', []],
   ['FATAL_ERROR', []],
   [null, []],
-] as const)('of a transaction in state %s the palette offers what the producer takes', (transactionState, texts) => {
+] as const)('the palette offers the valid calls for a transaction in state %s', (transactionState, texts) => {
   const playground = opened();
   playground.store.setState(({ view }) => ({
     view: { ...view, producers: view.producers.map((row) => ({ ...row, transactionState })) },
@@ -115,7 +115,7 @@ test.each([
 });
 
 test.each(['producer-1', 'consumer-1'])(
-  'the palette puts the focus on each slider, choice and form that the Clients panel has for %s',
+  'the palette focuses each control in the Clients panel for %s',
   async (host) => {
     Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
     await fetchWords('en');
@@ -138,7 +138,7 @@ test.each(['producer-1', 'consumer-1'])(
     for (const action of paletteActions(playground, en).filter(
       ({ about, text }) => subjects.includes(about) && text.endsWith('…'),
     )) {
-      // The palette leaves the page as its action is done.
+      // The palette unmounts when its action runs.
       const palette = document.body.appendChild(document.createElement('div'));
       await act(async () => {
         action.press();
@@ -155,8 +155,8 @@ test.each(['producer-1', 'consumer-1'])(
 
 await Promise.all([loadParts(), import('./PaletteDialog.tsx'), import('../stage/d3-gestures.ts')]);
 
-describe('what is seen', () => {
-  test('the palette closes and opens the panel beside the stage, and says which it will do', async () => {
+describe('view actions', () => {
+  test('toggles the side panel and labels the action accordingly', async () => {
     const { offered, byPalette } = await wholePage();
     await byPalette('panel beside hide');
     expect(document.querySelector('.side')).toBeNull();
@@ -165,7 +165,7 @@ describe('what is seen', () => {
     expect(document.querySelector('.side')).not.toBeNull();
   });
 
-  test('the palette shows and hides the legend of a low stage', async () => {
+  test('toggles the legend of a short stage', async () => {
     const { byPalette } = await wholePage(440);
     await byPalette('legend show');
     expect(document.querySelector('.stage-legend')).not.toBeNull();
@@ -173,7 +173,7 @@ describe('what is seen', () => {
     expect(document.querySelector('.stage-legend')).toBeNull();
   });
 
-  test('the palette leads to a legend that is always there, of the stage and of the flow', async () => {
+  test('focuses the permanent legend of the stage or the flow', async () => {
     const { store, settle, byPalette } = await wholePage();
     await byPalette('legend');
     expect(document.activeElement?.matches('.stage [aria-label=Legend]')).toBe(true);
@@ -182,7 +182,7 @@ describe('what is seen', () => {
     expect(document.activeElement?.matches('.flow-legend')).toBe(true);
   });
 
-  test('“zoom in”, “zoom out” and “fit” are about what is shown: the stage, or the flow', async () => {
+  test('applies the zoom actions to the visible view', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     expect((await offered('zoom in'))[0]).toContain(en.stage.zoom.in);
     expect((await offered('fit'))[0]).toContain(en.stage.zoom.whole);
@@ -198,7 +198,7 @@ describe('what is seen', () => {
     }
   });
 
-  test('the palette shows earlier events, as long as there are any', async () => {
+  test('shows earlier events while there are any', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     const events = Array.from(
       { length: 62 },
@@ -210,7 +210,7 @@ describe('what is seen', () => {
     expect(await offered('events show earlier')).toEqual([]);
   });
 
-  test('the palette goes back in the flow, returns to now, and unfolds its time', async () => {
+  test('scrolls the flow back, returns to now and expands collapsed time', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     const stretches = [
       { fromUs: 0, toUs: 4e6, folded: [] },
@@ -232,7 +232,7 @@ describe('what is seen', () => {
     ['metrics', 'metrics', '.metric-group'],
     ['log directory', 'files', '.file-tree'],
     ['meaning', 'files', '.meaning'],
-  ] as const)('the palette folds and unfolds all rows of the %s', async (wanted, panel, rows) => {
+  ] as const)('collapses and expands all rows of the %s', async (wanted, panel, rows) => {
     const { store, settle, offered, byPalette } = await wholePage();
     const states = () =>
       new Set(
@@ -251,7 +251,7 @@ describe('what is seen', () => {
     }
   });
 
-  test('the palette zooms the stage without pressing its keys, and only while it is shown', async () => {
+  test('zooms the stage without key events, and only while it is shown', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     const onKey = vi.fn<() => void>();
     document.querySelector('svg.stage')?.addEventListener('keydown', onKey);
@@ -275,7 +275,7 @@ describe('what is seen', () => {
     ['events', 'events filter', 4],
     ['flow', 'flow filter', 2],
     ['metrics', 'metrics filter', 1],
-  ] as const)('the palette puts the focus on each filter of the %s', async (panel, wanted, count) => {
+  ] as const)('focuses each filter of the %s', async (panel, wanted, count) => {
     const { store, settle, offered, byPalette } = await wholePage();
     const reached: (Element | null)[] = [];
     for (const label of (await offered(wanted)).map((text) => /[A-Z][^A-Z]*…/.exec(text)?.[0])) {
@@ -297,7 +297,7 @@ describe('what is seen', () => {
     ['configs invariants', 'summary'],
     ['configs that do nothing', '.configs [aria-expanded]'],
     ['clients producer, group or consumer', '[role=radio]'],
-  ])('“%s” leads to its control', async (wanted, control) => {
+  ])('“%s” focuses its control', async (wanted, control) => {
     await (await wholePage()).byPalette(wanted);
     expect(document.activeElement?.matches(control)).toBe(true);
   });
@@ -308,7 +308,7 @@ describe('what is seen', () => {
     ['draw time larger', { lower: 'flow', flow: { zoom: 2 } }],
     ['znodes zk3', { tab: 'znodes', znodes: { host: 'zk3' } }],
     ['close the files', { files: null }],
-  ])('“%s” is done at once', (wanted, look) => {
+  ])('“%s” takes effect immediately', (wanted, look) => {
     const playground = opened();
     changeLook(playground.store, { docking: { places: { files: 'right' }, width: null, height: null } });
     showFiles(playground.store, 'b2');
@@ -319,7 +319,7 @@ describe('what is seen', () => {
 
 declare const happyDOM: { setViewport(size: { readonly width: number; readonly height: number }): void };
 
-/** Narrow and low, as happy-dom wants every query of a list to hold. */
+/** The viewport is both narrow and short, because happy-dom requires every query in a list to match. */
 async function phonePage(): ReturnType<typeof wholePage> {
   happyDOM.setViewport({ width: 375, height: 553 });
   onTestFinished(() => happyDOM.setViewport({ width: 1440, height: 900 }));
@@ -339,10 +339,10 @@ function focusedControl(): string | null | undefined {
   return document.activeElement?.closest('[data-control]')?.getAttribute('data-control');
 }
 
-describe('what is there only at times', () => {
+describe('conditional actions', () => {
   const segment = { host: 'b2', path: 'orders-0/00000000000000000000.log', from: 0, dropped: null };
 
-  test('on a phone the palette turns to the other future and back', async () => {
+  test('on a phone, switches to the compared branch and back', async () => {
     const { store, settle, offered, byPalette } = await phonePage();
     expect(await offered(en.time.seeOther)).toEqual([]);
     await settle(() => store.setState(comparing));
@@ -353,14 +353,14 @@ describe('what is there only at times', () => {
     expect(document.querySelector('.other-future:not(.seen)')).not.toBeNull();
   });
 
-  test('where both futures are seen, neither is offered', async () => {
+  test('offers no switch when both branches are visible', async () => {
     const { store, settle, offered } = await wholePage();
     await settle(() => store.setState(comparing));
     expect(document.querySelector('.other-future')).not.toBeNull();
     expect(await offered(en.time.seeOther)).toEqual([]);
   });
 
-  test('the palette closes an answer, while there is one', async () => {
+  test('closes an explanation only while one is open', async () => {
     const { playground, store, settle, offered, byPalette } = await wholePage();
     await settle(() => playground.askWhy({ kind: 'controller' }));
     await byPalette(en.why.close);
@@ -368,7 +368,7 @@ describe('what is there only at times', () => {
     expect(await offered(en.why.close)).toEqual([]);
   });
 
-  test('the palette leads to the choice among controllers, while there are two', async () => {
+  test('focuses the controller selector only while there are two controllers', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     const wanted = `${controllerEn.pick}…`;
     expect((await offered(wanted)).join()).not.toContain(wanted);
@@ -386,7 +386,7 @@ describe('what is there only at times', () => {
     expect([focusedControl(), document.activeElement?.textContent]).toEqual([controllerEn.pick, en.stage.broker(2)]);
   });
 
-  test('the palette shows a znode’s data raw and formatted, where that is not the same', async () => {
+  test('toggles raw znode data only if it differs from the formatted form', async () => {
     const { store, settle, offered, byPalette } = await wholePage();
     const data = (): string | undefined => document.querySelector('.znode-data')?.textContent;
     expect(await offered(znodesEn.rawOrFormatted)).toEqual([]);
@@ -401,7 +401,7 @@ describe('what is there only at times', () => {
     }
   });
 
-  test('while configs are searched, the way to those that do nothing ends at the search', async () => {
+  test('focuses the search field instead of the unsupported configs button during a search', async () => {
     const { store, settle, byPalette } = await wholePage();
     await settle(() => showPanel(store, 'configs'));
     await settle(() => typeInto('.configs [type=search]', 'log'));
@@ -414,26 +414,23 @@ describe('what is there only at times', () => {
     [null, 200, { Later: 200, Newest: Number.MAX_SAFE_INTEGER }],
     [0, 200, { Earlier: 0, Later: 200, Newest: Number.MAX_SAFE_INTEGER }],
     [0, null, { Earlier: 0 }],
-  ])(
-    'the palette goes to the parts of a file that there are: before at %s, behind at %s',
-    (previous, next, expected) => {
-      const playground = opened();
-      const { store } = playground;
-      const files = fixtureFiles(segment);
-      changeLook(store, { files: { ...segment, from: 100 } });
-      store.setState({
-        files: { ...files, chosen: files.chosen === null ? null : { ...files.chosen, previous, next } },
-      });
-      const ways = paletteActions(playground, en).filter(({ text }) =>
-        [en.files.earlier, en.files.later, en.files.newest].includes(text),
-      );
-      expect(
-        Object.fromEntries(ways.map((way) => (way.press(), [way.text, store.getState().look.files?.from]))),
-      ).toEqual(expected);
-    },
-  );
+  ])('offers only the parts of a file that exist: previous %s, next %s', (previous, next, expected) => {
+    const playground = opened();
+    const { store } = playground;
+    const files = fixtureFiles(segment);
+    changeLook(store, { files: { ...segment, from: 100 } });
+    store.setState({
+      files: { ...files, chosen: files.chosen === null ? null : { ...files.chosen, previous, next } },
+    });
+    const ways = paletteActions(playground, en).filter(({ text }) =>
+      [en.files.earlier, en.files.later, en.files.newest].includes(text),
+    );
+    expect(Object.fromEntries(ways.map((way) => (way.press(), [way.text, store.getState().look.files?.from])))).toEqual(
+      expected,
+    );
+  });
 
-  test('on a phone the palette leads to bytes or meaning, of a file that has bytes', async () => {
+  test('on a phone, focuses the hex and decoded switch only for a non-empty file', async () => {
     const { store, settle, offered, byPalette } = await phonePage();
     await settle(() => changeLook(store, { files: segment, phonePart: 'stage' }));
     await byPalette(en.files.sides);
@@ -444,7 +441,7 @@ describe('what is there only at times', () => {
     }
   });
 
-  test('where bytes and meaning stand side by side, the choice is not offered', async () => {
+  test('does not offer that switch when both views are side by side', async () => {
     const { store, settle, offered } = await wholePage();
     await settle(() => changeLook(store, { files: segment }));
     expect(document.querySelector('.file-sheets')).not.toBeNull();
@@ -454,7 +451,7 @@ describe('what is there only at times', () => {
   test.each([
     ['desk', wholePage],
     ['phone', phonePage],
-  ])('on a %s the palette leads to the button that opens a file', async (_, page) => {
+  ])('on a %s, focuses the button that opens a file', async (_, page) => {
     const { store, settle, byPalette } = await page();
     await settle(() => showFiles(store, 'b2'));
     await settle(() => changeLook(store, { phonePart: 'stage' }));

@@ -1,13 +1,13 @@
 import type { PaletteAction } from './action.ts';
 
-/** More are not listed. */
+/** The maximum number of results. */
 export const MOST_FOUND = 60;
-/** Behind an action that has the word itself, and before one that has it only within another. */
+/** A keyword match ranks below a word match and above a substring match. */
 const BY_OTHER_WORD = 1.5;
 
 /**
- * Actions that have every word of what is wanted, in any order; those where the words begin words come first, and else their order stays. `others` are the same actions
- * in another language, so that `kill` is found on a Korean page.
+ * Returns the actions that contain every word of the query, with prefix matches first and otherwise in their original
+ * order. `others` holds the same actions in another language, so that `kill` matches on a Korean page.
  */
 export function findActions(
   actions: readonly PaletteAction[],
@@ -37,7 +37,7 @@ export function findActions(
     .map(({ action }) => action);
 }
 
-/** 0: a whole word; 1: the beginning of one; 2: somewhere within; null: nowhere. */
+/** Returns 0 for a whole word, 1 for a prefix, 2 for a substring and null for no match. */
 function rankOf(text: string, word: string): 0 | 1 | 2 | null {
   const padded = ` ${text} `;
   if (padded.includes(` ${word} `)) return 0;

@@ -7,7 +7,7 @@ import { changeLook } from '../../app/store/playground-store.ts';
 import type { View } from '../../projection/view.ts';
 import { mountPage } from '../app/mount.tsx';
 
-/** The prepared cluster, with something of everything to be mended, and producers of transactions. */
+/** Adds one of each repairable fault and transactional producers to the fixture. */
 function troubled(view: View): View {
   const faults = { freeBytes: 0, failedDirs: [''], slowFactor: 20 };
   const members = view.consumers.map(({ host }) => ({ name: host, kind: 'consumer', configs: {} }) as const);
@@ -38,7 +38,7 @@ export function opened(sent: Command[] = []): Playground {
   return playground;
 }
 
-/** As a reader does who goes on to something else. */
+/** Simulates the user moving on to something else. */
 export function pressAKey(): void {
   window.dispatchEvent(new KeyboardEvent('keydown'));
 }
@@ -49,7 +49,10 @@ export function typeInto(selector: string, text: string): void {
   field?.dispatchEvent(new Event('input', { bubbles: true }));
 }
 
-/** The whole page, and its palette as a reader uses it: `offered` reads the list for some words, `byPalette` does the first of it, or the first with a `text`. */
+/**
+ * Renders the full page. `offered` lists the palette's results for a query, and `byPalette` runs the first one, or the
+ * first that contains `text`.
+ */
 export async function wholePage(stageHeight = 712) {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   localStorage.setItem('highwater.greeted', '1');

@@ -18,8 +18,8 @@ async function opened(): Promise<{ readonly playground: Playground; readonly com
   return { playground, commands };
 }
 
-describe('the palette', () => {
-  test('has every action of the menus, for each thing there is', async () => {
+describe('command palette', () => {
+  test('has every menu action for every item', async () => {
     const { playground } = await opened();
     const actions = paletteActions(playground, en);
     const named = (about: string, text: string): boolean =>
@@ -32,7 +32,7 @@ describe('the palette', () => {
     expect(new Set(actions.map(({ id }) => id)).size).toBe(actions.length);
   });
 
-  test('finds by any words, also by English ones on a Korean page', async () => {
+  test('searches by any words, including English ones on a Korean page', async () => {
     const { playground } = await opened();
     const korean = paletteActions(playground, ko);
     const english = paletteActions(playground, en);
@@ -44,13 +44,13 @@ describe('the palette', () => {
     expect(findActions(english, [], 'nothing of the kind')).toEqual([]);
   });
 
-  test('does what the menu does', async () => {
+  test('issues the same command as the menu', async () => {
     const { playground, commands } = await opened();
     findActions(paletteActions(playground, en), [], 'broker 2 kill')[0]?.press();
     expect(commands).toEqual([{ type: 'killProcess', machine: 'b2' }]);
   });
 
-  test('a command line that breaks off says why, and waits no longer', async () => {
+  test('prints the error of a failed command line and stops waiting', async () => {
     const { playground } = await opened();
     const session = { ...playground.session, send: () => Promise.reject(new Error('no run')) };
     await enterLine({ ...playground, session }, 'kafka-topics --create --topic t');

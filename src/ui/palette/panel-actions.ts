@@ -15,7 +15,7 @@ import { reachControl } from './reach-control.ts';
 import { zoomSteps } from './view-actions.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
-/** What the panels can do, but for that of the clients. */
+/** Returns the actions of all panels except Clients. */
 export function actionsInPanels(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
   const servers = playground.store.getState().view.run.servers;
   return [
@@ -50,7 +50,7 @@ function configActions(playground: Playground, words: PanelDictionary): readonly
   });
 }
 
-/** Of the file that is read, and of its folder. */
+/** Returns the download actions for the open file and its folder. */
 function openFileActions(playground: Playground, words: PanelDictionary): readonly Made[] {
   const { host = '', path = null } = playground.store.getState().look.files ?? {};
   if (path === null) return [];
@@ -109,7 +109,7 @@ function questionActions(playground: Playground, words: PanelDictionary): readon
   ];
 }
 
-/** From event to event of one machine or partition. */
+/** Returns actions that step between the events of one machine or partition. */
 function stepActions(
   servers: Servers,
   { store, session }: Playground,
@@ -174,7 +174,7 @@ function flowActions({ store }: Playground, { flow: words, palette, stage }: Pan
   ];
 }
 
-/** Other places for the panels that are open. */
+/** Returns actions that move or close the open panels. */
 function dockActions({ store }: Playground, words: PanelDictionary): readonly PaletteAction[] {
   const { look } = store.getState();
   const { beside, lower } = openPanels(look);

@@ -1,16 +1,16 @@
 import type { Playground } from '../../app/playground.ts';
 import type { Made } from './action.ts';
 
-/** A panel may have to be fetched, and then waits for the run's answer. */
+/** A panel may need to load its chunk and then wait for data. */
 const PATIENCE_MS = 10_000;
-/** What comes later may push the control out of sight. */
+/** Content that loads later may push the control out of view. */
 const SETTLING_MS = 1000;
 
-/** Of a choice the one that is chosen; else the first thing that can be used. */
+/** Prefer the selected option, and otherwise the first usable control. */
 const FOCUSED = ['[aria-checked=true], [aria-pressed=true]', 'input, textarea, select, button:enabled'];
 const CONTROL = 'input, select, button, summary, [tabindex]';
 
-/** An action that opens a panel with the focus on the control of that label, or on one of `instead` while that is not there. */
+/** Returns an action that opens a panel and focuses the labelled control, or one of `instead` if it is absent. */
 export function controlAction(
   playground: Playground,
   {
@@ -33,10 +33,7 @@ export function controlAction(
   return { ...look, id: `control ${label}`, text: `${label}…`, press };
 }
 
-/**
- * Puts the focus on a control as soon as its panel shows it: on the first of `names` that an element has as its `data-control`. It gives up when the reader does
- * something else.
- */
+/** Focuses the first control whose `data-control` is in `names`, as soon as it appears. Any user input cancels it. */
 export function reachControl(names: readonly string[]): void {
   const over = new AbortController();
   let timer = setTimeout(() => over.abort(), PATIENCE_MS);

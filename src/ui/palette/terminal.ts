@@ -2,20 +2,20 @@ import { createStore } from 'zustand/vanilla';
 import type { Playground } from '../../app/playground.ts';
 import { readsALine, runLine } from '../../app/terminal/run-line.ts';
 
-/** One command line with what it printed. */
+/** A command line and its output. */
 export interface Ran {
   readonly id: number;
   readonly line: string;
-  /** Null while it runs. */
+  /** Null while it is running. */
   readonly printed: readonly string[] | null;
 }
 
 interface Terminal {
-  /** The newest first. */
+  /** Newest first. */
   readonly ran: readonly Ran[];
-  /** The newest last; kept for the next visit. */
+  /** The input history, newest last. It is persisted between visits. */
   readonly history: readonly string[];
-  /** The line that reads what is typed next; null: none does. */
+  /** The command line that is waiting for input, if any. */
   readonly reading: string | null;
 }
 
@@ -26,7 +26,7 @@ const MOST_SHOWN = 20;
 export const terminal = createStore<Terminal>(() => ({ ran: [], history: keptLines(), reading: null }));
 let lastId = 0;
 
-/** Runs what was typed, or gives it to the tool that waits for it. */
+/** Runs the typed line, or passes it as input to the waiting tool. */
 export async function enterLine(playground: Playground, typed: string): Promise<void> {
   const { reading, history } = terminal.getState();
   const line = reading ?? typed.trim();
@@ -40,14 +40,14 @@ export async function enterLine(playground: Playground, typed: string): Promise<
   const id = lastId;
   const shown = reading === null ? line : `${line}\n>${typed}`;
   terminal.setState(({ ran }) => ({ ran: [{ id, line: shown, printed: null }, ...ran].slice(0, MOST_SHOWN) }));
-  // What a tool breaks off with is printed, as in a terminal; else the line would wait for ever.
+  // Print any exception, since the line would otherwise appear to run forever.
   const printed = await runLine(playground, line, reading === null ? null : typed).catch((error: unknown) => [
     String(error),
   ]);
   terminal.setState(({ ran }) => ({ ran: ran.map((one) => (one.id === id ? { ...one, printed } : one)) }));
 }
 
-/** Storage may be refused; then lines last as long as the page. */
+/** Saves the history. Without localStorage, it lasts only for this page. */
 function keepLines(lines: readonly string[]): void {
   try {
     localStorage.setItem(KEY, JSON.stringify(lines));

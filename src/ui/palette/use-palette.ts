@@ -12,14 +12,14 @@ import { enterLine, terminal } from './terminal.ts';
 
 export interface PaletteState {
   readonly text: string;
-  /** A command line is typed, or what a tool reads; else an action is looked for. */
+  /** True if the text is a command line or a tool's input, and false if it is a search. */
   readonly isLine: boolean;
-  /** A line was run since the palette opened. */
+  /** True if a command line has run since the palette opened. */
   readonly hasRun: boolean;
   readonly found: readonly PaletteAction[];
-  /** Which of them Enter does. */
+  /** The index of the action that Enter runs. */
   readonly chosen: number;
-  /** What the last word of the line can become. */
+  /** The completions for the line's last word. */
   readonly completions: readonly string[];
   write(text: string): void;
   press(action: PaletteAction): void;
@@ -27,19 +27,19 @@ export interface PaletteState {
   close(): void;
 }
 
-/** What is typed into the palette, and what its keys do. */
+/** Manages the palette's input and keyboard handling. */
 export function usePalette(): PaletteState {
   const { playground } = usePage();
   const words = useWords();
   const ports = use(PortsContext) ?? {};
   const [text, setText] = useState('');
   const [chosen, setChosen] = useState(0);
-  /** How many lines back in what was typed before. */
+  /** The position in the input history. */
   const [back, setBack] = useState(0);
-  /** What a line printed stays in sight until something else is looked for. */
+  /** The output stays visible until the user searches for something else. */
   const [hasRun, setHasRun] = useState(false);
   const { reading, history } = useStore(terminal);
-  // What can be done is looked up when the palette opens: the list stands still while one reads it.
+  // Compute the actions once on opening, so that the list does not change while it is read.
   const [actions] = useState(() => paletteActions(playground, words, ports));
   const [inEnglish] = useState(() => paletteActions(playground, wordsOf('en') ?? words, ports));
   const isLine = reading !== null || (text === '' ? hasRun : isCommandLine(text));

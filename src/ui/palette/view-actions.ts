@@ -9,7 +9,7 @@ import { panelText } from '../panels/frame/panel-text.ts';
 import { about, type Made, type PaletteAction } from './action.ts';
 import { controlAction, controlNamed, reachControl } from './reach-control.ts';
 
-/** What changes how much of the run is seen, and nothing of the run. */
+/** Returns the actions that change the view but not the run. */
 export function viewActions(playground: Playground, words: PanelDictionary, ports: Ports): readonly PaletteAction[] {
   return [
     ...about(words.palette.page, switchActions(playground, words, ports)),
@@ -23,7 +23,7 @@ export function viewActions(playground: Playground, words: PanelDictionary, port
   ];
 }
 
-/** The neighbours of `now` among `steps`, as far as there are any. */
+/** Returns the zoom in and zoom out actions for the steps next to `now`, where they exist. */
 export function zoomSteps(
   steps: readonly number[],
   now: number,
@@ -65,7 +65,7 @@ function switchActions(
 function zoomActions({ stage: { zoom: texts }, palette }: PanelDictionary, ports: Ports): readonly Made[] {
   if (ports.zoom === undefined) return [];
   const icons = { in: 'plus', out: 'minus', whole: 'whole' } as const;
-  // The port is asked at the press: the stage may have been laid out anew since the palette opened.
+  // Look up the handle on press, because the stage may have been laid out again since the palette opened.
   return (['in', 'out', 'whole'] as const).map((way) => ({
     id: way,
     icon: icons[way],
@@ -75,7 +75,7 @@ function zoomActions({ stage: { zoom: texts }, palette }: PanelDictionary, ports
   }));
 }
 
-/** Of the flow, while it is shown. */
+/** Returns the flow's actions while it is shown. */
 function shownFlowActions(
   { store }: Playground,
   { flow: words, palette }: PanelDictionary,
@@ -101,7 +101,7 @@ function shownFlowActions(
   ];
 }
 
-/** How many rows the panels show that are open. */
+/** Returns actions that collapse or expand the rows of the open panels. */
 function rowActions(words: PanelDictionary, ports: Ports): readonly PaletteAction[] {
   const { palette, files } = words;
   const folding = (
@@ -146,7 +146,7 @@ function timelineActions({ store }: Playground, { timeline, stage }: PanelDictio
   );
 }
 
-/** What a panel keeps to itself: it opens, with the focus on the control of that name, or on `instead` while that is not there. */
+/** Returns actions for filters that are local to a panel, which open the panel and focus the control. */
 function filterActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
   const { narrator, palette } = words;
   const hasZombie = playground.store.getState().view.brokers.filter((row) => row.isController).length > 1;
@@ -178,7 +178,7 @@ function filterActions(playground: Playground, words: PanelDictionary): readonly
     ...controls('metrics', [words.metrics.whose], palette.filter),
     ...controls('clients', [words.clients.pick]),
     ...controls('configs', [words.panel.invariants]),
-    // A search looks among those too, and their button is gone until it is emptied.
+    // A search includes the unsupported configs and hides their button.
     ...controls('configs', [words.configs.idleOnes], '', [words.configs.search]),
     ...controls('controller', hasZombie ? [words.controller.pick] : []),
   ];
@@ -212,7 +212,7 @@ function serverActions(playground: Playground, words: PanelDictionary): readonly
   }));
 }
 
-/** Of the Files panel, while it is open. */
+/** Returns the Files panel's actions while it is open. */
 function fileActions({ store }: Playground, { files: words }: PanelDictionary, { phone }: Ports): readonly Made[] {
   const { look, files } = store.getState();
   const open = look.files;
@@ -230,7 +230,7 @@ function fileActions({ store }: Playground, { files: words }: PanelDictionary, {
   const hasBytes = ((open.dropped ?? files?.chosen)?.bytes.length ?? 0) > 0;
   const part = (icon: Made['icon'], text: string, from: number | null): readonly Made[] =>
     from === null ? [] : [{ id: text, icon, text, press: () => changeLook(store, { files: { ...open, from } }) }];
-  // Below the stage it is closed as every panel there.
+  // Below the stage, the generic close action applies instead.
   const close: Made = {
     id: 'close',
     icon: 'cross',

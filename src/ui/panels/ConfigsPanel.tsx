@@ -11,7 +11,7 @@ import { meaningOf } from './configs/meaning.ts';
 import { keyOf, nameOf } from './configs/subject-names.ts';
 import { OldRules } from './OldRules.tsx';
 
-/** What everybody goes by: the value in force, where it comes from, Kafka's own beside it, and what it does. Above, the invariants that are checked. */
+/** Shows the invariants, then each config's effective value, source, Kafka default and description. */
 export function ConfigsPanel() {
   const words = usePanelWords().configs;
   const configs = usePlayground((state) => state.view.configs);
@@ -32,7 +32,7 @@ export function ConfigsPanel() {
   const idle = found.filter((row) => !row.obeyed && row.source === 'kafka');
   const shown = showsIdle || search !== '' ? found : found.filter((row) => !idle.includes(row));
   const hasInvariants = usePlayground(isChecked);
-  // They stand above the configs, which they would push down.
+  // Wait for the invariants, which would otherwise push the configs down when they arrive.
   if (!hasInvariants) return null;
   return (
     <>
@@ -86,7 +86,7 @@ export function ConfigsPanel() {
   );
 }
 
-/** What somebody set comes first, what does nothing here last. */
+/** Sorts overridden configs first and unsupported ones last. */
 function byInterest(a: ConfigRow, b: ConfigRow): number {
   const rank = (row: ConfigRow): number => (row.source !== 'kafka' ? 0 : row.obeyed ? 1 : 2);
   return rank(a) - rank(b) || (a.name < b.name ? -1 : 1);
@@ -112,7 +112,7 @@ function Invariants() {
       ? (view.hasLostToOldBug ? OLD_BUG_LOSS : ALLOWED_LOSS)[preferences.language]
       : null,
   );
-  // A loss that comes later does not open it: that would push the configs down.
+  // A later loss does not expand the section, because that would push the configs down.
   const [cameWithLoss] = useState(lossNote !== null);
   return (
     <details className="sec invariants" open={!isSound || cameWithLoss}>

@@ -16,7 +16,7 @@ import { WhyButton } from './why/WhyButton.tsx';
 import { tagText } from '../stage/tag-text.ts';
 import { EventSteps } from '../timeline/EventSteps.tsx';
 
-/** What can be said about the thing that was clicked. */
+/** Shows the details of the selected item. */
 export function DetailsPanel() {
   const words = useWords();
   const selected = usePlayground((state) => state.look.selected);
@@ -31,7 +31,7 @@ export function DetailsPanel() {
   }
 }
 
-/** Without a choice, the messages under way as a list: what the stage paints, for every reader. */
+/** Lists the in-flight messages when nothing is selected, as an accessible form of the stage's packets. */
 function NothingSelected() {
   const { playground } = usePage();
   const words = useWords();
@@ -74,7 +74,9 @@ function NothingSelected() {
 
 const LISTED_MESSAGES = 24;
 
-/** Beside a crowd they are most of each view, so the details of a machine or a link do without them. */
+/**
+ * Subscribes to all messages. They dominate each view in the dense layout, so machine and link details do not use them.
+ */
 function useAllMessages(): void {
   const { playground } = usePage();
   useEffect(() => playground.watchMessages(), [playground]);
@@ -175,7 +177,7 @@ function BrokerDetails({ broker, words }: { readonly broker: BrokerView; readonl
   );
 }
 
-/** What is in the memory of a process, and there is none. */
+/** The placeholder for in-memory state when the process is not running. */
 const UNKNOWN = '–';
 
 function ServerDetails({ server, words }: { readonly server: ZooKeeperServerView; readonly words: Dictionary }) {
@@ -232,7 +234,7 @@ function ProducerDetails({ producer, words }: { readonly producer: ProducerView;
 
 const US_PER_MS = 1000;
 
-/** Nothing for a producer that does not compress. */
+/** Returns no rows for a producer without compression. */
 function compressionRows({ compression }: ProducerView, { details }: Dictionary): readonly Pair[] {
   if (compression === null) return [];
   const { codec, recordBytes, compressedBytes, cpuUs } = compression;
@@ -275,7 +277,7 @@ function LinkDetails({ a, b }: { readonly a: string; readonly b: string }) {
   );
 }
 
-/** Whoever can open messages shows all of it; a prepared picture has what the stage knows. */
+/** Shows the full message if the session can open it, and otherwise the summary from the view. */
 function MessageDetails({ id, words }: { readonly id: number; readonly words: Dictionary }) {
   const opened = useOpened(id);
   const message = usePlayground((state) => state.view.messages.find((row) => row.id === id) ?? null);

@@ -13,7 +13,7 @@ import { WhyButton } from './why/WhyButton.tsx';
 
 const SHOWN = 60;
 
-/** Every sentence that was worth one, the newest first; each opens its moment. */
+/** Lists the notable events, newest first. Clicking one seeks to it. */
 export function EventsPanel() {
   const servers = usePlayground((state) => state.view.run.servers);
   const words = useWords();

@@ -36,7 +36,7 @@ import { IsrRings } from './why/IsrRings.tsx';
 import { WaterSection } from './why/WaterSection.tsx';
 import { WhyButton } from './why/WhyButton.tsx';
 
-/** One partition's replicas side by side by offset, and why its water stands where it stands. */
+/** Shows a partition's replicas side by side by offset, and explains its high watermark. */
 export function LensPanel() {
   const words = useWords();
   const partition = usePlayground(focusPartition);
@@ -68,7 +68,7 @@ function Water({ partition }: { readonly partition: PartitionView }) {
   return <WaterSection key={partition.key} partition={partition} rows={useReplicas(partition)} />;
 }
 
-/** By broker. One list for all who ask, and the same one while nothing in it changes. */
+/** Returns the partition's replica on each broker, memoised for all callers. */
 const replicasOf = remember((_run: View['run'], brokers: readonly BrokerView[], key: string) =>
   brokers.map(({ replicas }) => replicas.find((replica) => replica.key === key)),
 );
@@ -78,13 +78,13 @@ const rowsOf = remember(
     brokers.flatMap((broker, i) => (replicas[i] === undefined ? [] : [{ broker, replica: replicas[i] }])),
 );
 
-/** The same rows while only other partitions change. */
+/** Returns the replica rows, which stay identical while only other partitions change. */
 function rowsIn(state: PlaygroundState, { key }: PartitionView): readonly ReplicaRow[] {
   const { run, brokers } = state.view;
   return rowsOf(run, brokerOutlines(state), replicasOf(run, brokers, key));
 }
 
-/** Records may wait for the next second; another leader, ISR or a broker's death does not. */
+/** Returns the replica rows. Record updates may be sampled, but leader, ISR and broker changes apply immediately. */
 function useReplicas(partition: PartitionView): readonly ReplicaRow[] {
   const pace = usePlayground(goesBySeconds) ? 'sampled' : 'exact';
   return useSampled((state) => rowsIn(state, partition), pace, [partition, usePlayground(brokerOutlines)]);
@@ -156,7 +156,7 @@ function Facts({ partition }: { readonly partition: PartitionView }) {
   );
 }
 
-/** On its own, as it changes with every record. */
+/** A separate component, because it changes with every record. */
 function Levels({ partition }: { readonly partition: PartitionView }) {
   const leading = leadingReplica(useReplicas(partition), partition);
   return <dd>{leading === undefined ? '–' : `${leading.highWatermark} / ${leading.logEndOffset}`}</dd>;
@@ -174,7 +174,7 @@ const LENS_LEFT = 34;
 const LABELS_WIDTH = 68;
 const LENS_WIDTH = 292;
 
-/** The same one until it moves: then a tank is drawn again only when its own replica changes. */
+/** Memoised, so that a tank renders again only when its own replica changes. */
 const windowOf = remember((_partition: PartitionView, greatestEnd: number, water: number) =>
   tankWindow(greatestEnd, LENS_ROWS, water),
 );
@@ -190,7 +190,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
   const rowHeight = LENS_HEIGHT / LENS_ROWS;
   const heightIn = (shown: TankWindow) => (offset: number) =>
     LENS_TOP + LENS_HEIGHT - (levelOf(shown, offset) - shown.base) * rowHeight;
-  // Once the window has moved, the lowest row stands for all that are below it, and has no one offset.
+  // After scrolling, the bottom row represents all earlier records and has no offset label.
   const axis = Array.from({ length: Math.ceil(LENS_ROWS / 2) }, (_, i) =>
     i === 0 && window.base > 0 ? [] : (offsetInRow(window, i * 2) ?? []),
   ).flat();
@@ -281,7 +281,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
   );
 }
 
-/** Other records may have their offsets by now, so the tanks alone would not tell. */
+/** Shows lost records explicitly, because other records may have reused their offsets. */
 function LossNote({ loss: { key, recordCount, fromOffset } }: { readonly loss: LossView }) {
   const words = useWords();
   return (
@@ -295,7 +295,7 @@ function LossNote({ loss: { key, recordCount, fromOffset } }: { readonly loss: L
   );
 }
 
-/** What the dots in the tanks are, in numbers of the leader's log. */
+/** Explains the dots in the tanks, with counts from the leader's log. */
 function HolesNote({ replica }: { readonly replica: ReplicaView }) {
   const words = useWords();
   return (
@@ -322,16 +322,16 @@ interface LensLabel {
   readonly kind: 'end' | 'differs' | 'epochs' | 'water' | 'stable' | 'lost';
   readonly text: string;
   readonly color: string;
-  /** Where its line begins; null for a label without one. */
+  /** The start of the label's line, or null if it has none. */
   readonly x0: number | null;
   readonly dash: string;
 }
 
-/** The leader's high watermark across all tanks, its log end, and where another log parts from it. */
+/** Draws the leader's high watermark across all tanks, its log end offset and any point of divergence. */
 function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
   const words = useWords();
   const { playground } = usePage();
-  // Within a picture, so for the pointer; the note below has the button.
+  // This is pointer-only, because it is inside an image. The note below has a button.
   const asksWhy = { className: 'pressable', onClick: () => playground.askWhy({ kind: 'lost', key: leading.key }) };
   const apart = rows.find((row) => row.divergedFrom !== null);
   const top = LENS_TOP + 6;
@@ -433,7 +433,7 @@ const hostsOf = remember((_partition: PartitionView, rows: readonly ReplicaRow[]
   rows.map(({ broker }) => broker.host),
 );
 
-/** What of the leader's bytes is on the device, and what a power cut could take. */
+/** Shows how many bytes are flushed and how many a power cut could lose. */
 function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
   const words = useWords();

@@ -6,7 +6,7 @@ import { sameChoice } from '../context/timing-choice.ts';
 import { Icon } from '../components/Icon.tsx';
 import type { OldRulesWords, Rule } from '../i18n/old-rules-en.ts';
 
-/** What this run does as Kafka did before 3.9; nothing where it does all as 3.9. */
+/** Lists the run's behaviours from before Kafka 3.9, if it has any. */
 export function OldRules() {
   const { playground } = usePage();
   const words = useWords();
@@ -37,7 +37,7 @@ export function OldRules() {
   );
 }
 
-/** Leads to them. */
+/** A header badge that opens the list of legacy behaviours. */
 export function OldRulesPill() {
   const { playground } = usePage();
   const words = useWords();
@@ -63,9 +63,9 @@ export function rulesOf(words: OldRulesWords, features: FeatureSwitches): readon
   return [...cut, ...(Object.keys(others) as (keyof typeof others)[]).map((name) => words[name])];
 }
 
-/** Begins the same run anew, by today's rules. */
+/** Restarts the run with Kafka 3.9 behaviour. */
 export function playToday(playground: Playground): void {
-  // Brokers with ZooKeeper refuse the next protocol of groups, so it is one of the rules that are listed here.
+  // ZooKeeper-mode brokers reject the consumer protocol, so it is one of the listed deviations.
   const { groupProtocol: _, ...same } = sameChoice(playground.store.getState());
   playground.openScenario({ ...same, byTodaysRules: true });
 }

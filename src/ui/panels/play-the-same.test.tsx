@@ -33,7 +33,7 @@ test.each([
     features: { consumerGroupProtocol: true },
     chosen: { byTodaysRules: true },
   },
-] as const)('to play the same $how keeps seed and ensemble', async ({ part, features, chosen }) => {
+] as const)('restarting $how keeps the seed and ensemble size', async ({ part, features, chosen }) => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const openScenario = vi.fn<Session['openScenario']>();
   const session = fixtureSession('many', { nowMs: () => 0, everyFrame: () => () => undefined });

@@ -1,4 +1,4 @@
-/** What children take over from their parents, with what holds where nobody says anything. Fonts have no such value that is the same everywhere. */
+/** The inherited properties and their initial values. Font defaults vary by viewer, so they are empty. */
 const INHERITED: Readonly<Record<string, string>> = {
   fill: '#000000',
   'fill-opacity': '1',
@@ -21,7 +21,7 @@ const INHERITED: Readonly<Record<string, string>> = {
 const OWN: Readonly<Record<string, string>> = { opacity: '1', 'stop-color': '#000000', 'stop-opacity': '1' };
 const NAMES = [...Object.keys(INHERITED), ...Object.keys(OWN)];
 
-/** How an element looks, in words of SVG 1.1: whole colours beside their opacities, lengths without a unit. */
+/** An element's style as SVG 1.1 attributes, with opaque colours, separate opacities and unitless lengths. */
 type PlainLook = Readonly<Record<string, string>>;
 
 export function plainLook(style: CSSStyleDeclaration): PlainLook {
@@ -39,14 +39,14 @@ export function plainLook(style: CSSStyleDeclaration): PlainLook {
   return look;
 }
 
-/** The attributes that an element needs to look so below its parent; `parent` null: at the top of the drawing. */
+/** Returns the attributes that differ from what the element inherits. `parent` is null at the root. */
 export function plainAttributes(look: PlainLook, parent: PlainLook | null): readonly (readonly [string, string])[] {
   return Object.entries(look).filter(
     ([name, value]) => value !== '' && value !== (OWN[name] ?? (parent ?? INHERITED)[name]),
   );
 }
 
-/** `rgb(1 2 3 / 0.5)` as `#010203` and its opacity; what refers to a pattern keeps only the name. */
+/** Converts `rgb(1 2 3 / 0.5)` to `#010203` and an opacity. A pattern reference keeps only its id. */
 export function plainPaint(value: string): { readonly paint: string; readonly alpha: number } {
   const reference = /url\(["']?[^"')]*(#[^"')]+)["']?\)/.exec(value);
   if (reference !== null) return { paint: `url(${reference[1] ?? ''})`, alpha: 1 };

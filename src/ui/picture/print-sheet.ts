@@ -2,8 +2,8 @@ import type { PageTools } from '../context/playground-context.tsx';
 import { captionOf, stagePicture } from './stage-picture.ts';
 
 /**
- * From now on the page is printed as one sheet: its picture in the light theme, which fits any paper, and what is told of it. The page itself cannot be
- * printed well, as the stage is laid out by script and paper gives it no time for that. Answers with what ends this.
+ * Makes the page print as one sheet with a light-themed image and its narration. The live page prints badly, because
+ * its layout needs scripts to run. Returns a function that removes the listeners.
  */
 export function printAsSheet({ playground, packets }: Pick<PageTools, 'playground' | 'packets'>): () => void {
   const sheet = Object.assign(document.createElement('div'), { className: 'print-sheet' });
@@ -14,7 +14,7 @@ export function printAsSheet({ playground, packets }: Pick<PageTools, 'playgroun
       Object.assign(document.createElement('p'), { textContent }),
     );
     sheet.replaceChildren(new DOMParser().parseFromString(picture.svg, 'image/svg+xml').documentElement, ...told);
-    // First, so that its gradients and clips are found before the page's, which have the same ids and are not displayed.
+    // Prepend it, so that its gradients and clip paths take priority over the hidden page's, which have the same ids.
     document.body.prepend(sheet);
   };
   const after = (): void => sheet.remove();

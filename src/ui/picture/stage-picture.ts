@@ -12,18 +12,18 @@ export interface Picture {
 
 export interface PictureChoice {
   readonly theme: 'dark' | 'light';
-  /** A line below the stage. */
+  /** A line of text below the stage. */
   readonly caption: string;
   readonly packets: PaintedPackets;
 }
 
 const CAPTION_HEIGHT = 34;
-/** What only the living page needs. Buttons (`data-button`) go whole. */
+/** The attributes that only the interactive page needs. Buttons (`data-button`) are removed entirely. */
 const LIVING = /^(class|style|role|tabindex|focusable|aria-.*|data-.*)$/;
 
 /**
- * What stands in the middle of the page as it is shown, as an SVG that needs nothing else: every colour, font and line that the page's style sheets decide stands
- * in it as an attribute. Null when neither the stage nor the message flow is on the page.
+ * Exports the main view as a standalone SVG with all styles inlined as attributes. Returns null if neither the stage
+ * nor the flow is shown.
  */
 export function stagePicture({ theme, caption, packets }: PictureChoice): Picture | null {
   const marks = document.querySelector('svg defs')?.closest('svg') ?? null;
@@ -77,12 +77,12 @@ export function stagePicture({ theme, caption, packets }: PictureChoice): Pictur
   }
 }
 
-/** Of which run and moment a picture is. */
+/** Returns the caption with the run's title and time. */
 export function captionOf({ view, preferences }: Pick<PlaygroundState, 'view' | 'preferences'>): string {
   return `${view.run.title[preferences.language]} · ${clockText(view.nowUs, 'millis')} · Highwater`;
 }
 
-/** A drawing, and the part of it that is in sight. */
+/** An SVG element and its visible area. */
 interface ShownPart {
   readonly drawing: SVGSVGElement;
   readonly left: number;
@@ -91,7 +91,7 @@ interface ShownPart {
   readonly height: number;
 }
 
-/** The stage; or the columns of the message flow, and below them as much of it as the reader sees. */
+/** Returns the stage, or the flow's headers and its visible part. */
 function shownParts(): readonly ShownPart[] {
   const stage = document.querySelector<SVGSVGElement>('svg.stage');
   if (stage !== null)
@@ -106,7 +106,7 @@ function shownParts(): readonly ShownPart[] {
   });
 }
 
-/** A place beside the page where the same rules of its style sheets hold, in another theme. */
+/** Creates an off-screen container that matches the same CSS rules in another theme. */
 function holderLike(stage: Element, theme: string): { readonly outer: HTMLElement; readonly inner: HTMLElement } {
   const inner = document.createElement('div');
   let outer: HTMLElement = inner;
@@ -122,7 +122,7 @@ function holderLike(stage: Element, theme: string): { readonly outer: HTMLElemen
 }
 
 function plainContent(svg: SVGSVGElement): string {
-  // Styles are read before anything is changed, as what stands above decides what holds below.
+  // Read all styles before changing anything, because changes affect descendants.
   const looks = new Map<Element, ReturnType<typeof plainLook>>();
   const plain = [...svg.querySelectorAll<SVGElement>('*')].map((element) => {
     const style = getComputedStyle(element);
@@ -152,7 +152,7 @@ function plainContent(svg: SVGSVGElement): string {
     .join('');
 }
 
-/** The same as a PNG of twice the size, for screens that show it so fine. */
+/** Renders the image as a PNG at twice the size, for high-density screens. */
 export async function pngOf({ svg, width, height }: Picture): Promise<Blob> {
   const address = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
   try {

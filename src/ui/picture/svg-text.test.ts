@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { plainPaint } from './plain-style.ts';
 import { svgTextOf } from './svg-text.ts';
 
-test('what is painted on a canvas can be written as SVG: paths, circles in two halves, text that is only text', () => {
+test('converts canvas drawing to SVG paths, two-arc circles and escaped text', () => {
   const text = svgTextOf((pen) => {
     pen.beginPath();
     pen.arc(10, 10, 5, 0, Math.PI * 2);
@@ -32,6 +32,6 @@ test.each([
   ['url("http://localhost:4183/#water")', 'url(#water)', 1],
   ['url("#water") rgb(0, 0, 0)', 'url(#water)', 1],
   ['none', 'none', 1],
-])('the colour %s is %s with opacity %d, which every program knows', (value, paint, alpha) => {
+])('converts the colour %s to %s with opacity %d', (value, paint, alpha) => {
   expect(plainPaint(value)).toEqual({ paint, alpha });
 });

@@ -1,7 +1,7 @@
 import { svgMarksOf } from '../stage/svg-marks.ts';
 import type { Pen } from '../layout/pen.ts';
 
-/** What `paint` draws, as it stands in a file of SVG. */
+/** Returns the SVG markup for what `paint` draws. */
 export function svgTextOf(paint: (pen: Pen) => void): string {
   const elements = svgMarksOf(paint).map(({ tag, attributes, text }) => {
     const start = [

@@ -2,7 +2,7 @@ import { useWords } from '../context/playground-context.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { isMac, keyText, SHORTCUTS } from './shortcuts.ts';
 
-/** What the keyboard does on this page. */
+/** Lists the keyboard shortcuts. */
 export function ShortcutsDialog() {
   const words = useWords().shortcuts;
   const onMac = isMac();

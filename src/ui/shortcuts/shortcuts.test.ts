@@ -19,7 +19,7 @@ interface Pressed {
   readonly whole?: boolean;
 }
 
-/** What is open after a key was pressed somewhere. */
+/** Presses a key on an element and returns the dialog that is then open. */
 async function press(
   key: string,
   { on = 'page', dialog, whole = true }: Pressed = {},
@@ -40,20 +40,20 @@ async function press(
 }
 
 describe('shortcuts', () => {
-  test('each has a key of its own, and words', () => {
+  test('gives each shortcut a unique key and a description', () => {
     const keys = SHORTCUTS.flatMap((shortcut) => shortcut.keys);
     expect(new Set(keys).size).toBe(keys.length);
     expect(Object.keys(en.shortcuts.does).toSorted()).toEqual(SHORTCUTS.map(({ id }) => id).toSorted());
   });
 
-  test('they work on the page, and leave keys to whoever types', async () => {
+  test('handles keys on the page but not in inputs or dialogs', async () => {
     expect(await press('?')).toBe('shortcuts');
     expect(await press('?', { on: 'button' })).toBe('shortcuts');
     expect(await press('?', { on: 'input' })).toBeNull();
     expect(await press('?', { dialog: 'share' })).toBe('share');
   });
 
-  test('the palette opens from everywhere but a page within another one', async () => {
+  test('opens the palette from anywhere except an embedded page', async () => {
     const held = { ctrlKey: true };
     expect(await press('k', { on: 'input' }, held)).toBe('palette');
     expect(await press('K', { dialog: 'share' }, { metaKey: true })).toBe('palette');
@@ -61,7 +61,7 @@ describe('shortcuts', () => {
     expect(await press('k', { whole: false }, held)).toBeNull();
   });
 
-  test('keys are written as they are printed on the keyboard', () => {
+  test('formats keys as they appear on the keyboard', () => {
     expect([keyText('Mod+Shift+Z', false), keyText('Mod+K', true), keyText(' ', false)]).toEqual([
       'Ctrl Shift Z',
       '⌘ K',
@@ -70,7 +70,7 @@ describe('shortcuts', () => {
   });
 });
 
-test('the sheet has the keys that the stage knows by itself', () => {
+test('lists the keys that the stage handles itself', () => {
   expect(SHORTCUTS.flatMap(({ keys }) => keys.map((key) => keyText(key, false)))).toEqual(
     expect.arrayContaining(['m', '+', '-', '0']),
   );

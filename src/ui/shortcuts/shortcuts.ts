@@ -9,20 +9,20 @@ import type { Dictionary } from '../i18n/en.ts';
 
 export type ShortcutId = keyof Dictionary['shortcuts']['does'];
 
-/** One line of the shortcut sheet. */
+/** One keyboard shortcut. */
 export interface Shortcut {
   readonly id: ShortcutId;
-  /** Any of these, as `KeyboardEvent.key` names them; `Mod+` is Control, or Command on a Mac. */
+  /** The alternative keys, as `KeyboardEvent.key` names them. `Mod+` is Control, or Command on a Mac. */
   readonly keys: readonly string[];
-  /** Where the key belongs to somebody else: `typing` in a field, `control` on anything that can be pressed; `never` reaches the page from everywhere. */
+  /** When the focused element takes the key instead: `typing` in a field, `control` on any control, or `never`. */
   readonly yieldsTo: 'never' | 'typing' | 'control';
-  /** Null: the thing that has the focus knows the key by itself. */
+  /** Null if the focused component handles the key itself. */
   readonly press: ((playground: Playground, key: string) => void) | null;
-  /** Opens what only the whole page has, and not the page within another one. */
+  /** True if the shortcut is unavailable in an embedded page. */
   readonly isOfWholePage?: boolean;
 }
 
-/** Every shortcut there is: the sheet shows them, and `handleKey` obeys them. */
+/** All shortcuts, used by both the shortcuts dialog and `handleKey`. */
 export const SHORTCUTS: readonly Shortcut[] = [
   { id: 'palette', keys: ['Mod+K'], yieldsTo: 'never', press: opening('palette'), isOfWholePage: true },
   { id: 'sheet', keys: ['?'], yieldsTo: 'typing', press: opening('shortcuts'), isOfWholePage: true },
@@ -82,7 +82,7 @@ function openPanel({ store }: Playground, key: string): void {
 const FIELDS = 'input, select, textarea, [contenteditable]';
 const CONTROLS = `${FIELDS}, button, a, summary, [role="button"], [role="menu"]`;
 
-/** Does what the key stands for, unless it belongs to what has the focus or to an open dialog. */
+/** Runs a key's shortcut, unless the focused element or an open dialog takes the key. */
 export function handleKey(playground: Playground, event: KeyboardEvent, isWholePage: boolean): void {
   const { look, phase } = playground.store.getState();
   const shortcut = SHORTCUTS.find(({ keys }) => keys.some((key) => isPressed(key, event)));
@@ -102,7 +102,7 @@ export function handleKey(playground: Playground, event: KeyboardEvent, isWholeP
   press(playground, event.key);
 }
 
-/** Shift counts with `Mod` only: whether `?` needs it is the keyboard's business. */
+/** Shift matters only with `Mod`, because whether `?` needs it depends on the keyboard layout. */
 function isPressed(written: string, { key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean {
   const parts = written.split('+');
   const wanted = parts.at(-1) ?? '';
@@ -111,7 +111,7 @@ function isPressed(written: string, { key, ctrlKey, metaKey, altKey, shiftKey }:
   return key.toLowerCase() === wanted.toLowerCase();
 }
 
-/** As a person reads it: `Ctrl K`, `⌘ K`. */
+/** Formats a shortcut for display, such as `Ctrl K` or `⌘ K`. */
 export function keyText(written: string, onMac: boolean): string {
   const names: Readonly<Record<string, string>> = {
     Mod: onMac ? '⌘' : 'Ctrl',

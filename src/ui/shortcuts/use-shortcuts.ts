@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { usePage } from '../context/playground-context.tsx';
 import { handleKey } from './shortcuts.ts';
 
-/** Lets the keyboard do what the shortcut sheet says. */
+/** Installs the keyboard shortcuts. */
 export function useShortcuts(page: 'whole' | 'embedded'): void {
   const { playground } = usePage();
   useEffect(() => {

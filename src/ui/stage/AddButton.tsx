@@ -8,7 +8,7 @@ import { LEAST_NAMED_WIDTH } from './client-sizes.ts';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
 
-/** A dashed button below a column; it also says how many clients found no room. */
+/** A dashed add button below a column, which also shows the number of hidden clients. */
 export const AddButton = memo(function AddButton({
   box,
   dialog,
@@ -22,9 +22,9 @@ export const AddButton = memo(function AddButton({
 }) {
   const { playground } = usePage();
   const words = useWords();
-  // The button has a plus of its own.
+  // The button already has a plus icon.
   const counted = words.stage.more(more).replace('+ ', '');
-  // The count is news; whose button it is, the column above it says.
+  // Prefer the count to the label, since the column identifies the button.
   const label =
     more === 0
       ? text

@@ -15,18 +15,18 @@ const BELIEFS = {
   untold: { icon: 'info', color: 'var(--ink-3)', ground: 'none', opacity: 0.45, dash: '2 3' },
 } as const;
 
-/** Here a card has little room beside its words. */
+/** A narrower card has little space around the text. */
 const NARROW_CARD = 150;
 
-/** It may be left out where it stands right above, under the tank. */
+/** The trailing epoch can be omitted, because it is also shown under the tank. */
 const LAST_EPOCH = /, (?:epoch|에포크) (\d+)$/;
 
-/** The first that fits; else the last, with its epoch as `e4`. */
+/** Returns the first text that fits, or else the last with its epoch abbreviated as `e4`. */
 function fitting(texts: readonly string[], style: TextStyle, room: number): string {
   return texts.find((text) => measure(text, style) <= room) ?? (texts.at(-1) ?? '').replace(LAST_EPOCH, ', e$1');
 }
 
-/** The epoch that a broker believes in is its leader's: the glossary says so under the pointer, also of `e4`. */
+/** Returns the glossary term for a text that mentions the leader epoch, including as `e4`. */
 function termIn(text: string): 'leaderEpoch' | undefined {
   return /epoch|에포크|\be\d/.test(text) ? 'leaderEpoch' : undefined;
 }
@@ -39,7 +39,7 @@ interface BeliefBoxProps {
   readonly words: Dictionary;
 }
 
-/** What this broker itself holds to be true of the partition in focus. */
+/** Shows the broker's own view of its role for the focused partition. */
 export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
   const style = BELIEFS[belief.kind];
   const pad = form === 'wide' ? CARD_PAD : card.width < ROOMY_PHONE_CARD ? 4 : 7;
@@ -62,10 +62,10 @@ export function BeliefBox({ belief, card, form, look, words }: BeliefBoxProps) {
   if (form === 'phone') {
     const captions = words.stage.belief.least;
     const isHollow = belief.kind === 'hollow';
-    // Two lines move up for a third.
+    // Move both lines up to fit a third.
     const y = top + (isHollow ? 15 : 20);
     const text = belief.least.replace(LAST_EPOCH, '');
-    // Who has no replica, or was told nothing of it, believes nothing.
+    // A broker without the replica, or without metadata for it, has no role.
     const isBlank = belief.least === captions.nothing || belief.least === captions.untold;
     const caption = belief.kind === 'disk' ? captions.disk : isBlank ? captions.role : captions.believes;
     return (

@@ -24,20 +24,20 @@ import { SvgText } from './SvgText.tsx';
 interface BrokerCardProps {
   readonly placed: PlacedCard;
   readonly card: CardLayout;
-  /** How large its contents are drawn: where the stage is zoomed, they are laid out anew for the room they have. */
+  /** The scale of the content. A zoomed card is laid out again for its larger size. */
   readonly scale: number;
   readonly focus: string | null;
   readonly form: 'wide' | 'phone';
-  /** One of so many that cards without tanks have no button. */
+  /** True in a large cluster, where dense cards have no button. */
   readonly isInCrowd: boolean;
 }
 
-/** Where the line of chips under the title ends; what is below belongs to the tanks. */
+/** The bottom of the chip row. The tanks use the space below it. */
 const CHIPS_BOTTOM = 58;
-/** Less than any card has that stands between columns of clients. */
+/** This is narrower than any card between the client columns. */
 const LEAST_FOR_BUTTON = 140;
 
-/** A broker as a machine, with as much of it as there is room for. */
+/** Draws a broker with as much detail as fits. */
 export const BrokerCard = memo(function BrokerCard(props: BrokerCardProps) {
   const { placed, card, focus, scale, isInCrowd } = props;
   return (
@@ -51,7 +51,7 @@ export const BrokerCard = memo(function BrokerCard(props: BrokerCardProps) {
   );
 });
 
-/** With tanks. It draws what the broker believes; a difference from the truth is marked, not hidden. */
+/** Draws a card with tanks from the broker's own state, and marks any difference from the committed metadata. */
 function WholeCard({ placed, card, focus, form }: BrokerCardProps) {
   const broker = usePlayground((state) => brokerByHost(state.view, placed.host));
   const look = usePlayground((state) => lookOf(state.view, placed.host));
@@ -93,7 +93,7 @@ interface HeaderProps {
   readonly belief: Belief | null;
 }
 
-/** State, name and button; nothing else lives on this line. Chips stand below it, or after the name where there is less room. */
+/** Draws the state, name and button. Chips go below, or after the name on a compact card. */
 function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
   const { playground } = usePage();
   const words = useWords();
@@ -111,15 +111,15 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
     process: words.stage.processes[broker.process],
     belief: belief === null ? '' : `${belief.title}. ${belief.detail}`,
   });
-  // A narrow card has a button only where it says something else than its head does.
+  // A narrow card has a button only if it does something other than the header does.
   const hasButton = form === 'wide' && (isDead || card.width >= LEAST_FOR_BUTTON);
-  // The narrowest card has its marks beside the cap of its tank.
+  // The narrowest card shows its icons beside the tank's cap.
   const isTight = form === 'phone' && card.width < ROOMY_PHONE_CARD;
   const fontSize = isTight ? LEAST_TITLE : compact ? 14 : 15;
   const marksRoom = compact && !isTight ? (broker.isController ? 20 : 0) + (diskTrouble(broker) === null ? 0 : 19) : 0;
   const nameRoom = card.width - 34 - marksRoom - (hasButton ? 33 : isTight ? 0 : 4);
   const title = fittingTitle({ text: name, id: broker.brokerId, size: fontSize }, nameRoom);
-  // Where there is no line for chips, the state's word comes before the rack.
+  // Without a chip row, the state takes priority over the rack.
   const rack = !compact
     ? null
     : look !== 'live'
@@ -181,7 +181,7 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
   );
 }
 
-/** Why a zombie is one, beside the cap of its tank: a phone's card has no line for chips. */
+/** Marks a paused broker beside its tank's cap, because a phone card has no chip row. */
 function PausedNote({ card }: { readonly card: CardLayout }) {
   const { paused } = useWords().stage.chips;
   const y = card.tankTop - 21;
@@ -191,7 +191,7 @@ function PausedNote({ card }: { readonly card: CardLayout }) {
 
 const LEAST_TITLE = 12;
 
-/** A title that loses its number says nothing: it grows smaller first, and is the number alone where that does not do. */
+/** Fits the title without truncating the id: it shrinks the font first, then shows the id alone. */
 function fittingTitle(
   wish: { readonly text: string; readonly id: number; readonly size: number },
   room: number,
@@ -201,7 +201,7 @@ function fittingTitle(
   return { text: String(wish.id), size: wish.size };
 }
 
-/** The controller's mark and that of a bad disk alone, where there is no line for chips. */
+/** Shows the controller and disk fault icons on a card without a chip row. */
 function CompactMarks({ broker, x, y }: { readonly broker: BrokerView; readonly x: number; readonly y: number }) {
   const words = useWords();
   const trouble = diskTrouble(broker);

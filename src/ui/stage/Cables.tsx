@@ -15,11 +15,11 @@ import { pointAlong, trackPath } from '../layout/track.ts';
 import { sessionLook } from './appearance.ts';
 import { SvgText } from './SvgText.tsx';
 
-/** The lines that messages travel, beneath everything else. Cables between machines can be cut by a press. */
+/** Draws the network links beneath everything else. Clicking a link opens its menu. */
 export const Cables = memo(function Cables({ layout }: { readonly layout: StageLayout }) {
   const isPhone = layout.form === 'phone';
   const pairs = brokerPairs(layout);
-  // On one line a press between two neighbours means their cable.
+  // Draw shorter links last, so that a click between two neighbours on a shared line selects theirs.
   const longestFirst = pairs.toSorted(([a, b], [c, d]) => d.x - c.x - (b.x - a.x));
   return (
     <g>
@@ -38,7 +38,7 @@ export const Cables = memo(function Cables({ layout }: { readonly layout: StageL
   );
 });
 
-/** The labels of cut cables stand in a lane, so they are drawn above the packets that travel it. */
+/** Draws the labels of cut links above the packets in their lane. */
 export const CableLabels = memo(function CableLabels({ layout }: { readonly layout: StageLayout }) {
   const links = usePlayground((state) => state.view.links);
   return cutLabels(layout, (a, b) => isCut(links, a, b), measure).map((label) => (
@@ -46,7 +46,7 @@ export const CableLabels = memo(function CableLabels({ layout }: { readonly layo
   ));
 });
 
-/** Those whose process is gone: no cable of theirs is in use, whoever still believes in them. */
+/** Returns the brokers that are down. Their links are inactive even if other machines have stale metadata. */
 function useDownHosts(): readonly string[] {
   return usePlayground(brokerOutlines).flatMap((broker) => (isDown(broker) ? broker.host : []));
 }
@@ -60,7 +60,7 @@ function openLink(
     changeLook(playground.store, { menu: { kind: 'link', host: a, peer: b, at }, selected: { kind: 'link', a, b } });
 }
 
-/** One line a broker, straight down from the truth; a lost session is broken, and says so. */
+/** Draws a broker's ZooKeeper session as a line from the strip, broken and labelled if the session is lost. */
 const SessionLine = memo(function SessionLine({
   layout,
   card,
@@ -138,7 +138,7 @@ function BrokenMark({ x, y }: { readonly x: number; readonly y: number }) {
 function NamedBreak({ label: { text, hosts, x, y, width, height } }: { readonly label: CutLabel }) {
   const { playground } = usePage();
   return (
-    // The cable itself is the stop for the keyboard.
+    // The link itself is the tab stop.
     <g onClick={pressable(openLink(playground, ...hosts)).onClick} aria-hidden="true" className="pressable">
       <rect x={x} y={y} width={width} height={height} rx={8} fill="var(--bg)" stroke="var(--out)" strokeWidth={1.3} />
       <Glyph name="cross" x={x + 5} y={y + 3} size={10} color="var(--out)" weight={2.4} />
@@ -151,7 +151,10 @@ export function Port({ x, y, color }: { readonly x: number; readonly y: number; 
   return <circle cx={x} cy={y} r={3} fill="var(--card)" stroke={color} strokeWidth={1.5} />;
 }
 
-/** The cable between two brokers: across the gutter for neighbours, round below for others, with a line in each lane that its messages take. */
+/**
+ * Draws the link between two brokers, across the gutter for neighbours and below the cards otherwise, with a line in
+ * each lane that it uses.
+ */
 const BrokerCable = memo(function BrokerCable({
   layout,
   a,
@@ -180,7 +183,7 @@ const BrokerCable = memo(function BrokerCable({
   const middle = pointAlong(forth.track, forth.track.length / 2);
   const isPhone = layout.form === 'phone';
   const isShared = isPhone || (!neighbours && layout.cards.length > 3);
-  // Among many brokers each direction has a lane of its own below them too.
+  // With many brokers, each direction also has its own lane below them.
   const lanes = neighbours || forth.tagRoom?.y !== back.tagRoom?.y ? [forth, back] : [forth];
   return (
     <g
@@ -225,7 +228,7 @@ const BrokerCable = memo(function BrokerCable({
   );
 });
 
-/** True when one of the two follows the other for some partition, in its own belief. */
+/** Returns whether either broker, by its own state, follows the other for some partition. */
 function fetchesBetween(view: View, a: number, b: number): boolean {
   return view.brokers.some(
     (broker) =>
@@ -237,7 +240,10 @@ function fetchesBetween(view: View, a: number, b: number): boolean {
   );
 }
 
-/** Faint, beneath the cables in use: every other way that a message can take, so that none floats. It changes only when a cable is cut. */
+/**
+ * Draws all possible routes faintly beneath the active links, so that every packet has a track. It changes only when a
+ * link is cut.
+ */
 const Wiring = memo(function Wiring({ layout }: { readonly layout: StageLayout }) {
   const links = usePlayground((state) => state.view.links);
   const { cards, left, right, admins } = layout;
@@ -263,7 +269,7 @@ const Wiring = memo(function Wiring({ layout }: { readonly layout: StageLayout }
   );
 });
 
-/** A phone's one line has no colour, as all travel it: its ends and its packets have. */
+/** Draws the coloured ports of a phone's bus, which is itself neutral because all traffic shares it. */
 const BusPorts = memo(function BusPorts({ layout }: { readonly layout: StageLayout }) {
   const down = useDownHosts();
   const { cards, left, right } = layout;
@@ -276,10 +282,10 @@ const BusPorts = memo(function BusPorts({ layout }: { readonly layout: StageLayo
   ];
 });
 
-/** How far a cut cable lies beside its lane, which whole ones share. */
+/** The offset of a cut link from the lane that intact links share. */
 const ASIDE = 4;
 
-/** A cable to a broker, from a client or from the controller. A cut one is dashed, and has its cross where it ends. */
+/** Draws a link from a client or the controller to a broker. A cut link is dashed, with a cross at its end. */
 function Way({ route, color, cut }: { readonly route: Route | null; readonly color: string; readonly cut: boolean }) {
   if (route === null) return null;
   const { track } = route;
@@ -293,7 +299,7 @@ function Way({ route, color, cut }: { readonly route: Route | null; readonly col
         <Port x={end.x} y={end.y} color={color} />
       </g>
     );
-  // Towards the card, under which it ends.
+  // The direction towards the card at the link's end.
   const side = Math.sign(end.y - pointAlong(track, track.length - 1).y);
   return (
     <g transform={`translate(${-ASIDE} ${side * ASIDE})`}>
@@ -303,7 +309,7 @@ function Way({ route, color, cut }: { readonly route: Route | null; readonly col
   );
 }
 
-/** From each client to the brokers that lead for it or coordinate its group, in its own belief; and every cable of it that is cut. */
+/** Draws each client's links to its leaders and coordinator according to its own metadata, and all of its cut links. */
 const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: StageLayout }) {
   const producers = usePlayground((state) => state.view.producers);
   const consumers = usePlayground((state) => state.view.consumers);
@@ -334,7 +340,7 @@ const ClientTracks = memo(function ClientTracks({ layout }: { readonly layout: S
   );
 });
 
-/** From the controller to each broker it may give orders to, or from which it is cut off. */
+/** Draws the controller's links to each live broker and any that are cut. */
 const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout: StageLayout }) {
   const controller = usePlayground(controllerHost);
   const liveBrokers = usePlayground((state) => state.view.metadata.liveBrokers);
@@ -360,7 +366,7 @@ const ControlTracks = memo(function ControlTracks({ layout }: { readonly layout:
   );
 });
 
-/** Between ZooKeeper's servers, above their strip. */
+/** Draws the links between the ZooKeeper servers above their strip. */
 const EnsembleTracks = memo(function EnsembleTracks({ layout }: { readonly layout: StageLayout }) {
   const ways = layout.servers.flatMap((from) =>
     layout.servers.map((to) => (from === to ? null : routeOf(layout, from.host, to.host, 'zk'))),

@@ -10,7 +10,7 @@ interface CardButtonProps {
   readonly openMenu: (at: PressPlace) => void;
 }
 
-/** Opens a broker's menu; a dead one it starts. */
+/** Opens a broker's menu, or starts the broker if it is down. */
 export function CardButton({ broker, isDead, x, y, openMenu }: CardButtonProps) {
   const { playground } = usePage();
   const { stage } = useWords();

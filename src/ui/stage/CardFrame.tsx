@@ -12,7 +12,7 @@ interface Frame {
   readonly icon: IconName | null;
 }
 
-/** Each state has a line and a sign of its own, so that it reads without colour. */
+/** Each state has its own outline and icon, so it does not rely on colour. */
 const FRAMES: Readonly<Record<BrokerLook, Frame>> = {
   live: { fill: 'var(--card)', stroke: 'var(--line)', weight: 1.2, icon: null },
   dead: { fill: 'var(--bg-2)', stroke: 'var(--dead)', weight: 1.5, dash: '6 5', icon: 'cross' },
@@ -23,7 +23,7 @@ const FRAMES: Readonly<Record<BrokerLook, Frame>> = {
   recovering: { fill: 'var(--card)', stroke: 'var(--dirty)', weight: 1.2, dash: '2 4', icon: 'disk' },
 };
 
-/** The colour of words about a state. */
+/** The text colour for each state. */
 export const STATE_INKS: Readonly<Record<BrokerLook, string>> = {
   live: 'var(--ink-3)',
   dead: 'var(--out)',
@@ -75,7 +75,10 @@ export function CardFrame({ look, width, height, isSelected }: CardFrameProps) {
 
 const GAP = 26;
 
-/** Zombie and recovering: a hatched edge. Paused: a second line within. Cut off: the frame is open at both sides, where cables were. */
+/**
+ * Draws the state's frame: a hatched edge for zombie and recovering, an inner line for paused, and gaps at both sides
+ * for isolated.
+ */
 export function FrameShape({ look, width, height }: Omit<CardFrameProps, 'isSelected'>) {
   const gap = Math.min(GAP, height * 0.4);
   const inset = height < 60 ? 3 : 4;
@@ -123,14 +126,14 @@ export function FrameShape({ look, width, height }: Omit<CardFrameProps, 'isSele
   }
 }
 
-/** A dot for whoever is well; everybody else has a sign. */
+/** Draws a dot for a healthy machine and an icon for any other state. */
 export function StateGlyph({ look }: { readonly look: BrokerLook }) {
   const { icon } = FRAMES[look];
   if (icon === null) return <circle cx={18} cy={20} r={5} fill="var(--isr)" />;
   return <Glyph name={icon} x={10} y={12} size={16} color={STATE_INKS[look]} weight={2} />;
 }
 
-/** Pink and struck through when ZooKeeper names another controller, or none. */
+/** Draws the controller icon, pink and struck through if ZooKeeper names another controller or none. */
 export function ControllerMark({
   brokerId,
   ...place
@@ -155,7 +158,7 @@ export function ControllerMark({
   );
 }
 
-/** In the future that is compared with, this broker is otherwise. */
+/** Marks a broker that differs in the compared branch. */
 export function OtherwiseMark({ width, height }: { readonly width: number; readonly height: number }) {
   const words = useWords();
   return (

@@ -16,7 +16,7 @@ interface CarryHintProps {
 
 const HINT_WIDTH = 250;
 
-/** While something is carried: where from, where it may go, and in words what letting go would do. */
+/** Shows a drag's source, its valid targets and what dropping would do. */
 export function CarryHint({ layout, zoom, carrying }: CarryHintProps) {
   const words = useWords();
   const view = usePlayground((state) => state.view);

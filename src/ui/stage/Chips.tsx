@@ -18,7 +18,7 @@ const ICON_ROOM = 16;
 const PAD = 14;
 const LEAST_WIDTH = 34;
 
-/** Chips in one line; the last that fits is its sign alone or, having none, is cut with an ellipsis; what is beyond is left out. */
+/** Draws chips in one row. The last one that fits is reduced to its icon or truncated, and the rest are omitted. */
 export const Chips = memo(function Chips({
   chips,
   x,

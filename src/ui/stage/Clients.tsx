@@ -34,15 +34,15 @@ import { GroupBox } from './GroupBox.tsx';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
 
-/** Producers at the left, consumers at the right, and the buttons that add more. */
+/** Draws the producers on the left, the consumers on the right and the add buttons. */
 export const Clients = memo(function Clients({ layout }: { readonly layout: StageLayout }) {
-  // Where packets are drawn, a number changes as its packet arrives.
+  // When packets are drawn, numbers must change as their packets arrive.
   const pace = layout.traffic === 'packets' ? 'exact' : 'sampled';
   const producers = useSampled((state) => state.view.producers, pace);
   const consumers = useSampled((state) => state.view.consumers, pace);
   const words = useWords();
   const { left, right } = layout;
-  // Ways end at the side that faces the brokers; where none are drawn there is no port, and a phone's are with its cables.
+  // Ports face the brokers. There are none without routes, and a phone draws them with its bus.
   const port = layout.traffic === 'matrix' || layout.form === 'phone' ? null : 'side';
   return (
     <g>
@@ -158,14 +158,14 @@ function BoxFrame({ box, isSelected, look }: BoxFrameProps) {
 
 interface ClientFrameProps extends Omit<BoxFrameProps, 'isSelected'> {
   readonly name: string;
-  /** The edge that is coloured. */
+  /** The coloured edge. */
   readonly stripe: 'left' | 'right';
-  /** From the left edge to the name. */
+  /** The offset of the name from the left edge. */
   readonly nameX: number;
   readonly room: number;
 }
 
-/** What a producer's and a consumer's box have in common within their frames: the coloured edge, the name. */
+/** Draws the coloured edge and name shared by producer and consumer boxes. */
 const ClientFrame = memo(function ClientFrame({ box, look, name, stripe, nameX, room }: ClientFrameProps) {
   const isDown = look === 'dead';
   const isLeft = stripe === 'left';
@@ -208,7 +208,7 @@ const ProducerBox = memo(function ProducerBox({
   const { isSelected, openMenu } = useSelect(producer.host);
   const look = usePlayground((state) => machineLook(producer, state.view.brokers, state.view.links));
   const rows = producerRows(producer, { focus, partitions, words });
-  // Whoever is not well says so where else its requests are counted.
+  // An unhealthy producer shows its state instead of its request count.
   const word = stateWord(words, look, producer.process);
   if (word !== '') rows[rows.length - 2] = { name: word, value: '', color: STATE_INKS[look] };
   const refusal = usePlayground((state) => refusalOf(state.view, producer.name));
@@ -221,7 +221,7 @@ const ProducerBox = memo(function ProducerBox({
       : `${Math.round((100 * compression.compressedBytes) / compression.recordBytes)}%`;
   const size = percent === '' ? '' : words.stage.size(percent);
   const besideName = fitting([size, percent], box.width - 30 - measure(producer.name, { size: 12, bold: true }));
-  // Where the name leaves no room for the size, that takes the place of acks.
+  // If the size does not fit beside the name, it replaces acks.
   const belowName =
     besideName === '' && word === '' && refusal === null ? fitting([size, percent], box.width - 16) : '';
   const acks = `acks=${acksText(producer)}`;
@@ -312,14 +312,14 @@ function spoken(name: string, facts: readonly string[]): string {
   return said === '' ? name : `${name}: ${said}`;
 }
 
-/** The first that has room; else nothing. */
+/** Returns the first text that fits, or an empty string. */
 function fitting(texts: readonly string[], room: number): string {
   return texts.find((text) => measure(text, { size: 11 }) <= room) ?? '';
 }
 
 interface FactRow {
   readonly name: string;
-  /** For where the name does not fit. */
+  /** Used if the name does not fit. */
   readonly short?: string;
   readonly value: string;
   readonly color: string;
@@ -399,7 +399,7 @@ function FactRows({
 
 const METER_CELLS = 6;
 
-/** The row above it as a picture: a cell is a record that waits, the last one all that are beyond. */
+/** Draws one cell per waiting record, with the last cell representing any excess. */
 function WaitingMeter({
   count,
   x,
@@ -436,13 +436,13 @@ interface ConsumerBoxProps {
   readonly pace: Pace;
   readonly consumer: ConsumerView;
   readonly box: ColumnBox;
-  /** As its drop at a tank has it. */
+  /** The short name, as on the consumer's marker on a tank. */
   readonly number: number;
   readonly port: PortSide;
   readonly form: StageLayout['form'];
 }
 
-/** The same list while only the positions in those partitions change. */
+/** Memoised, so the list is unchanged while only the positions change. */
 const assignmentOf = remember((_box: ColumnBox, positions: ConsumerView['positions']) =>
   positions.map(({ key }) => ({ key })),
 );
@@ -472,14 +472,15 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   const isNameless = head.name === '';
   const nothing =
     consumer.member === null ? words.stage.noPosition : consumer.member.state === 'STABLE' ? idle : joining;
-  // Beside the short name, or else beside what is unread, which has room for two digits so that nothing changes as it comes and goes.
+  // The assignment goes beside the short name or the lag. Two digits are reserved for the lag, so that the layout stays
+  // stable.
   const taken = isNameless ? head.shortEnd - 4 : measure(`${words.stage.unread} ${Math.max(10, unread)}`, { size: 11 });
-  // A phone has no frame that says how the group stands, and a narrow box no name that tells it from the next.
+  // A phone has no group frame to show the state, and a narrow box has no distinguishing name.
   const isRebalancing =
     usePlayground(({ view }) => form === 'phone' && rebalances(view, consumer.group)) && word === '' && rows.length > 0;
   const hasSpace = isNameless || !(isRebalancing || (isNarrow && differ));
   const assigned = box.form === 'line' && word === '' && hasSpace ? fitting(partitions, box.width - 24 - taken) : '';
-  // Where its name leaves room for one fact, that of a group's member is its share.
+  // If only one item fits, a group member shows its assignment.
   const share =
     isNarrow && !isNameless && assigned === '' && consumer.member !== null ? fitting(partitions, box.width - 14) : '';
   const reads = words.stage.reads[consumer.isolation];
@@ -569,13 +570,13 @@ function AdminBox({ host, box }: { readonly host: string; readonly box: Rect }) 
 
 interface MoreButtonProps {
   readonly line: ColumnLayout;
-  /** The first client that is not shown. */
+  /** The first hidden client. */
   readonly next: string | undefined;
   readonly text: string;
   readonly color: string;
 }
 
-/** Counts the clients that a phone has no room for, and leads to the panel that has them all. */
+/** Shows the number of clients hidden on a phone and opens the Clients panel. */
 const MoreButton = memo(function MoreButton({ line: { more: box, hiddenCount }, next, text, color }: MoreButtonProps) {
   const { playground } = usePage();
   const words = useWords();

@@ -6,7 +6,7 @@ import { measure } from '../interactions/measure.ts';
 import { fitNameAmong } from '../layout/name-among.ts';
 import type { TextStyle } from '../layout/text-measure.ts';
 
-/** Within a `text`: a name that has no room, cut so that it looks like no other. It is whole under the pointer, and while the keyboard is on what it names. */
+/** Renders a truncated but distinct name inside an SVG `text`. The full name appears on hover or keyboard focus. */
 export function CutName({
   name,
   room,
@@ -57,7 +57,7 @@ const FOCUS_EVENTS = ['focusin', 'focusout'];
 
 const NAMES = new WeakMap<View, string>();
 
-/** A list of names for each kind, in JSON. As one text it stays the same until a name changes, while the rows change in every frame. */
+/** Returns the names of each kind as a JSON string, which stays equal while the rows change every frame. */
 function namesByKind(view: View): string {
   const { partitions, producers, consumers } = view;
   const names =
@@ -73,7 +73,7 @@ function namesByKind(view: View): string {
   return names;
 }
 
-/** The names of all that are of its kind. */
+/** Returns all names of the same kind as `name`. */
 function namesLike(name: string, kinds: string): readonly string[] {
   return [...new Set((JSON.parse(kinds) as readonly string[][]).filter((names) => names.includes(name)).flat())];
 }

@@ -23,11 +23,11 @@ interface DenseCardProps {
   readonly placed: PlacedCard;
   readonly card: CardLayout;
   readonly focus: string | null;
-  /** It stands beside the counts, as the first line is full. */
+  /** The button is beside the counts, because the first line is full. */
   readonly hasButton: boolean;
 }
 
-/** A broker among many: its state, how many replicas play which part, and below them all as bars or cells, which `FieldLayer` paints. */
+/** Draws a broker in the dense layout with its state and replica counts. A separate layer paints the replica grid. */
 export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButton }: DenseCardProps) {
   const { host, brokerId } = placed;
   const look = usePlayground((state) => lookOf(state.view, host));
@@ -58,7 +58,7 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
     { name: words.stage.broker(brokerId), brokerId, word, hasMark: isController, width: card.width },
     measure,
   );
-  // Of the second line, which the word of a broker that is not well takes where the first has no room for it.
+  // The width of the second line, which shows an unhealthy state if the first has no space for it.
   const lineWidth = card.width - (hasButton ? 26 : 0);
   const own = losses.filter(({ key }) => partitionsByKey(partitions).get(key)?.leader === brokerId);
   const belief = [
@@ -127,22 +127,25 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
 });
 
 const HEAD_HEIGHT = 42;
-/** Here only what is unusual has a word. */
+/** A narrower card shows only an abnormal state, not the rack. */
 const LEAST_FOR_RACK = 110;
-/** Beside its name, a narrower card has room for one short word. */
+/** A narrower card fits only one short word beside its name. */
 const LEAST_FOR_PHRASE = 165;
-/** A narrower card has one count: of lost records, of those out of sync, or else of leaders. */
+/** A narrower card shows one count: lost records, else out-of-sync replicas, else leaders. */
 const LEAST_FOR_TWO = 84;
 
 interface CountsProps {
   readonly counts: ReplicaCounts;
-  /** Records, of the partitions that it leads. */
+  /** The lost records in the partitions that the broker leads. */
   readonly lostCount: number;
   readonly width: number;
   readonly isDead: boolean;
 }
 
-/** Who leads, who is in sync, who is not, and what is lost. A narrow card, and one with a loss, leaves out those that are as they should be. */
+/**
+ * Shows the counts of leaders, in-sync and out-of-sync replicas and lost records. A narrow card, or one with a loss,
+ * omits the normal ones.
+ */
 function Counts({ counts, lostCount, width, isDead }: CountsProps) {
   const entries: readonly {
     readonly icon: IconName;

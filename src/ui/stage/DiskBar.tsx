@@ -15,14 +15,17 @@ interface DiskBarProps {
   readonly words: Dictionary;
 }
 
-/** Twice what a small run writes; the bar grows with the logs and then halves its scale. */
+/** The initial scale is twice what a small run writes, and it doubles as the logs grow. */
 const DISK_SCALE_BYTES = 4096;
 
 export function troubleColor({ kind }: DiskTrouble): string {
   return kind === 'slow' ? 'var(--dirty)' : 'var(--out)';
 }
 
-/** Page cache over the device: blue is flushed, hatched is not. A disk in trouble says instead what that means for the broker's replicas. */
+/**
+ * Draws the disk usage with flushed bytes in blue and dirty bytes hatched. A faulty disk shows the effect on its
+ * replicas instead.
+ */
 export function DiskBar({ broker, isDead, top, width, words }: DiskBarProps) {
   const { flushedBytes, dirtyBytes } = broker.disk;
   const trouble = diskTrouble(broker);
@@ -86,10 +89,10 @@ export function DiskBar({ broker, isDead, top, width, words }: DiskBarProps) {
   );
 }
 
-/** Between the two amounts. */
+/** The minimum gap between the two amounts. */
 const LEAST_SPACE = 6;
 
-/** What is on the device, and what is not yet; a narrow card leaves out the word before the first, a narrower one the first. */
+/** Shows the flushed and unflushed bytes. Narrower cards drop the first label and then the first amount. */
 function Amounts({ broker, isDead, top, width, words }: DiskBarProps) {
   const { flushedBytes, dirtyBytes } = broker.disk;
   const { stage } = words;
@@ -125,11 +128,11 @@ interface TroubleShapeProps {
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  /** Pixels of the bar that are taken. */
+  /** The used width of the bar in pixels. */
   readonly used: number;
 }
 
-/** Full: no room is left open. Broken or offline: a crossed bar. Slow: a dashed rim. */
+/** Draws a disk fault: a filled bar if full, a crossed bar if failed or offline, and a dashed outline if slow. */
 function TroubleShape({ trouble, x, y, width, used }: TroubleShapeProps) {
   const color = troubleColor(trouble);
   switch (trouble.kind) {

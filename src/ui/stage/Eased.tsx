@@ -4,20 +4,23 @@ import { PageContext, type PageTools } from '../context/playground-context.tsx';
 interface EasedProps {
   readonly x: number;
   readonly y: number;
-  /** What `y` is measured in, such as a log and the height of its records. With another one, or with null, the group is there at once. */
+  /**
+   * Identifies the scale of `y`, such as a log and its row height. If it changes or is null, the group moves without
+   * animation.
+   */
   readonly scale: string | null;
   readonly children: ReactNode;
 }
 
-/** As the tokens `--slow` and `--ease`. */
+/** These match the CSS tokens `--slow` and `--ease`. */
 const EASE_MS = 360;
 const EASE_POWER = 5;
-/** Nobody sees the rest of the way. */
+/** The animation snaps to its target once it is closer than this. */
 const NEAR_PIXELS = 0.3;
 
 /**
- * A group that glides up and down, moved by the page's animation loop. For a CSS transition the browser would cut the stage into layers, and draw all of it anew
- * when that begins and when it ends.
+ * An SVG group whose vertical position is animated by the frame loop. A CSS transition would split the stage into
+ * layers and repaint all of it at the start and end.
  */
 export function Eased({ x, y, scale, children }: EasedProps) {
   const page = useContext(PageContext);

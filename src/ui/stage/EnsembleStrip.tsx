@@ -15,7 +15,7 @@ import { FrameShape } from './CardFrame.tsx';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
 
-/** The ensemble, and the truth that it holds: the one place where the truth stands. */
+/** Draws the ZooKeeper ensemble and the committed cluster metadata, which appears nowhere else on the stage. */
 export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly layout: StageLayout }) {
   const ensemble = usePlayground((state) => state.view.quorum);
   const words = useWords();
@@ -28,7 +28,7 @@ export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly 
   const isOnEdge = spare === 0 && ensemble.servers.length > 1;
   const color =
     ensemble.inQuorumCount <= ensemble.servers.length / 2 ? 'var(--out)' : isOnEdge ? 'var(--dirty)' : 'var(--isr)';
-  // A server without a quorum may well be alive, which “0/3” would deny.
+  // "0/3" would suggest that servers without a quorum are down.
   const short = ensemble.inQuorumCount > 0 ? `${ensemble.inQuorumCount}/${ensemble.servers.length}` : quorum;
   if (layout.form === 'phone') return <PhoneStrip strip={strip} quorum={short} spoken={quorum} color={color} />;
   return (
@@ -130,15 +130,15 @@ function Server({ server, box }: { readonly server: ZooKeeperServerView; readonl
 }
 
 interface Fact {
-  /** Whole, for the Znodes panel. */
+  /** The full path, for the Znodes panel. */
   readonly znode: string;
-  /** As much of it as says enough here. */
+  /** The abbreviated path for display. */
   readonly path: string;
   readonly text: string;
   readonly color: string;
 }
 
-/** What ZooKeeper does not know of the leader in focus: its session lives on for a while. Null while there is nothing of the kind. */
+/** Returns a note if the focused partition's leader is down but its session has not expired, otherwise null. */
 function useUnnoticed(): string | null {
   const { stage } = useWords();
   return usePlayground((state) => {
@@ -148,7 +148,7 @@ function useUnnoticed(): string | null {
   });
 }
 
-/** Three facts of the tree, as wide as they need to be; a path is cut before its value is. */
+/** Shows three znodes, each as wide as it needs. Paths are truncated before values. */
 function Truth({ room }: { readonly room: Rect }) {
   const { playground } = usePage();
   const metadata = usePlayground((state) => state.view.metadata);
@@ -246,7 +246,7 @@ function factsOf(words: Dictionary, metadata: MetadataView, partition: ReturnTyp
 }
 
 function partitionFact(words: Dictionary, partition: NonNullable<ReturnType<typeof focusPartition>>): string {
-  // As Kafka's tools write it; with spaces, “1 2” would pass for twelve.
+  // Use commas as Kafka's tools do, since "1 2" could be read as twelve.
   const isr = partition.isr.join(',');
   return partition.leader === null || partition.leader < 0
     ? words.stage.partitionOffline(partition.leaderEpoch, isr)
@@ -256,12 +256,12 @@ function partitionFact(words: Dictionary, partition: NonNullable<ReturnType<type
 interface PhoneStripProps {
   readonly strip: Rect;
   readonly quorum: string;
-  /** The same with what may still be lost, for whom there is room enough: a screen reader. */
+  /** The longer quorum text for screen readers, including the failures tolerated. */
   readonly spoken: string;
   readonly color: string;
 }
 
-/** On a phone the truth about one partition, in one line. */
+/** Shows one partition's committed state in one line on a phone. */
 function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
   const { playground } = usePage();
   const words = useWords();
@@ -278,7 +278,7 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
     changeLook(playground.store, { menu: { kind: 'ensemble', at } });
   const name = measure('ZooKeeper', { size: 13, bold: true }) + 20;
   const used = name + measure(quorum, { size: 12 });
-  // In a low strip two lines stand closer, or the second would lie on its rim.
+  // A short strip needs tighter lines to keep the second off its border.
   const second = strip.height < 34 ? { y: 9, size: 11 } : { y: 12, size: 13 };
   return (
     <Pressable

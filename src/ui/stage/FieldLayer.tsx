@@ -17,14 +17,14 @@ import type { StageZoom } from './use-zoom.ts';
 
 interface Painted {
   readonly scene: Scene;
-  /** Of the screen that it was painted for. */
+  /** The device pixel ratio that it was painted for. */
   readonly ratio: number;
   readonly isSvg: boolean;
   /** What stands on the canvas for each card. */
   readonly pictures: Map<PlacedCard, SeenCard>;
 }
 
-/** A card as it is in a view. */
+/** A card's painted state and the view that it came from. */
 interface SeenCard {
   readonly view: View;
   readonly picture: CardPicture;
@@ -32,7 +32,7 @@ interface SeenCard {
 
 type PlacedCard = StageLayout['cards'][number];
 
-/** What every card's painting goes by. */
+/** The inputs shared by all cards. */
 interface Scene {
   readonly view: View;
   readonly shown: Shown;
@@ -44,7 +44,7 @@ interface Shown {
   readonly layout: StageLayout;
   readonly focus: string | null;
   readonly card: ShownCard;
-  /** What that card is laid out for. */
+  /** The zoom level that the card is laid out for. */
   readonly k: number;
 }
 
@@ -52,7 +52,9 @@ interface FieldLayerProps extends Omit<Shown, 'k'> {
   readonly zoom: StageZoom;
 }
 
-/** Replicas that are too many for tanks. Up to some hundred they are SVG; thousands are painted. Only what changed is drawn again. */
+/**
+ * Draws the replica grids, as SVG for up to a few hundred replicas and on a canvas for more. Only changes are redrawn.
+ */
 export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   const { k } = zoom.settled;
   const shown = useMemo(() => ({ layout, focus, card, k }), [layout, focus, card, k]);
@@ -120,7 +122,7 @@ export function FieldLayer({ layout, focus, card, zoom }: FieldLayerProps) {
   return <div ref={layer} className="sprites" aria-hidden="true" />;
 }
 
-/** Of the cards that are in sight. */
+/** Returns the painted state of the visible cards. */
 function picturesOf(scene: Scene): Painted['pictures'] {
   const { layout } = scene.shown;
   const sight = sightOf(scene.zoom, layout);
@@ -157,7 +159,7 @@ const placesOf = remember(
     fieldPlaces(field, { brokerId, partitions: shownPartitions(partitions, focus) }),
 );
 
-/** Without marks where it has tanks, or its broker is not in the view. */
+/** Returns a card's painted state. It has no marks if the card has tanks or its broker is not in the view. */
 function cardIn({ view, shown, zoom }: Scene, placed: PlacedCard, before: SeenCard | null = null): SeenCard {
   const { focus, card, k } = shown;
   const { field } = card.card;

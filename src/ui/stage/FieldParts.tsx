@@ -22,7 +22,10 @@ interface FieldPartsProps {
   readonly focus: string | null;
 }
 
-/** What can be read and pressed of a broker's many replicas. The arrow keys go from one to the next, Enter opens the menu of the one in focus. */
+/**
+ * Draws the labels and click target of a replica grid. Arrow keys move between replicas and Enter opens the focused
+ * one's menu.
+ */
 export const FieldParts = memo(function FieldParts({ brokerId, field, focus }: FieldPartsProps) {
   const { playground } = usePage();
   const words = useWords();
@@ -41,7 +44,7 @@ export const FieldParts = memo(function FieldParts({ brokerId, field, focus }: F
     const box = outline.current?.getBoundingClientRect();
     if (box === undefined) return;
     const place = placeAt(field, places, pointIn(field, box, at));
-    // The first press looks at a partition, the next one asks what can be done with it.
+    // The first click focuses the partition; the next one opens its menu.
     if (place !== null && place.key === focus) openMenu(at);
     else choose(place ?? undefined);
   };
@@ -92,7 +95,7 @@ interface NumbersProps {
   readonly chosen: FieldPlace | null;
 }
 
-/** Partitions by number; every other one where all would touch. */
+/** Draws the partition numbers, or every other one if they would overlap. */
 function Numbers({ field, places, chosen }: NumbersProps) {
   const greatest = places.reduce((most, place) => Math.max(most, place.partition), 0);
   const step = measure(String(greatest), { size: 10, bold: true }) + 2 > field.pitch.x ? 2 : 1;
@@ -134,7 +137,7 @@ interface BlockNameProps {
   readonly chosen: FieldPlace | null;
 }
 
-/** A topic over its replicas. */
+/** Draws a topic's name above its replicas. */
 function BlockName({ name, count, x, y, width, chosen }: BlockNameProps) {
   const head = placeBlockHead(
     {

@@ -5,7 +5,10 @@ import { GROUP_HEAD, type GroupFrame } from '../layout/side-column.ts';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
 
-/** Around the members of a consumer group: its name, its state and its generation, as its coordinator has them. The head leads to the group's panel. */
+/**
+ * Frames a consumer group with its name, state and generation according to the coordinator. The header opens the
+ * group's panel.
+ */
 export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: GroupFrame }) {
   const { store } = usePage().playground;
   const { group: groupWord, groupStates, generation } = useWords().stage;

@@ -1,6 +1,6 @@
 import type { HolesView, ReplicaView } from '../../projection/view.ts';
 
-/** How many of the offsets below `end` have no record any more. */
+/** Returns the number of offsets below `end` that no longer have a record. */
 export function holesBelow(replica: Pick<ReplicaView, 'holes' | 'logEndOffset'>, end: number): number {
   let above = 0;
   for (const hole of replica.holes.newest) above += Math.max(0, hole.end - Math.max(hole.from, end));
@@ -12,17 +12,17 @@ export function isHole(holes: HolesView, offset: number): boolean {
 }
 
 interface HoleMarkProps {
-  /** Middle of the row. */
+  /** The centre of the row. */
   readonly x: number;
   readonly y: number;
   readonly color: string;
-  /** A narrow tank has room for one dot. */
+  /** A narrow tank fits only one dot. */
   readonly dots: 1 | 3;
 }
 
 const APART = 5;
 
-/** Dots where a record was: what is left out, as in a text. It reads without colour, as a record is a block. */
+/** Draws an ellipsis in place of a removed record, so it does not rely on colour. */
 export function HoleMark({ x, y, color, dots }: HoleMarkProps) {
   const places = dots === 1 ? [0] : [-APART, 0, APART];
   return (

@@ -25,7 +25,7 @@ interface Entry {
   readonly markWidth: number;
 }
 
-/** The marks of the stage with their names, in one line. */
+/** The stage's legend, in one row. */
 export const Legend = memo(function Legend({
   room,
   field,
@@ -37,10 +37,13 @@ export const Legend = memo(function Legend({
   return field === null ? <TankLegend room={room} /> : <Entries room={room} entries={fieldEntries(words, field)} />;
 });
 
-/** Where a phone's menu wants the legend, while it is asked for. The stage fills it, which alone knows what marks it draws. */
+/**
+ * The element of the phone menu that the legend is rendered into while it is open. The stage fills it, because only the
+ * stage knows which symbols it draws.
+ */
 export const LegendPlace = createContext<HTMLElement | null>(null);
 
-/** The same marks one below the other, none left out. */
+/** The complete legend as a vertical list. */
 export function LegendList({ field }: { readonly field: ReplicaField['form'] | null }) {
   const words = useWords();
   const ofTanks = useTankEntries();
@@ -92,7 +95,7 @@ function Entries({ room, entries }: { readonly room: Rect; readonly entries: rea
   );
 }
 
-/** For replicas as bars or cells. */
+/** Returns the legend entries for replicas drawn as bars or cells. */
 function fieldEntries({ stage: { crowd, legend } }: Dictionary, form: ReplicaField['form']): Entry[] {
   const isCell = form === 'cells';
   const block = (rect: { readonly top: number; readonly height: number; readonly fill: string }) => (y: number) => (
@@ -144,7 +147,10 @@ function fieldEntries({ stage: { crowd, legend } }: Dictionary, form: ReplicaFie
 
 const CAP_WIDTH = 17;
 
-/** One that has not heard that another leads. A dead one has a grey crown, like all else of it. */
+/**
+ * Checks for a live broker that still acts as leader after another was elected. Dead brokers do not count, as their
+ * crown is grey.
+ */
 function isSomebodyLeaderInNameOnly({ brokers, partitions }: Pick<View, 'brokers' | 'partitions'>): boolean {
   const truths = partitionsByKey(partitions);
   return brokers.some(

@@ -4,7 +4,10 @@ import { usePage, useWords } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { pressable } from '../interactions/press.ts';
 
-/** The block of a record that was acknowledged and is gone: crossed out. `y` is its middle; a word may follow the cross within it. */
+/**
+ * A crossed-out block for a record that was acknowledged and then lost. `y` is its vertical centre; a label may follow
+ * the cross.
+ */
 export function LostMark({ x, y, width = 14 }: { readonly x: number; readonly y: number; readonly width?: number }) {
   return (
     <g className="lost-mark">
@@ -19,11 +22,14 @@ interface LostButtonProps {
   readonly x: number;
   readonly y: number;
   readonly width?: number;
-  /** The word within the block. */
+  /** The label inside the block. */
   readonly children?: ReactNode;
 }
 
-/** The block as a button that asks Why? It is drawn over its tank and not within it: a button within a button is lost on a screen reader. */
+/**
+ * The lost-record block as a button that opens Why?. It is drawn over the tank, not inside it, because screen readers
+ * ignore nested buttons.
+ */
 export function LostButton({ loss: { key, recordCount }, x, y, width = 14, children }: LostButtonProps) {
   const { playground } = usePage();
   const words = useWords();

@@ -22,7 +22,7 @@ import {
 } from './packet-painter.ts';
 import { PacketSurface, paintFrame } from './packet-sprites.ts';
 
-/** The message that is drawn at a point of the stage, if there is one. */
+/** Returns the message drawn at a point of the stage, if any. */
 export type PacketHitTest = (at: Point) => MessageView | null;
 
 interface Ways {
@@ -37,7 +37,10 @@ interface PacketLayerProps {
   readonly zoom: RefObject<Zoom>;
 }
 
-/** Messages under way. They move each frame, so the animation loop draws them; the list of them for all readers is in Details. */
+/**
+ * Messages in flight. They move every frame, so the animation loop draws them. The Details panel has an accessible list
+ * of them.
+ */
 export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
   const { playground, packets: drawn } = usePage();
   const words = useWords();
@@ -59,7 +62,7 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
     const [packetLayer, tagLayer] = [packetsAre.current, tagsAre.current];
     if (packetLayer === null || tagLayer === null) return;
     surface.current ??= new PacketSurface({ packets: packetLayer, tags: tagLayer });
-    // Not for each frame: the browser works out the styles of the whole page for it.
+    // Cached, because reading colours forces a style recalculation of the whole page.
     colors.current ??= readColors(packetLayer);
     const shown = zoom.current;
     if (ways.current?.layout !== layout || ways.current.zoom !== shown)
@@ -84,7 +87,7 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
     drawn.paint = (pen, element) => paintFrame(pen, { packets, tags, colors: readColors(element), still });
     hitTest.current = (at) => packetUnder(packets, tags, at);
   });
-  // A cluster that has grown shows a table in place of packets: then there is none to be pressed or drawn.
+  // A large cluster shows the traffic matrix instead of packets, so reset hit testing and painting on unmount.
   useEffect(
     () => () => {
       hitTest.current = () => null;

@@ -1,7 +1,10 @@
 import type { MessageKind } from '../../projection/view.ts';
 import { Glyph } from '../components/Icon.tsx';
 
-/** A packet's shape says its kind: disc Produce, ring Fetch, drop records, diamond controller, square ZooKeeper. */
+/**
+ * Draws the shape for a message kind: disc for Produce, ring for Fetch, drop for records, diamond for controller
+ * requests, square for ZooKeeper.
+ */
 export function PacketShape({ kind, x, y }: { readonly kind: MessageKind; readonly x: number; readonly y: number }) {
   switch (kind) {
     case 'produce':

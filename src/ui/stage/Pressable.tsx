@@ -3,15 +3,15 @@ import { pressable, type PressPlace } from '../interactions/press.ts';
 
 interface PressableProps {
   readonly press: (at: PressPlace) => void;
-  /** Begins with what the thing is called where it is drawn. */
+  /** The accessible name. It starts with the visible label. */
   readonly label: string;
   readonly hasMenu?: boolean;
-  /** For a button with keys of its own; Enter and Space are then up to it too. */
+  /** Replaces the default key handler, so it must also handle Enter and Space. */
   readonly onKeyDown?: (event: KeyboardEvent) => void;
-  /** The shape that is pressed, and that shows the focus. It has no text. */
+  /** The hit area, which also shows the focus ring. It contains no text. */
   readonly hit: ReactNode;
   readonly children: ReactNode;
-  /** What it stands for, to dragging and to the styles. */
+  /** Identify the element for dragging and for styles. */
   readonly 'data-host'?: string;
   readonly 'data-partition'?: string;
   readonly 'data-field'?: true;
@@ -19,8 +19,8 @@ interface PressableProps {
 }
 
 /**
- * A button with figures drawn over it. They are a picture, which its name tells in one sentence, and so are no part of it: a button's name must hold all of its
- * text (WCAG 2.5.3). A press on them is a press on it.
+ * An SVG button with graphics drawn over it. The graphics are siblings of the button, because an accessible name must
+ * contain all visible text of its element (WCAG 2.5.3). Clicking them activates the button.
  */
 export function Pressable({ press, label, hasMenu = false, onKeyDown, hit, children, ...data }: PressableProps) {
   const { onClick, ...button } = pressable(press);

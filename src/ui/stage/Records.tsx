@@ -9,7 +9,7 @@ import { roundedBox } from './shapes.ts';
 interface RecordsProps {
   readonly replica: ReplicaView;
   readonly isDead: boolean;
-  /** The first one that is drawn as a block of its own. */
+  /** The first offset that is drawn as its own block. */
   readonly first: number;
   readonly fold: TankWindow['fold'];
   readonly width: number;
@@ -17,7 +17,10 @@ interface RecordsProps {
   readonly numbered: boolean;
 }
 
-/** The records of a tank as blocks, upwards from offset 0 at height 0. Neighbours that look alike are one path: a stage has hundreds. */
+/**
+ * Draws a tank's records as blocks, upwards from offset 0 at y = 0. Adjacent blocks that look the same share one path,
+ * since a stage has hundreds.
+ */
 export function Records({ replica, isDead, first, fold, ...sizes }: RecordsProps) {
   const blocks = (from: number, end: number) =>
     runsOf(replica, { first: Math.max(first, from), end: Math.min(end, replica.logEndOffset) }, isDead).map(
@@ -44,15 +47,16 @@ type FoldedProps = Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'> & {
   readonly state: BlockState;
 };
 
-/** As `11–26`: a longer one would touch the walls. */
+/** The length of `11–26`. A longer label would touch the tank's walls. */
 const LONGEST_RANGE = 5;
 
-/** Many records in one row: which they are, or else how many; in a narrow tank the break of an axis. */
+/** A row that stands for many records. It shows their offset range or count, or an axis break in a narrow tank. */
 function Folded({ level, count, state, width, rowHeight, numbered }: FoldedProps) {
   const y = -(level + 0.5) * rowHeight;
   const { ink, fill, stroke, dash } = BLOCKS[state];
   if (!numbered) return <path d={`M0 ${y}l${width} -4M0 ${y + 4}l${width} -4`} stroke={stroke} strokeWidth={1.2} />;
-  // A red range would say that all of them differ from the leader's; it may be the last alone.
+  // A diverged row shows a count: a red range would suggest that all records differ from the leader's, when only the
+  // last may.
   const which = count === 1 ? String(level) : `${level}–${level + count - 1}`;
   return (
     <>
@@ -69,15 +73,15 @@ function Folded({ level, count, state, width, rowHeight, numbered }: FoldedProps
   );
 }
 
-/** Records that follow one another and look alike; `end` is not among them. */
+/** Consecutive records that look the same. `end` is exclusive. */
 interface Run {
   readonly first: number;
   end: number;
   readonly epoch: number;
   readonly state: BlockState;
-  /** Compacted away. */
+  /** Removed by compaction. */
   readonly isGone: boolean;
-  /** Of a dead broker, and not flushed. */
+  /** Unflushed on a dead broker. */
   readonly isAtRisk: boolean;
 }
 
@@ -94,10 +98,10 @@ function runsOf(replica: ReplicaView, { first, end }: Pick<Run, 'first' | 'end'>
   return runs;
 }
 
-/** In a narrower bar there is just no block. */
+/** A narrower bar shows a gap instead of dots. */
 const LEAST_DOTTED = 8;
 
-/** In a lower row the dashes of a block would run into its numeral: there it stands on the one below, and they share one line. */
+/** In a shorter row the dashed border would overlap the number, so adjacent blocks share one border line. */
 const LEAST_FRAMED_ROW = 16;
 
 type BlockState = 'wet' | 'dry' | 'diverged' | 'dead' | 'deadDry';
@@ -189,7 +193,7 @@ const Blocks = memo(function Blocks({
 
 const EPOCH_COLORS = 4;
 
-/** Even epochs are split in two, so that a change of epoch shows without colour. */
+/** Draws the leader epoch stripe. Even epochs are split in two, so that an epoch change is visible without colour. */
 export function EpochStripes({
   epoch,
   boxes,

@@ -6,14 +6,14 @@ const CAP_HEIGHT = 18;
 
 interface CapProps {
   readonly look: ReplicaLook;
-  /** A dead leader believes nothing: its crown is grey. */
+  /** A dead leader's crown is grey. */
   readonly isDead?: boolean;
   readonly x: number;
   readonly y: number;
   readonly width: number;
 }
 
-/** The cap over a tank says the replica's part: shape first, colour second. */
+/** The cap above a tank, which shows the replica's role by shape as well as colour. */
 export function ReplicaCap({ look, isDead = false, x, y, width }: CapProps) {
   const size = Math.min(13, width - 2);
   const iconX = x + width / 2 - size / 2;
@@ -109,7 +109,10 @@ export function ReplicaCap({ look, isDead = false, x, y, width }: CapProps) {
   }
 }
 
-/** The same on a bar too narrow for a cap: a thick line leads, two thin ones only in their own belief, one is out, and a dot moves. */
+/**
+ * The cap for a narrow bar: a thick line for the leader, two thin lines for a stale leader, one for out of sync, and a
+ * dot for reassignment.
+ */
 export function BarCap({ look, isDead = false, x, y, width }: CapProps) {
   if (look === 'isr') return null;
   const isLeader = look === 'leader' || look === 'ghost';

@@ -26,7 +26,7 @@ interface ReplicasProps {
   readonly form: 'wide' | 'phone';
 }
 
-/** A broker's tanks. The partition in focus is wide and has numbers; the others stay in view without them. */
+/** A broker's tanks. The focused partition's tank is wide and numbered; the others are narrow. */
 export const Replicas = memo(function Replicas({ broker, look, card, focus, form }: ReplicasProps) {
   const topicY = card.density === 'full' ? 71 : card.tankTop - 12;
   return (
@@ -51,13 +51,13 @@ export const Replicas = memo(function Replicas({ broker, look, card, focus, form
 /** Wider than a space, so that two names do not read as one. */
 const TOPIC_GAP = 5;
 
-/** Topic names over their tanks, shifted a little or cut where two would touch. */
+/** Topic names above their tanks, shifted or truncated so that they do not touch. */
 const TopicBrackets = memo(function TopicBrackets({ card, y }: { readonly card: CardLayout; readonly y: number }) {
   const line = { from: 2, to: card.width - 2, gap: Math.max(TOPIC_GAP, card.groupGap / 3) };
   const widthOf = (name: string): number => measure(name, { size: 11 });
   const named = card.groups.map((group) => ({ ...group, textWidth: widthOf(group.topic) }));
   const whole = spreadOver(named, line);
-  // A name that is cut shows its end, and needs no more room than that.
+  // A truncated name shows only its last segment, so it needs only that much width.
   const places = spreadOver(
     named.map((group, i) =>
       whole[i]?.width === group.textWidth ? group : { ...group, textWidth: widthOf(group.topic.replace(/.*-/, '')) },
@@ -99,7 +99,7 @@ interface ReplicaTankProps {
   readonly form: 'wide' | 'phone';
 }
 
-/** Of all replicas of a partition: their tanks share a window. */
+/** Returns the maximum of an offset over all replicas of a partition, whose tanks show the same offset range. */
 export function greatestOf(
   brokers: readonly BrokerView[],
   key: string,
@@ -114,11 +114,11 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   const words = useWords();
   const partition = usePlayground((state) => state.view.partitions.find((row) => row.key === slot.key) ?? null);
   const end = usePlayground((state) => greatestOf(state.view.brokers, slot.key, 'logEndOffset'));
-  // Water that rises within the window leaves it as it is, and so need not draw anything anew.
+  // Select only the base offset, so that a high watermark that rises within the visible range causes no re-render.
   const base = usePlayground((state) =>
     windowBase(end, card.rows, greatestOf(state.view.brokers, slot.key, 'highWatermark')),
   );
-  // The log that counts is the one that lacks them: the leader's, or, while nobody leads, that of the last in sync.
+  // Show lost records on the authoritative log: the leader's, or the last in-sync replica's while there is no leader.
   const counts = partition !== null && brokerId === (partition.leader === -1 ? partition.isr[0] : partition.leader);
   const loss = usePlayground((state) => (counts ? state.view.losses.find((row) => row.key === slot.key) : undefined));
   const window = windowFrom(base, { greatestEnd: end, rows: card.rows });
@@ -135,7 +135,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
     logEnd: replica.logEndOffset,
     isFocus,
   });
-  // The first press looks at a partition, the next one asks what can be done with it.
+  // The first click focuses the partition; the next one opens its menu.
   const press = (at: PressPlace): void =>
     changeLook(playground.store, isFocus ? { menu: { kind: 'partition', at } } : { chosenPartition: slot.key });
   const hit = (
@@ -166,7 +166,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
         />
       )}
       {isFocus && form === 'phone' ? (
-        // A thumb wants more than the tank: all of the card between its head and its belief.
+        // For touch, the hit area covers the card between its header and its role box.
         <rect
           className="hit"
           x={4}
@@ -249,7 +249,10 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   );
 });
 
-/** Without a number: below an empty place that would be read as what it holds. */
+/**
+ * The placeholder for a replica that this broker does not host. It has no partition number, which would suggest that it
+ * does.
+ */
 function EmptySlot({ slot }: { readonly slot: TankSlot }) {
   const words = useWords();
   return (
@@ -269,7 +272,10 @@ function EmptySlot({ slot }: { readonly slot: TankSlot }) {
 
 const LEAST_NAME_ROOM = 30;
 
-/** Without a line for topics, a topic's only tank has that name below it in place of its number; null where it has not. */
+/**
+ * Returns the width for a topic name below a tank, or null if it shows its partition number. Compact cards have no
+ * topic row, so a topic's only tank shows the name.
+ */
 function nameRoomOf({ density, groups, groupGap }: CardLayout, { hit }: TankSlot): number | null {
   const room = hit.width + groupGap - TOPIC_GAP;
   return density === 'compact' &&
@@ -299,7 +305,8 @@ function NarrowNotes({
   readonly nameRoom: number | null;
 }) {
   const x = slot.x + slot.width / 2;
-  // A long number would touch that of the next tank; the lens has it. That of a dead tank is an old checkpoint, and would be read as what it holds.
+  // Omit a high watermark that would touch the next tank's; the partition panel shows it. Omit it for a dead broker,
+  // where it is an old checkpoint and would mislead.
   const water = String(replica.highWatermark);
   const hasWater = !isDead && measure(water, WATER) < slot.hit.width;
   return (
@@ -318,7 +325,7 @@ function NarrowNotes({
   );
 }
 
-/** The lens has the numbers too, so a narrow card may leave them out. */
+/** A narrow card may omit the offset tags, since the partition panel shows them too. */
 const LEAST_TAG_ROOM = 30;
 const LEAST_DROP_ROOM = 44;
 
@@ -333,7 +340,7 @@ function tagRoomOf({ slot, card, form }: Pick<ReplicaTankProps, 'slot' | 'card' 
   return (form === 'phone' ? card.width - 3 : slot.hit.x + slot.hit.width) - slot.x - slot.width;
 }
 
-/** Name and epoch under the wide tank, tags at its right wall. */
+/** The partition name and leader epoch below the wide tank, and the offset tags at its right. */
 function FocusNotes(props: FocusNotesProps) {
   const { slot, partition, replica, isDead, card, form } = props;
   const words = useWords();
@@ -399,7 +406,7 @@ function FocusTags({
   );
   if (loss !== undefined) {
     const short = String(loss.recordCount);
-    // Before the others that a low tank leaves out.
+    // Insert it before the tags that a short tank drops.
     tags.splice(isDead ? 3 : 2, 0, {
       id: 'lost',
       at: loss.fromOffset,
@@ -447,7 +454,7 @@ function focusTags(
     });
   }
   if (isDead) {
-    // Its high watermark is that of the last checkpoint, not the last that it knew.
+    // A dead broker shows its last checkpointed high watermark, not the last one that it had in memory.
     tags.push({
       id: 'saved',
       at: replica.highWatermark,

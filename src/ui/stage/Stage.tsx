@@ -38,7 +38,10 @@ import { steppedZoom } from './zoom-aim.ts';
 import { ZoomTools } from './ZoomTools.tsx';
 import { pointerWithin, zoomOf } from '../interactions/pointer-within.ts';
 
-/** The cluster: the ensemble with the truth, brokers with their tanks, clients at the sides, messages between them. */
+/**
+ * Draws the cluster: the ZooKeeper ensemble, the brokers with their tanks, the clients at the sides, and the messages
+ * between them.
+ */
 export function Stage() {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
@@ -90,7 +93,7 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
       }),
     );
   const hitTest = useRef<PacketHitTest>(() => null);
-  /** Packets are painted over everything but the labels of cables, so they are asked first. */
+  /** Packets are painted over everything except link labels, so hit-test them first. */
   const onClickCapture = (event: MouseEvent<HTMLDivElement>): void => {
     if (event.target instanceof Element && event.target.closest('.cable-labels') !== null) return;
     const message = event.detail === 0 ? null : hitTest.current(pointerWithin(event.currentTarget, event));
@@ -156,12 +159,12 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
   );
 });
 
-/** As everything that scrolls, the stage can have the focus, so that keys move it. */
+/** Like any scrollable region, the stage is focusable so that the keyboard can pan it. */
 const REACHABLE = { tabIndex: 0 } as const;
 const ZOOM_STEP = 1.5;
 const KEY_PIXELS = 80;
 
-/** + - 0 and the arrow keys, unless what has the focus uses them itself. */
+/** Handles +, -, 0 and the arrow keys, unless the focused element uses them. */
 function onZoomKey(
   event: KeyboardEvent,
   zoom: StageZoom,
@@ -187,7 +190,7 @@ const ARROWS: Readonly<Record<string, Point>> = {
   ArrowDown: { x: 0, y: -1 },
 };
 
-/** Whoever goes on by keyboard sees where. */
+/** Pans the zoomed stage so that the focused element is visible. */
 function reveal(element: Element, stage: Element, zoom: StageZoom, layout: StageLayout): void {
   const now = zoom.live.current;
   if (now.k === 1) return;

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 
-/** Patterns and gradients that every drawing uses, once a page. */
+/** The SVG patterns and gradients that all drawings share. Render it once per page. */
 export const StageDefs = memo(function StageDefs() {
   return (
     <svg width={0} height={0} style={{ position: 'absolute' }} aria-hidden="true" focusable="false">

@@ -8,11 +8,11 @@ import { usePlayground, useWords } from '../context/playground-context.tsx';
 import { useSampled } from '../context/use-sampled.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
-/** A screen reader is told no more often than this; water that rises is little reason to interrupt it. */
+/** Minimum intervals between screen reader announcements. A rising high watermark rarely justifies an interruption. */
 const WHO_MS = 2000;
 const WATER_MS = 20_000;
 
-/** The stage for whoever does not see it: who leads the partition in focus, who is in sync, what is committed. Updated politely. */
+/** A polite live region that describes the focused partition to screen readers: its leader, ISR and high watermark. */
 export function StageInWords() {
   const words = useWords();
   const partition = usePlayground(focusPartition);
@@ -27,7 +27,7 @@ export function StageInWords() {
   );
 }
 
-/** The text as it is now, or as it was if it changed a moment ago already. */
+/** Returns the text, throttled to one change per interval. */
 function useUnhurried(text: string, leastMs: number): string {
   const [told, setTold] = useState({ text, atMs: -Infinity });
   useEffect(() => {

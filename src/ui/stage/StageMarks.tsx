@@ -3,7 +3,7 @@ import { usePlayground } from '../context/playground-context.tsx';
 import { MARK_RADIUS, placeLessonMarks } from '../layout/mark-places.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 
-/** Numbers at the things that a lesson speaks of. */
+/** Numbered markers on the parts of the stage that a lesson refers to. */
 export function StageMarks({ layout }: { readonly layout: StageLayout }) {
   const marks = usePlayground((state) => state.look.marks);
   const placed = useMemo(() => placeLessonMarks(layout, marks), [layout, marks]);

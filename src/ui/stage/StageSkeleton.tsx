@@ -4,7 +4,7 @@ import { fitStage, layoutStage } from '../layout/stage-layout.ts';
 import type { Rect } from '../layout/geometry.ts';
 import { consumerHeight, PRODUCER_HEIGHT } from './client-sizes.ts';
 
-/** Who is there in the scenario that most people see first, so that nothing moves when it stands. */
+/** The machines of the default scenario, so that the layout does not shift when it loads. */
 const USUAL = {
   brokers: [1, 2, 3].map((brokerId) => ({ host: `b${brokerId}`, brokerId })),
   servers: ['zk1', 'zk2', 'zk3'],
@@ -15,7 +15,7 @@ const USUAL = {
   focus: null,
 };
 
-/** Where machines will stand, until they do. */
+/** Placeholders for the machines while the run loads. */
 export function StageSkeleton({ size }: { readonly size: Size }) {
   const { width, height, strip, cards, left, right } = useMemo(
     () => layoutStage({ ...USUAL, ...fitStage({ ...USUAL, ...size }) }),

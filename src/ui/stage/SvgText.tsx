@@ -13,11 +13,11 @@ interface SvgTextProps {
   readonly mono?: boolean;
   readonly color?: string;
   readonly anchor?: 'start' | 'middle' | 'end';
-  /** Cut with an ellipsis beyond this; the whole text is in the tooltip then. */
+  /** Longer text is truncated with an ellipsis and shown in full in a tooltip. */
   readonly room?: number;
-  /** A name keeps what tells it from the others when it is cut. */
+  /** Truncation keeps the distinguishing part of a name. */
   readonly isName?: boolean;
-  /** What explains it under the pointer. */
+  /** The glossary term that is shown on hover. */
   readonly term?: TermId | undefined;
 }
 

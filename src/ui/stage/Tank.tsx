@@ -16,7 +16,7 @@ interface TankProps {
   readonly y: number;
   readonly width: number;
   readonly height: number;
-  /** Offsets are written into the blocks. */
+  /** Whether the blocks show their offsets. */
   readonly numbered: boolean;
 }
 
@@ -30,7 +30,7 @@ const RIMS = {
   dead: { color: 'var(--dead)', weight: 1.3, dash: '4 3', opacity: 1 },
 } as const;
 
-/** A rim would hide what is in a bar: its cap says what part it plays. */
+/** A narrower bar gets only a thin outline, which would otherwise hide its contents. Its cap shows the role. */
 const LEAST_RIMMED = 6;
 const BAR_RIM = { color: 'var(--line-2)', weight: 0.7, dash: undefined, opacity: 1 } as const;
 const BAR_RIMS = {
@@ -44,9 +44,9 @@ const BAR_RIMS = {
 } as const;
 
 /**
- * One replica's log as an open vessel: records stack upwards by offset, water stands up to the high watermark that this
- * replica knows, and what is above is dry. The contents move as one when the window moves on. Only a wide tank eases: nobody sees
- * it on a narrow one, and there are many.
+ * Draws a replica's log as a tank. Records stack upwards by offset, and water reaches this replica's high watermark.
+ * The contents move together when the visible range advances. Only wide tanks animate: narrow ones are many, and the
+ * effect would not be noticed.
  */
 export const Tank = memo(function Tank({
   replica,
@@ -132,14 +132,17 @@ interface WaterProps {
   readonly depth: number;
 }
 
-/** Drawn downwards from its surface, so that a rise is one translation. A dead tank is striped as far as its disk has it, below the surface or above. */
+/**
+ * Draws the water downwards from its surface, so that a rise is a single translation. A dead broker's tank is striped
+ * up to its flushed offset, which may be above or below the surface.
+ */
 function Water({ replica, window, isDead, width, rowHeight, wide, depth }: WaterProps) {
   const kept =
     isDead && replica.flushedOffset > replica.logStartOffset ? levelOf(window, replica.flushedOffset) * rowHeight : 0;
   const stripes = (y: number) =>
     kept > 0 ? <rect x={0} y={y} width={width} height={kept} fill="url(#dead-water)" /> : null;
   if (replica.highWatermark <= replica.logStartOffset) return stripes(-kept);
-  // Between two numerals there is room for a ripple only.
+  // Only a small wave fits between two numbers.
   const amplitude = wide ? 0.7 : 1.3;
   const surface = replica.highWatermark * rowHeight;
   return (
@@ -160,7 +163,7 @@ function Water({ replica, window, isDead, width, rowHeight, wide, depth }: Water
   );
 }
 
-/** Where one segment ends and the next begins. */
+/** Marks the boundaries between log segments. */
 function Seams({ replica, window, width, rowHeight }: UndecidedProps & Pick<TankProps, 'window'>) {
   const seams = replica.rolledAt
     .filter((offset) => offset > window.base)
@@ -174,7 +177,10 @@ interface UndecidedProps {
   readonly rowHeight: number;
 }
 
-/** Committed records that `read_committed` consumers do not get yet, as a transaction below them is open. */
+/**
+ * Hatches the records between the last stable offset and the high watermark, which `read_committed` consumers cannot
+ * read yet.
+ */
 function Undecided({ replica: { lastStableOffset, highWatermark }, width, rowHeight }: UndecidedProps) {
   if (lastStableOffset >= highWatermark) return null;
   return (
@@ -196,7 +202,7 @@ function Undecided({ replica: { lastStableOffset, highWatermark }, width, rowHei
   );
 }
 
-/** Of the line at the bottom of a bar without numbers, so that it is seen. */
+/** The minimum height of the summary row in a bar without numbers, so that it stays visible. */
 const LEAST_LINE = 6;
 
 interface BelowProps {
@@ -210,14 +216,17 @@ interface BelowProps {
   readonly numbered: boolean;
 }
 
-/** The records below the window and the lowest row of it, in one line at the bottom. In a replica's own window all of them are committed, or none. */
+/**
+ * The bottom row of a tank, which summarises the lowest visible record and all earlier ones. The visible range is
+ * chosen so that all or none of them are committed.
+ */
 function Below({ replica, base, isDead, x, y, width, height, numbered }: BelowProps) {
   const end = Math.min(base + 1, replica.logEndOffset);
   if (end <= replica.logStartOffset) return null;
   const isWet = replica.highWatermark >= end;
   const ink = isDead ? 'var(--ink-2)' : isWet ? 'var(--on-water)' : 'var(--on-dry)';
   const box = { x, y: y - height, width, height };
-  // Stripes would cross the numerals.
+  // Stripes would obscure the numbers.
   const deadFill = !numbered && replica.flushedOffset >= end ? 'url(#dead-water)' : 'var(--dead-fill)';
   return (
     <g>
@@ -239,7 +248,7 @@ function Below({ replica, base, isDead, x, y, width, height, numbered }: BelowPr
   );
 }
 
-/** `0–44`, or `0⋯44` when not all of them are there any more. */
+/** Returns `0–44`, or `0⋯44` if compaction has removed some of the records. */
 function rangeText(replica: ReplicaView, end: number): string {
   const { logStartOffset } = replica;
   if (end - logStartOffset === 1) return String(logStartOffset);

@@ -8,18 +8,18 @@ import { Eased } from './Eased.tsx';
 import { LostButton } from './LostMark.tsx';
 
 export interface TankTag {
-  /** What it marks: it stays the same tag wherever that goes. */
+  /** A stable identity, so that the tag animates when its offset changes. */
   readonly id: string;
   readonly at: number;
   readonly text: string;
-  /** For where the text does not fit. */
+  /** Used when the full text does not fit. */
   readonly short: string;
   readonly color: string;
   readonly icon?: IconName;
   readonly term?: TermId;
-  /** Of the tag before it, whose tie serves both. */
+  /** Continues the previous tag and shares its connector line. */
   readonly isSecondLine?: boolean;
-  /** It stands for records that are gone, and is drawn as their block. */
+  /** Set if the tag stands for lost records, which are drawn as a crossed-out block. */
   readonly loss?: LossView;
 }
 
@@ -27,20 +27,23 @@ interface TankTagsProps {
   readonly tags: readonly TankTag[];
   /** The tank's right wall. */
   readonly x: number;
-  /** Pixels to the right of the wall. */
+  /** The available width to the right of the wall. */
   readonly room: number;
   readonly window: TankWindow;
   readonly tank: { readonly top: number; readonly height: number };
-  /** All have their places, and these are drawn: the tag of a loss is a button of its own. */
+  /** Which tags to draw; all are laid out. The loss tag is drawn separately because it is a button. */
   readonly drawn: 'levels' | 'loss';
 }
 
-/** With less room beside the tank, ties are shorter, and then letters as small as those within it. */
+/** With less width beside the tank, connector lines are shortened, and then the font shrinks. */
 const LEAST_FOR_TIES = 60;
 const LEAST_ROOMY = 52;
 const LOSS_PAD = 3;
 
-/** Tags at the right wall of a tank, each tied to its level. When the window of the tank moves on they go with the records as one. */
+/**
+ * Offset tags at the right of a tank, each connected to its level. They move with the records when the visible range
+ * advances.
+ */
 export function TankTags({ tags, x, room, window, tank, drawn }: TankTagsProps) {
   const rowHeight = tank.height / window.rows;
   const zeroY = tank.top + tank.height + window.base * rowHeight;
@@ -55,7 +58,7 @@ export function TankTags({ tags, x, room, window, tank, drawn }: TankTagsProps) 
         const textX = tie + 2 + (tag.icon === undefined && loss === undefined ? 0 : 11);
         const fitsIn = (one: number): boolean =>
           measure(tag.text, { size: one, bold: true }) <= room - textX - (loss === undefined ? 0 : LOSS_PAD);
-        // A loss grows smaller before it gives up its word.
+        // The loss tag tries a smaller font before it falls back to its short text.
         const font = { size: loss !== undefined && !fitsIn(size) && fitsIn(10) ? 10 : size, bold: true };
         const text = fitsIn(font.size) ? tag.text : tag.short;
         const said = (

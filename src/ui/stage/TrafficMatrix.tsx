@@ -8,7 +8,10 @@ import type { Rect } from '../layout/geometry.ts';
 import { copyTable } from './copy-table.ts';
 import { SvgText } from './SvgText.tsx';
 
-/** Where lines between many brokers would tangle: a row copies from a column, a larger square more partitions. */
+/**
+ * Shows replication traffic as a matrix when there are too many brokers for lines. Rows are followers and columns are
+ * leaders; a larger square means more partitions.
+ */
 export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly room: Rect }) {
   const { playground } = usePage();
   const words = useWords();
@@ -22,7 +25,7 @@ export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly ro
   const cut = ids.flatMap((a) => ids.filter((b) => b > a && isCut(links, `b${a}`, `b${b}`))).length;
   const { crowd } = words.stage;
   const size = Math.min(10, pitch);
-  // Numbers over narrow columns would touch: every other one says enough.
+  // Label every other column if the numbers would touch.
   const step = measure(String(Math.max(...ids)), { size }) + 2 > pitch ? 2 : 1;
   return (
     <g
@@ -101,7 +104,7 @@ function inkOf(brokerId: number, live: readonly number[]): string {
   return live.includes(brokerId) ? 'var(--ink-2)' : 'var(--out)';
 }
 
-/** Full when all that is copied is in sync; else a frame, in another colour. */
+/** A filled square if all its replicas are in sync, otherwise an outline in another colour. */
 function Square({
   x,
   y,
@@ -129,7 +132,7 @@ function Square({
   );
 }
 
-/** On the stage, where no heading says what it is. */
+/** The matrix with a caption, for the stage, where it has no heading. */
 export function CaptionedMatrix({ room, stageWidth }: { readonly room: Rect; readonly stageWidth: number }) {
   const { matrixCaption } = useWords().stage.crowd;
   return (

@@ -4,7 +4,7 @@ import { TrafficMatrix } from './TrafficMatrix.tsx';
 
 const ROOM = { x: 0, y: 0, width: 276, height: 276 };
 
-/** Beside a stage that has too many brokers for lines between them. */
+/** The traffic matrix in the side panel, shown only for large clusters. */
 export function TrafficSection() {
   const words = useWords();
   const isCrowd = usePlayground((state) => state.view.brokers.length >= CROWD);

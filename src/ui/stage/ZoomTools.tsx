@@ -17,17 +17,17 @@ interface ZoomToolsProps {
   readonly layout: StageLayout;
   readonly zoom: StageZoom;
   readonly step: (way: 'in' | 'out') => void;
-  /** Of a stage that is too low to show it unasked. */
+  /** Toggles the legend on a stage that is too short to always show it. */
   readonly legend: Switch;
 }
 
-/** Buttons for who has neither wheel nor two fingers, and, while not all is in sight, where one is. */
+/** Zoom buttons, and a minimap while the stage is zoomed in. */
 export function ZoomTools({ layout, zoom, step, legend }: ZoomToolsProps) {
   const words = useWords();
   usePort('zoom', (way) => (way === 'whole' ? zoom.to(WHOLE) : step(way)));
   const isWhole = zoom.settled.k === 1;
   const place = use(LegendPlace);
-  // A phone has no room to spare, and whoever holds it has two fingers.
+  // A phone has little space and supports pinching, so it shows the tools only while zoomed in.
   const hasTools = layout.form !== 'phone' || !isWhole;
   return (
     <>
@@ -67,10 +67,10 @@ function fieldForm({ card: { density, field } }: StageLayout): ReplicaField['for
   return density === 'dense' ? (field?.form ?? null) : null;
 }
 
-/** What the buttons at the right and a margin at the left take of the stage's width. */
+/** The width taken by the buttons at the right and the margin at the left. */
 const BESIDE_LEGEND = 130;
 
-/** A low stage has no line for the legend: it is shown to whoever asks. */
+/** Toggles the legend on a short stage, which has no row for it. */
 function LegendButton({ layout, legend }: Pick<ZoomToolsProps, 'layout' | 'legend'>) {
   const { label } = useWords().stage.legend;
   usePort('legend', legend);
@@ -96,7 +96,7 @@ function LegendButton({ layout, legend }: Pick<ZoomToolsProps, 'layout' | 'legen
   );
 }
 
-/** On a phone it would cover what one has zoomed in on. */
+/** The minimap is smaller on a phone, where it would cover the zoomed area. */
 const MAP_WIDTHS = { wide: 168, phone: 84 } as const;
 function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom: StageZoom }) {
   const words = useWords();
@@ -162,7 +162,7 @@ const MAP_INKS: Readonly<Record<BrokerLook, string>> = {
   recovering: 'var(--dirty)',
 };
 
-/** Whoever is well is full, all others are hollow. */
+/** A broker in the minimap: filled if healthy, otherwise outlined. */
 function MapCard({ card }: { readonly card: StageLayout['cards'][number] }) {
   const look = usePlayground((state) => lookOf(state.view, card.host)) ?? 'live';
   const isWell = look === 'live';

@@ -16,13 +16,13 @@ function pick(view: View, brokerId: number): { broker: BrokerView; replica: Repl
 const FAILOVER = fixtureView('failover', 0);
 const ZOMBIE = fixtureView('zombie', 0);
 
-describe('how a broker looks', () => {
-  test('killed is dead, running is live', () => {
+describe('broker and replica appearance', () => {
+  test('shows a killed broker as dead and a running one as live', () => {
     expect(brokerLook(pick(FAILOVER, 1).broker, FAILOVER.metadata)).toBe('dead');
     expect(brokerLook(pick(FAILOVER, 2).broker, FAILOVER.metadata)).toBe('live');
   });
 
-  test('a zombie runs and leads in its own belief while ZooKeeper no longer has it', () => {
+  test('shows a running leader that is no longer registered in ZooKeeper as a zombie', () => {
     const { broker } = pick(ZOMBIE, 1);
     expect(brokerLook(broker, ZOMBIE.metadata)).toBe('zombie');
     expect(brokerLook(broker, { ...ZOMBIE.metadata, liveBrokers: [1, 2, 3] })).toBe('live');
@@ -30,7 +30,7 @@ describe('how a broker looks', () => {
     expect(brokerLook({ ...broker, replicas: [] }, ZOMBIE.metadata)).toBe('live');
   });
 
-  test('one that reaches no other broker, or no ZooKeeper server, is cut off; whoever reaches one of each is not', () => {
+  test('shows a broker as isolated only if it reaches no other broker or no ZooKeeper server', () => {
     const { broker } = pick(FAILOVER, 3);
     const cutFrom = (...peers: string[]): View => ({
       ...FAILOVER,
@@ -43,7 +43,7 @@ describe('how a broker looks', () => {
     expect(lookAmongOthers({ ...broker, process: 'starting', recovering: true }, cutFrom())).toBe('recovering');
   });
 
-  test('gold is for the leader of the present epoch; a leader in its own belief only has a dashed crown', () => {
+  test('distinguishes the leader of the current epoch from a stale leader', () => {
     const two = pick(FAILOVER, 2);
     expect(replicaLook(two.replica, two.partition, two.broker, false)).toBe('leader');
     expect(replicaLook({ ...two.replica, leaderEpoch: 3 }, two.partition, two.broker, false)).toBe('ghost');
@@ -51,14 +51,14 @@ describe('how a broker looks', () => {
     expect(replicaLook(one.replica, one.partition, one.broker, false)).toBe('ghost');
   });
 
-  test('a follower is in or out of the ISR as the cluster has it', () => {
+  test("takes a follower's ISR membership from the committed metadata", () => {
     const three = pick(FAILOVER, 3);
     expect(replicaLook(three.replica, three.partition, three.broker, false)).toBe('isr');
     expect(replicaLook(three.replica, { ...three.partition, isr: [2] }, three.broker, false)).toBe('out');
   });
 });
 
-describe('what a broker believes', () => {
+describe("a broker's role summary", () => {
   const believe = (view: View, brokerId: number): ReturnType<typeof beliefOf> => {
     const { broker, replica, partition } = pick(view, brokerId);
     return beliefOf(en, {
@@ -71,7 +71,7 @@ describe('what a broker believes', () => {
     });
   };
 
-  test('agreement, a stale belief and what a dead disk says are told apart', () => {
+  test("distinguishes current metadata, stale metadata and a dead broker's disk state", () => {
     expect(believe(FAILOVER, 2)).toMatchObject({ kind: 'agrees', title: 'believes it leads, epoch 4' });
     expect(believe(FAILOVER, 3)).toMatchObject({
       kind: 'stale',
@@ -87,7 +87,7 @@ describe('what a broker believes', () => {
     [5, '5–7 only in page cache'],
     [7, '7 only in page cache'],
     [8, 'last record: offset 7'],
-  ])('a dead broker that has flushed below %i says: %s', (flushedOffset, detail) => {
+  ])('describes a dead broker with flushed offset %i as: %s', (flushedOffset, detail) => {
     const picked = pick(FAILOVER, 1);
     const replica = { ...picked.replica, divergedFrom: null, logStartOffset: 0, flushedOffset, logEndOffset: 8 };
     expect(
@@ -95,7 +95,7 @@ describe('what a broker believes', () => {
     ).toMatchObject({ detail });
   });
 
-  test('a disk without an epoch keeps nothing, and has no epoch -1', () => {
+  test('reports an empty disk as having no records, not as epoch -1', () => {
     const { broker, replica, partition } = pick(FAILOVER, 1);
     const empty = { ...replica, role: 'none' as const, epochs: [], leaderEpoch: -1 };
     const belief = beliefOf(en, {
@@ -115,7 +115,7 @@ describe('what a broker believes', () => {
     });
   });
 
-  test('who agrees with ZooKeeper is never stale; nor is all well when the leader is silent, or it is a zombie itself', () => {
+  test('warns without reporting stale metadata when a broker agrees with ZooKeeper but is a zombie or its leader is unresponsive', () => {
     const { partition, ...two } = pick(FAILOVER, 2);
     const input = { ...two, partition, metadata: FAILOVER.metadata };
     expect(beliefOf(en, { ...input, look: 'live', isLeaderSilent: true })).toMatchObject({
@@ -128,7 +128,7 @@ describe('what a broker believes', () => {
     });
   });
 
-  test('in fewer words a belief is still called one, and a disk a disk', () => {
+  test('keeps the "believes" and "on disk" prefixes in the short form', () => {
     expect([2, 3].map((id) => believe(FAILOVER, id).short)).toEqual([
       'believes it leads, epoch 4',
       'believes 1 leads, epoch 3',
@@ -136,14 +136,14 @@ describe('what a broker believes', () => {
     expect(believe(FAILOVER, 1).short).toMatch(/^on disk: /);
   });
 
-  test('without ZooKeeper nobody is called wrong', () => {
+  test("does not report stale metadata while ZooKeeper's state is unknown", () => {
     const blind = { ...ZOMBIE, metadata: { ...ZOMBIE.metadata, known: false } };
     expect(believe(blind, 1).kind).toBe('untold');
   });
 });
 
-describe('lines and drops', () => {
-  test('a session is whole, expired, or cut off', () => {
+describe('session lines and consumer positions', () => {
+  test('shows a session as healthy, expired or cut off', () => {
     expect(sessionLook(pick(FAILOVER, 2).broker, FAILOVER)).toEqual({ whole: true, word: null });
     expect(sessionLook(pick(FAILOVER, 1).broker, FAILOVER)).toEqual({ whole: false, word: 'expired' });
     expect(sessionLook(pick(ZOMBIE, 1).broker, ZOMBIE)).toEqual({ whole: false, word: 'cutExpired' });
@@ -156,7 +156,7 @@ describe('lines and drops', () => {
     ]);
   });
 
-  test('a consumer stands where it reads, on the broker it reads from', () => {
+  test("marks a consumer's position only on the broker that it fetches from", () => {
     expect(dropsOf(FAILOVER.consumers, 'orders-0', 2)).toEqual([
       { name: 'C1', at: 16 },
       { name: 'C3', at: 12 },

@@ -4,12 +4,15 @@ import { isAtWork } from '../../projection/standing.ts';
 import { brokerByHost, isCut } from '../../app/store/selectors.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
-/** How a broker looks. A zombie runs and leads in its own belief, while ZooKeeper no longer has it; `isolated` has no whole cable to its like. */
+/**
+ * A broker's displayed state. A `zombie` still acts as leader although it is no longer registered in ZooKeeper. An
+ * `isolated` broker has lost its links to all brokers or all ZooKeeper servers.
+ */
 export type BrokerLook = 'live' | 'dead' | 'zombie' | 'isolated' | 'paused' | 'starting' | 'recovering';
 
 export type MachineLook = Extract<BrokerLook, 'live' | 'dead' | 'isolated' | 'paused'>;
 
-/** The same, with what is seen only from outside: whether it can reach anybody. */
+/** Returns a broker's displayed state, taking cut network links into account. */
 export function lookAmongOthers(
   broker: BrokerView,
   view: Pick<View, 'metadata' | 'links' | 'brokers' | 'quorum'>,
@@ -18,7 +21,7 @@ export function lookAmongOthers(
   return look === 'live' && isCutOff(broker.host, view) ? 'isolated' : look;
 }
 
-/** How any other machine looks; `peers` are those that it has to reach. */
+/** Returns the displayed state of a machine that is not a broker. `peers` are the machines that it needs to reach. */
 export function machineLook(
   machine: { readonly host: string; readonly process: ProcessView },
   peers: readonly { readonly host: string }[],
@@ -33,13 +36,13 @@ export function machineLook(
     : 'live';
 }
 
-/** Null when there is no such broker. */
+/** Returns the displayed state of the broker on a host, or null if there is none. */
 export function lookOf(view: View, host: string): BrokerLook | null {
   const broker = brokerByHost(view, host);
   return broker === null ? null : lookAmongOthers(broker, view);
 }
 
-/** Every cable to the other brokers, or every one to ZooKeeper, is cut. */
+/** Checks whether all links to the other brokers, or all links to ZooKeeper, are cut. */
 function isCutOff(
   host: string,
   { links, brokers, quorum: ensemble }: Pick<View, 'links' | 'brokers' | 'quorum'>,
@@ -60,7 +63,10 @@ export function brokerLook(broker: BrokerView, metadata: MetadataView): BrokerLo
   return broker.process === 'paused' ? 'paused' : 'live';
 }
 
-/** The part a replica plays, as the eye shall see it: shape first, colour second. While replicas are moved, some come and some go. */
+/**
+ * A replica's displayed role. `ghost` is a stale leader; `coming` and `going` are being added or removed by a
+ * reassignment.
+ */
 export type ReplicaLook = 'leader' | 'ghost' | 'isr' | 'out' | 'coming' | 'going';
 
 export function replicaLook(
@@ -77,14 +83,14 @@ export function replicaLook(
 }
 
 function inIsr(partition: PartitionView, broker: Pick<BrokerView, 'brokerId'>): ReplicaLook {
-  // A partition that is being created has no ISR yet that anybody could be out of.
+  // A partition that is being created has no ISR yet.
   if (partition.leader === null) return 'coming';
   if (partition.removing.includes(broker.brokerId)) return 'going';
   if (partition.adding.includes(broker.brokerId) && !partition.isr.includes(broker.brokerId)) return 'coming';
   return partition.isr.includes(broker.brokerId) ? 'isr' : 'out';
 }
 
-/** Whom ZooKeeper names as the leader of a partition, when that broker does not answer; else null. */
+/** Returns the partition's leader according to ZooKeeper if that broker is unresponsive, otherwise null. */
 export function silentLeader(
   { partitions, brokers }: Pick<View, 'partitions' | 'brokers'>,
   key: string | null,
@@ -94,19 +100,22 @@ export function silentLeader(
 }
 
 export interface Belief {
-  /** `stale`: ZooKeeper says otherwise. `hollow`: it says the same, but that is of no use. */
+  /**
+   * `stale`: differs from ZooKeeper. `hollow`: matches ZooKeeper, but the leader is unresponsive or this broker is a
+   * zombie.
+   */
   readonly kind: 'agrees' | 'hollow' | 'stale' | 'disk' | 'untold';
   readonly title: string;
   readonly detail: string;
-  /** The detail for a narrow card, where it has one. */
+  /** A shorter detail for narrow cards. */
   readonly shortDetail?: string;
-  /** The title in fewer words, which still say that it is a belief, or a disk. */
+  /** A shorter title that keeps the "believes" or "on disk" prefix. */
   readonly short: string;
-  /** In fewer still, for under a caption or for a narrow card. */
+  /** The shortest title, for use below a caption or on a narrow card. */
   readonly least: string;
 }
 
-/** What a broker holds to be true of a partition, beside what the cluster says. */
+/** Summarises a broker's metadata for a partition and compares it with the committed metadata. */
 export function beliefOf(
   words: Dictionary,
   input: {
@@ -212,7 +221,7 @@ export interface Drop {
   readonly at: number;
 }
 
-/** Where consumers stand in a partition, with names short enough for a tag. */
+/** Returns the consumers' positions in a partition, with names short enough for a tag. */
 export function dropsOf(consumers: readonly ConsumerView[], key: string, leader: number): Drop[] {
   const drops: Drop[] = [];
   consumers.forEach((consumer, i) => {
@@ -223,7 +232,7 @@ export function dropsOf(consumers: readonly ConsumerView[], key: string, leader:
   return drops;
 }
 
-/** How a broker's session with ZooKeeper looks from outside. */
+/** Returns the displayed state of a broker's ZooKeeper session. */
 export function sessionLook(
   broker: BrokerView,
   view: Pick<View, 'links' | 'quorum' | 'metadata'>,
@@ -235,7 +244,7 @@ export function sessionLook(
   const cuts = view.quorum.servers.filter((server) => isCut(view.links, broker.host, server.host)).length;
   const isolated = cuts > 0 && cuts === view.quorum.servers.length;
   if (isolated) return { whole: false, word: registered ? 'cut' : 'cutExpired' };
-  // A broker that is paused believes in a session that has ended meanwhile.
+  // A paused broker has not noticed that its session expired.
   if (broker.process === 'paused' && !registered) return { whole: false, word: 'expired' };
   if (broker.session === 'connected') return { whole: true, word: null };
   if (broker.process === 'running' || broker.process === 'paused')

@@ -9,7 +9,7 @@ import { diskTrouble } from '../../app/store/disk-trouble.ts';
 
 const HALF_SECOND_US = 500_000;
 
-/** What there is to say of a broker under its name, the weightiest first. */
+/** Returns the status chips shown below a broker's name, most important first. */
 export function useChips(broker: BrokerView, look: BrokerLook): readonly Chip[] {
   const words = useWords();
   const links = usePlayground((state) => state.view.links);
@@ -45,7 +45,7 @@ export function useChips(broker: BrokerView, look: BrokerLook): readonly Chip[] 
   return chips;
 }
 
-/** Pink when ZooKeeper names another controller, or none. */
+/** The chip is pink if ZooKeeper names another controller or none. */
 function controllerChip(words: Dictionary, isTrue: boolean): Chip {
   const tone = isTrue ? 'control' : 'stale';
   return {
@@ -63,7 +63,7 @@ function sinceText(words: Dictionary, broker: BrokerView, nowUs: number): string
   return broker.process === 'killed' ? words.stage.since.killed(ago) : words.stage.since.stopped(ago);
 }
 
-/** A broker's state in one word, for whom has no room for chips; empty while it is well. */
+/** Returns a broker's state in one word, for cards without space for chips. It is empty for a healthy broker. */
 export function stateWord(words: Dictionary, look: BrokerLook, process: ProcessView): string {
   const { chips, processes } = words.stage;
   switch (look) {

@@ -1,10 +1,13 @@
 import { bottomOf, rightOf, type Rect } from '../layout/geometry.ts';
 import type { Pen } from '../layout/pen.ts';
 
-/** The pen of a canvas, which unlike that of SVG can wipe a part of what it drew. */
+/** A drawing context backed by a canvas, which can also clear and clip regions. */
 export type CanvasPen = Pen & Pick<CanvasRenderingContext2D, 'clearRect' | 'clip' | 'rect' | 'restore' | 'save'>;
 
-/** Paints a part of a canvas anew, and leaves the rest. `paint` cannot paint outside it, grown to whole pixels of which `ratio` make one of the stage. */
+/**
+ * Repaints one region of a canvas. `paint` is clipped to the region, rounded out to device pixels; `ratio` is device
+ * pixels per stage pixel.
+ */
 export function touchUp(pen: CanvasPen, part: Rect, ratio: number, paint: () => void): void {
   const [x, y] = [Math.floor(part.x * ratio) / ratio, Math.floor(part.y * ratio) / ratio];
   const [width, height] = [Math.ceil(rightOf(part) * ratio) / ratio - x, Math.ceil(bottomOf(part) * ratio) / ratio - y];

@@ -5,8 +5,8 @@ import { dropOn, type Load } from './carry.ts';
 const VIEW = fixtureView('cluster:brokers=5,replicas=6', 0);
 const FIRST = VIEW.partitions[0];
 
-describe('letting go over another machine', () => {
-  test('cuts the cable between the two, or heals it when it is cut', () => {
+describe('dropping on another machine', () => {
+  test('cuts the link between the two machines, or heals it if it is cut', () => {
     const cable: Load = { kind: 'cable', host: 'b1' };
     expect(dropOn(VIEW, cable, 'b2')).toEqual({ id: 'cut', command: { type: 'cutLink', from: 'b1', to: 'b2' } });
     const cut = { ...VIEW, links: [{ a: 'b1', b: 'b2', cut: 'both' as const, slow: false }] };
@@ -14,7 +14,7 @@ describe('letting go over another machine', () => {
     expect(dropOn(VIEW, { kind: 'cable', host: 'producer-1' }, 'consumer-1')).toEqual({ id: 'noCable', command: null });
   });
 
-  test('moves a replica to a broker that has none, and leaves the others in their order', () => {
+  test('moves a replica to a broker without one and keeps the order of the others', () => {
     const replica: Load = { kind: 'replica', host: 'b2', key: FIRST?.key ?? '' };
     expect(FIRST?.replicas).toEqual([1, 2, 3]);
     expect(dropOn(VIEW, replica, 'b5')).toEqual({

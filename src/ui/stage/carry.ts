@@ -3,12 +3,12 @@ import { isCut } from '../../app/store/selectors.ts';
 import type { View } from '../../projection/view.ts';
 import { peersOf } from '../menus/machine-actions.ts';
 
-/** What is carried from one machine to another: the end of a cable, or a replica. */
+/** What is being dragged from one machine to another: the end of a network link, or a replica. */
 export type Load =
   | { readonly kind: 'cable'; readonly host: string }
   | { readonly kind: 'replica'; readonly host: string; readonly key: string };
 
-/** What letting go over a machine does; without a command it does nothing, and says why. */
+/** The result of dropping on a machine. If `command` is null, the drop does nothing and `id` gives the reason. */
 export interface Drop {
   readonly id: 'cut' | 'heal' | 'move' | 'moveLead' | 'has' | 'noCable' | 'noBroker' | 'moving';
   readonly command: Command | null;
@@ -21,7 +21,7 @@ export function dropOn(view: View, load: Load, host: string): Drop {
   return { id: cut ? 'heal' : 'cut', command: { type: cut ? 'healLink' : 'cutLink', from: load.host, to: host } };
 }
 
-/** The other replicas stay where they are, and in their order: the new one takes the place of the old. */
+/** The target broker takes the source's position in the replica list; the other replicas keep their order. */
 function dropReplica(view: View, load: { readonly host: string; readonly key: string }, host: string): Drop {
   const idOf = (name: string): number | null => view.brokers.find((broker) => broker.host === name)?.brokerId ?? null;
   const partition = view.partitions.find((row) => row.key === load.key);

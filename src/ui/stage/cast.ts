@@ -4,10 +4,10 @@ import type { PartitionView } from '../../projection/view.ts';
 import type { StageInput } from '../layout/stage-types.ts';
 import { consumerHeight, PRODUCER_HEIGHT } from './client-sizes.ts';
 
-/** Who is there: all that the layout needs to know of a run. */
+/** The machines and partitions of a run, which is all that the layout depends on. */
 export type Cast = Omit<StageInput, 'width' | 'height' | 'focus'>;
 
-/** Kafka's own topics are left out, unless somebody looks at one of their partitions. */
+/** Filters out the partitions of internal topics, except the selected one. */
 export function shownPartitions<Row extends Pick<PartitionView, 'topic' | 'key'>>(
   partitions: readonly Row[],
   chosen: string | null,
@@ -16,7 +16,10 @@ export function shownPartitions<Row extends Pick<PartitionView, 'topic' | 'key'>
   return partitions.some(isHidden) ? partitions.filter((row) => !isHidden(row)) : partitions;
 }
 
-/** A selector that gives the same cast as long as nobody came or went, so that nothing needs a new place. */
+/**
+ * Creates a selector that returns the same object until a machine or partition is added or removed, which avoids a new
+ * layout.
+ */
 export function castKeeper(): (state: PlaygroundState) => Cast {
   let kept: Cast | null = null;
   let seen: { readonly partitions: readonly PartitionView[]; readonly chosen: string | null } | null = null;

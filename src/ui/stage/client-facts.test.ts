@@ -9,12 +9,12 @@ function keysShown(partitions: readonly number[], focus: string): readonly strin
   ).map(({ key }) => key);
 }
 
-test('a consumer’s rows keep their places whichever partition is in focus, and that one is among them', () => {
+test("keeps a consumer's rows in a stable order and includes the focused partition", () => {
   for (const focus of ['t-0', 't-2', 't-10']) expect(keysShown([10, 0, 2], focus)).toEqual(['t-0', 't-2', 't-10']);
   expect(keysShown([0, 1, 2, 3, 4, 5], 't-5')).toEqual(['t-0', 't-1', 't-2', 't-5']);
 });
 
-test('a producer counts as refused for a while after its Produce was, and nobody else does', () => {
+test('reports a rejected Produce for a limited time, and only for its producer', () => {
   const event = {
     type: 'RequestRefused',
     brokerId: 1,
@@ -30,7 +30,7 @@ test('a producer counts as refused for a while after its Produce was, and nobody
   expect(refusalOf({ events, nowUs: 14_000_000 }, 'p1')).toBeNull();
 });
 
-test('a consumer’s partitions are said at length and in short; numbers stand alone only where there is one topic', () => {
+test("lists a consumer's partitions in long and short forms, omitting the topic only if there is just one", () => {
   const textsOf = (...keys: readonly string[]): readonly string[] => partitionTexts(keys.map((key) => ({ key })));
   expect(textsOf('a-b-10', 'a-b-0', 'a-b-2', 'a-b-1')).toEqual(['a-b-0–2,10', 'P0–2,10', '×4']);
   expect(textsOf('a-0', 'b-1')).toEqual(['a-0, b-1', '×2']);

@@ -3,7 +3,9 @@ import { idRanges } from '../../projection/narration/words.ts';
 import type { View } from '../../projection/view.ts';
 import { GREATEST_POSITIONS } from './client-sizes.ts';
 
-/** In the order of partitions, whichever is in focus. Where they are too many, the one in focus has the last row. */
+/**
+ * Returns the positions to show, sorted by partition. If there are too many, the focused partition takes the last row.
+ */
 export function shownPositions<Row extends Pick<PositionView, 'key'>>(
   positions: readonly Row[],
   focus: string | null,
@@ -15,7 +17,10 @@ export function shownPositions<Row extends Pick<PositionView, 'key'>>(
     : [...inOrder.slice(0, GREATEST_POSITIONS - 1), beyond];
 }
 
-/** A consumer's partitions in ever fewer letters: `orders-0–2,5`, `P0–2,5` (only of one topic), `×4`. Empty without any. */
+/**
+ * Returns ever shorter labels for a consumer's partitions: `orders-0–2,5`, `P0–2,5` (single topic only), `×4`. The list
+ * is empty if it has none.
+ */
 export function partitionTexts(positions: readonly Pick<PositionView, 'key'>[]): readonly string[] {
   const keys = positions.map(({ key }) => key).sort(BY_NUMBER.compare);
   const topic = keys[0]?.replace(/\d+$/, '');
@@ -26,10 +31,10 @@ export function partitionTexts(positions: readonly Pick<PositionView, 'key'>[]):
 }
 
 const BY_NUMBER = new Intl.Collator('en', { numeric: true });
-/** Longer than a producer waits between two attempts. */
+/** Longer than a producer's retry backoff. */
 const LATELY_US = 3_000_000;
 
-/** Kafka's name of the error for which records of a producer were refused or given up just now; null when none were. */
+/** Returns the Kafka error with which a producer's records were recently rejected or failed, or null. */
 export function refusalOf({ events, nowUs }: Pick<View, 'events' | 'nowUs'>, producer: string): string | null {
   for (let i = events.length - 1; i >= 0; i--) {
     const told = events[i];
@@ -41,7 +46,7 @@ export function refusalOf({ events, nowUs }: Pick<View, 'events' | 'nowUs'>, pro
   return null;
 }
 
-/** As the group's coordinator has it. */
+/** Checks whether the group is rebalancing, according to its coordinator. */
 export function rebalances({ groups }: Pick<View, 'groups'>, group: string | null): boolean {
   return groups.some(
     ({ groupId, state }) => groupId === group && state !== 'Stable' && state !== 'Empty' && state !== 'Dead',

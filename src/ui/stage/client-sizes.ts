@@ -1,23 +1,25 @@
 import { measure } from '../interactions/measure.ts';
 import type { Rect } from '../layout/geometry.ts';
 
-/** Rows of facts that a client's box has at most. */
+/** The height of a producer's box with all its rows. */
 export const PRODUCER_HEIGHT = 130;
 export const GREATEST_POSITIONS = 4;
 export const ROW = 18;
 const CONSUMER_HEAD = 30;
 
-/** A consumer's box is as high as it has positions to show. */
+/** Returns the height of a consumer's box, which grows with the number of positions shown. */
 export function consumerHeight(positionCount: number): number {
   return CONSUMER_HEAD + Math.min(GREATEST_POSITIONS, Math.max(1, positionCount)) * ROW + ROW + 6;
 }
 
-/** A narrower box goes by the short name, as the consumer's drop at a tank does, unless it has room for a name that says more. */
+/**
+ * A narrower box shows the short name that the consumer's marker on a tank uses, unless a more informative name fits.
+ */
 export const LEAST_NAMED_WIDTH = 96;
-/** A narrower one has little room for a name; what a consumer reads tells it better from the next. */
+/** A narrower box has little space for a name, so consumers are distinguished by what they read. */
 export const LEAST_ROOMY_WIDTH = 104;
 
-/** The baseline of a client's name. In a box of two lines both stand around its middle. */
+/** Returns the baseline of a client's name. In a two-line box, the lines are centred vertically. */
 export function nameY({ y, height }: Rect): number {
   return y + Math.min(22, Math.floor(height / 2) - 3);
 }
@@ -26,30 +28,30 @@ export function lineY(box: Rect): number {
   return nameY(box) + 15;
 }
 
-/** Where a producer's texts begin: in a narrow box close to its edge, which leaves the name whole. */
+/** Returns the left inset of a producer's text, which is smaller in a narrow box so that the name fits. */
 export function producerInset({ width }: Rect): number {
   return width < LEAST_NAMED_WIDTH ? 8 : 14;
 }
 
-/** Before a name is cut it grows a little smaller, and then lighter. */
+/** A name gets a smaller and then a lighter font before it is truncated. */
 const NAME_STYLES = [
   { size: 12, bold: true },
   { size: 11, bold: true },
   { size: 11, bold: false },
 ] as const;
 
-/** The first in which a client's name is whole; undefined where none is. */
+/** Returns the first style in which the name fits, or undefined. */
 export function nameStyle(name: string, room: number): (typeof NAME_STYLES)[number] | undefined {
   return NAME_STYLES.find((style) => measure(name, style) <= room);
 }
 
-/** The first line of a consumer's box. What is left out of it is empty. */
+/** The first line of a consumer's box. Omitted parts are empty strings. */
 interface ConsumerHead {
   readonly name: string;
   readonly nameRoom: number;
-  /** As its drop at a tank has it. */
+  /** The short name, as on the consumer's marker on a tank. */
   readonly short: string;
-  /** From the box's left edge: where the short name ends, and where the drop before it stands, if it has one. */
+  /** Offsets from the box's left edge: the end of the short name, and the drop icon before it, if any. */
   readonly shortEnd: number;
   readonly dropX: number | null;
 }
@@ -69,7 +71,7 @@ export function consumerHead({
   const shortWidth = measure(short, { size: 11, bold: true });
   const isSaidTwice = name === `consumer-${number}`;
   if (!isNarrow) {
-    // A name that says the same as the short one is not cut for it.
+    // Omit the short name rather than truncate a full name that says the same.
     const taken = isSaidTwice && nameStyle(name, width - 36 - shortWidth)?.size !== 12 ? 0 : shortWidth;
     return {
       name,

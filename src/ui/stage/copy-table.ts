@@ -1,11 +1,11 @@
 import type { PartitionView } from '../../projection/view.ts';
 
-/** One broker copies partitions from another that leads them. */
+/** A follower broker and a leader broker that it replicates partitions from. */
 export interface CopyPair {
   readonly follower: number;
   readonly leader: number;
   readonly count: number;
-  /** Of them, those that it is not in sync for. */
+  /** The number of those partitions for which the follower is out of sync. */
   readonly behind: number;
 }
 
@@ -15,7 +15,7 @@ export interface CopyTable {
   of(follower: number, leader: number): CopyPair | null;
 }
 
-/** Who copies from whom, as ZooKeeper has it. */
+/** Counts the replicated partitions for each follower and leader pair, according to ZooKeeper. */
 export function copyTable(partitions: readonly PartitionView[]): CopyTable {
   const pairs = new Map<string, CopyPair>();
   for (const { leader, replicas, isr } of partitions) {

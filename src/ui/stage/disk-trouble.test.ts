@@ -8,13 +8,13 @@ import { en } from '../i18n/en.ts';
 import { ko } from '../i18n/ko.ts';
 import { diskTrouble } from '../../app/store/disk-trouble.ts';
 
-/** What the card of a broker says of its disk: the chip, and the line above the bar. */
+/** Returns the disk status on a broker's card: the chip and the line above the bar. */
 function told(broker: BrokerView | undefined, { stage }: typeof en | typeof ko = en): string | null {
   const trouble = broker === undefined ? null : diskTrouble(broker);
   return trouble === null ? null : `${stage.diskTrouble.word(trouble)}: ${stage.diskTrouble.meaning(trouble)}`;
 }
 
-test('a full, broken or slow disk is told with what it means for the replicas', () => {
+test('describes a full, broken or slow disk and its effect on the replicas', () => {
   const [, running] = fixtureView('failover', 0).brokers;
   if (running === undefined) throw new Error('a second broker expected');
   const count = running.replicas.length;
@@ -35,7 +35,7 @@ test('a full, broken or slow disk is told with what it means for the replicas', 
   expect(told(after({ ...sound, freeBytes: 0 }), ko)).toBe('디스크 가득 참: 다음 쓰기에서 브로커가 멈춤');
 });
 
-test('one disk of two: only what lay on it is down, also once it is healed, until the broker starts again', () => {
+test('reports only the replicas of a failed log dir as down, even after repair, until the broker restarts', () => {
   const player = newPlayer(oneDiskOfTwo);
   const toldAt = (atMs: number): string | null => {
     playUntil(player, atMs);

@@ -22,7 +22,7 @@ import { mountPart } from './stage.test-support.tsx';
 const DESK = { width: 1120, height: 712 };
 const PHONE = { width: 390, height: 460 };
 
-/** A part of the stage of three brokers, of which the first is dead. */
+/** Renders part of a stage with three brokers, the first of which is dead. */
 function draw(
   size: typeof DESK,
   part: (layout: StageLayout) => ReactNode,
@@ -42,7 +42,7 @@ function draw(
 const cables = (layout: StageLayout): ReactNode => <Cables layout={layout} />;
 
 test.each([DESK, PHONE])(
-  'every way that a message can take lies on a line, also to a dead broker, at $width by $height',
+  'draws a line for every message route, including those to a dead broker, at $width by $height',
   (size) => {
     const { layout, all } = draw(size, cables, () => ({ links: [] }));
     const lines = all('path[stroke]').map((path) => path.getAttribute('d') ?? '');
@@ -60,7 +60,7 @@ test.each([DESK, PHONE])(
   },
 );
 
-test('a client’s cut cable lies beside the lane of its whole ones, and has a cross', () => {
+test("draws a client's cut link beside its healthy links, with a cross", () => {
   const { layout, all } = draw(DESK, cables, () => ({
     links: [{ a: 'b3', b: 'producer-1', cut: 'both', slow: false }],
   }));
@@ -75,7 +75,7 @@ test('a client’s cut cable lies beside the lane of its whole ones, and has a c
 test.each([
   [1, 'compact'],
   [6, 'dense'],
-])('on the narrowest wide stage each broker has its button: %i partitions, %s', (count, density) => {
+])("shows every broker's button on the narrowest desktop stage: %i partitions, %s", (count, density) => {
   const { layout, all } = draw(
     { width: 860, height: 489 },
     ({ cards, card }) =>
@@ -100,7 +100,7 @@ test.each([
   ]);
 });
 
-test('on a low card a topic’s only tank has the topic’s name', () => {
+test("labels a topic's only tank with the topic name on a short card", () => {
   const partitions = ['orders', 'payments'].map((topic) => ({ key: `${topic}-0`, topic, partition: 0 }));
   const card = layoutCard({
     width: 300,
@@ -117,7 +117,7 @@ test('on a low card a topic’s only tank has the topic’s name', () => {
   expect(all('[data-partition="payments-0"]')[0]?.textContent).toContain('payments');
 });
 
-test.each([206, 300])('the names of four topics stand apart on a card of %i', (width) => {
+test.each([206, 300])('keeps four topic names apart on a card of width %i', (width) => {
   const partitions = ['by-gzip', 'by-zstd', 'by-lz4', 'by-snappy'].map((topic) => ({
     key: `${topic}-0`,
     topic,
@@ -140,7 +140,7 @@ test.each([206, 300])('the names of four topics stand apart on a card of %i', (w
   }, -Infinity);
 });
 
-test('small boxes say what a consumer is assigned, and what compression leaves', () => {
+test("shows a consumer's assignment and a producer's compression ratio in small boxes", () => {
   const compression = { codec: 'gzip', recordBytes: 1000, compressedBytes: 234, cpuUs: 1 };
   const { all } = draw(
     PHONE,
@@ -175,7 +175,7 @@ const cardsAndStrip = (layout: StageLayout): ReactNode => (
 );
 
 test.each([DESK, PHONE])(
-  'a leader whose death is not noticed has a grey crown, and who believes in it is not pink, at $width',
+  'shows an undetected dead leader with a grey crown and does not mark its followers as stale, at $width',
   (size) => {
     const { all } = draw(size, cardsAndStrip, ({ metadata, partitions }) => ({
       metadata: { ...metadata, liveBrokers: [1, 2, 3] },
@@ -189,12 +189,12 @@ test.each([DESK, PHONE])(
   },
 );
 
-test('a phone’s card has the epoch as a word, never as “e4”', () => {
+test('spells out the epoch on a phone instead of "e4"', () => {
   const text = draw(PHONE, cardsAndStrip).all('[data-host=b2]')[0]?.textContent;
   expect(text).toMatch(/epoch 4.*it leads$/);
 });
 
-test('on a phone the mark of a controller that ZooKeeper does not name is not that of the true one', () => {
+test('distinguishes a stale controller from the active one on a phone', () => {
   const { all } = draw(PHONE, cardsAndStrip, ({ brokers }) => ({
     brokers: brokers.map((row) => ({ ...row, isController: row.brokerId > 1 })),
   }));
@@ -204,7 +204,7 @@ test('on a phone the mark of a controller that ZooKeeper does not name is not th
   expect(marks).toEqual(['--control', '--stale']);
 });
 
-test('a phone’s card among many says that its broker lags', () => {
+test('shows that a broker lags on a dense phone card', () => {
   const { all } = draw(
     DESK,
     ({ cards: [, , placed], card }) =>
@@ -214,7 +214,7 @@ test('a phone’s card among many says that its broker lags', () => {
   expect(all('svg')[0]?.textContent).toContain('lags');
 });
 
-test('the narrowest card has one count: of those out of sync, where there are any', () => {
+test('shows only the out-of-sync count on the narrowest card, if there is one', () => {
   const { all } = draw(
     DESK,
     ({ cards: [, , placed], card }) =>
@@ -224,7 +224,7 @@ test('the narrowest card has one count: of those out of sync, where there are an
   expect(all('text[y="38"]').map((text) => text.getAttribute('style'))).toEqual([expect.stringContaining('--out')]);
 });
 
-test('on a phone a broker without a replica is not said to believe, and an ensemble without a quorum is not counted', () => {
+test('shows "no replica" for a broker without one, and no count for an ensemble without quorum, on a phone', () => {
   const { all } = draw(PHONE, cardsAndStrip, ({ brokers, quorum }) => ({
     brokers: brokers.map((row) => (row.brokerId === 3 ? { ...row, replicas: [] } : row)),
     quorum: { ...quorum, inQuorumCount: 0 },
@@ -239,7 +239,7 @@ test.each([
   [360, 1, 1],
   [390, 1, 2],
   [400, 4, 0],
-])('at %i pixels %i producers and %i consumers have their whole names', (width, producerCount, consumerCount) => {
+])('shows full names at %i pixels for %i producers and %i consumers', (width, producerCount, consumerCount) => {
   const { all } = draw({ ...PHONE, width }, clients, ({ producers, consumers }) => ({
     producers: numbered(producers, 'producer', producerCount),
     consumers: numbered(consumers, 'consumer', consumerCount),
@@ -257,7 +257,7 @@ function numbered<Row>(rows: readonly Row[], kind: string, count: number): Row[]
     );
 }
 
-test('a phone’s producer whose name leaves no room says the size below it', () => {
+test("shows the compression ratio below a producer's name on a phone if it does not fit beside it", () => {
   const compression = { codec: 'snappy', recordBytes: 1000, compressedBytes: 234, cpuUs: 1 };
   const { all } = draw(PHONE, clients, ({ producers }) => ({
     producers: producers
@@ -268,7 +268,7 @@ test('a phone’s producer whose name leaves no room says the size below it', ()
   expect(all('[data-host=p1]')[0]?.textContent).toMatch(/23%$/);
 });
 
-test('a phone’s narrow consumers say what each reads, where they differ in that', () => {
+test('shows the isolation level of narrow consumers on a phone if they differ in it', () => {
   const levels = ['read_committed', 'read_uncommitted'] as const;
   const { all } = draw(PHONE, clients, ({ producers, consumers }) => ({
     producers: producers.slice(0, 1),
@@ -284,7 +284,7 @@ test.each([
   ['PreparingRebalance', true],
   ['Reconciling', true],
   ['Stable', false],
-] as const)('a phone’s consumer says whether its group rebalances: %s', (state, says) => {
+] as const)("shows whether a consumer's group is rebalancing on a phone: %s", (state, says) => {
   const group: GroupView = {
     groupId: 'billing',
     coordinator: null,
@@ -304,7 +304,7 @@ test.each([
   expect(all('svg')[0]?.textContent.includes('rebalanc')).toBe(says);
 });
 
-test('on a phone the cut cables of one broker have one label', () => {
+test("merges the labels of one broker's cut links on a phone", () => {
   const { all } = draw(
     PHONE,
     (layout) => <CableLabels layout={layout} />,
@@ -313,14 +313,14 @@ test('on a phone the cut cables of one broker have one label', () => {
   expect(all('text').map((text) => text.textContent)).toEqual(['b3 ↔ b1, b2']);
 });
 
-test('a dead broker’s narrow tank has its partition below it, and no saved high watermark', () => {
+test("shows the partition number but no checkpointed high watermark below a dead broker's narrow tank", () => {
   const { all } = draw(DESK, cardsAndStrip);
   expect(['b1', 'b2'].map((host) => all(`[data-host=${host}] [data-partition="orders-1"] text`).length)).toEqual([
     1, 2,
   ]);
 });
 
-test('no cable of a dead broker has a live colour, though all still believe in it', () => {
+test('draws no link of a dead broker in a live colour, even before its failure is detected', () => {
   const { all } = draw(DESK, cables, ({ brokers, metadata }) => ({
     links: [],
     metadata: { ...metadata, liveBrokers: [1, 2, 3] },
@@ -347,7 +347,7 @@ const withLosses = (): Partial<View> => ({
 });
 
 test.each([DESK, PHONE])(
-  'lost records are a crossed block with a word, at the leader’s tank alone, at $width',
+  "draws lost records as a labelled, crossed-out block on the leader's tank only, at $width",
   (size) => {
     const marks = draw(size, cardsAndStrip, withLosses).all('[aria-label*="orders-0"] .lost-mark');
     expect(marks.map((mark) => mark.closest('[data-host]')?.getAttribute('data-host'))).toEqual(['b2']);
@@ -364,38 +364,38 @@ test.each([DESK, PHONE])(
   },
 );
 
-test.each(['en', 'ko'] as const)(
-  'a tag of lost records that is short of room keeps their count (%s)',
-  async (language) => {
-    await fetchWords(language);
-    for (const width of [320, 360, 390, 430]) {
-      const { all } = draw(
-        { ...PHONE, width },
-        cardsAndStrip,
-        () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
-        language,
-      );
-      expect(all('.lost-mark')[0]?.parentElement?.nextElementSibling?.textContent).toMatch(/^18/);
-    }
+test.each(['en', 'ko'] as const)('keeps the count in a shortened lost-records tag (%s)', async (language) => {
+  await fetchWords(language);
+  for (const width of [320, 360, 390, 430]) {
+    const { all } = draw(
+      { ...PHONE, width },
+      cardsAndStrip,
+      () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
+      language,
+    );
+    expect(all('.lost-mark')[0]?.parentElement?.nextElementSibling?.textContent).toMatch(/^18/);
+  }
+});
+
+test.each([50, 84, 160])(
+  'counts the lost records of the partitions that a broker leads on a dense card of width %i',
+  (width) => {
+    const { all } = draw(
+      DESK,
+      ({ cards, card }) =>
+        cards.map((placed) => (
+          <DenseCard key={placed.host} placed={placed} card={{ ...card, width }} focus={null} hasButton={false} />
+        )),
+      () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
+    );
+    expect(all('.lost-mark').map((mark) => mark.parentElement?.querySelector('text')?.textContent)).toEqual(['18']);
+    expect(
+      all('.lost-mark')[0]?.closest('.pressable')?.querySelector('[role=button]')?.getAttribute('aria-label'),
+    ).toMatch(/^Broker 2.*orders-0: 18 lost/);
   },
 );
 
-test.each([50, 84, 160])('a card among many, %i wide, counts the lost records of what its broker leads', (width) => {
-  const { all } = draw(
-    DESK,
-    ({ cards, card }) =>
-      cards.map((placed) => (
-        <DenseCard key={placed.host} placed={placed} card={{ ...card, width }} focus={null} hasButton={false} />
-      )),
-    () => ({ losses: [{ key: 'orders-0', fromOffset: 12, recordCount: 18 }] }),
-  );
-  expect(all('.lost-mark').map((mark) => mark.parentElement?.querySelector('text')?.textContent)).toEqual(['18']);
-  expect(
-    all('.lost-mark')[0]?.closest('.pressable')?.querySelector('[role=button]')?.getAttribute('aria-label'),
-  ).toMatch(/^Broker 2.*orders-0: 18 lost/);
-});
-
-test('a narrow tank has the block too, and the legend names it only once there is one', () => {
+test('draws the lost-records block on a narrow tank, and lists it in the legend only after a loss', () => {
   expect(
     draw(DESK, cardsAndStrip, withLosses).all(
       '[role=button][aria-label="Why were records lost? orders-1, 2 lost"] .lost-mark',
@@ -412,21 +412,21 @@ test('a narrow tank has the block too, and the legend names it only once there i
 test.each([
   [{ width: 1000, height: 712 }, 'believes 1 leads'],
   [{ width: 1000, height: 489 }, '1 leads, epoch 3'],
-])('a narrow card spells the epoch out, or leaves it to the line under its tank: %o', (size, said) => {
+])('spells out the epoch on a narrow card or leaves it to the line below the tank: %o', (size, said) => {
   const texts = draw(size, cardsAndStrip, ({ partitions }) => ({ partitions: partitions.slice(0, 1) })).all(
     '[data-host=b3] text',
   );
   expect(texts.map((text) => text.textContent)).toContain(said);
 });
 
-test('both lines of a small client’s box stay clear of its lower edge', () => {
+test('keeps both lines of a small client box clear of its bottom edge', () => {
   const { layout, all } = draw(PHONE, (placed) => <Clients layout={placed} />);
   const [box] = layout.left.boxes;
   const lowest = Math.max(...all(`[data-host="${box?.host}"] text`).map((text) => Number(text.getAttribute('y'))));
   expect((box?.y ?? 0) + (box?.height ?? 0) - lowest).toBeGreaterThanOrEqual(9);
 });
 
-test('the path of the partition in ZooKeeper is whole where the strip has room for it', () => {
+test("shows the partition's full znode path if it fits in the ensemble strip", () => {
   const { all } = draw(
     DESK,
     (layout) => <EnsembleStrip layout={layout} />,
@@ -435,7 +435,7 @@ test('the path of the partition in ZooKeeper is whole where the strip has room f
   expect(all('text').map((text) => text.firstChild?.textContent)).toContain('lines-none/partitions/0/state');
 });
 
-test('the lens says how many records are lost, and where', () => {
+test('shows the count and offset of lost records in the partition panel', () => {
   const said = draw(
     DESK,
     () => (
@@ -450,12 +450,12 @@ test('the lens says how many records are lost, and where', () => {
   expect(said).toEqual(expect.arrayContaining(['2 lost', expect.stringContaining('The loss began at offset 12')]));
 });
 
-test.each([DESK, PHONE])('the members of the ISR cannot be read as one number, at $width', (size) => {
+test.each([DESK, PHONE])('separates the ISR members so that they do not read as one number, at $width', (size) => {
   const texts = draw(size, (layout) => <EnsembleStrip layout={layout} />).all('text');
   expect(texts.map((text) => text.textContent)).toContain('leader 2, epoch 4, ISR 2,3');
 });
 
-test('a producer that is refused says that word whole, however narrow its box', () => {
+test('never truncates the rejection label of a producer', () => {
   const { all } = draw(
     { width: 320, height: 460 },
     (layout) => <Clients layout={layout} />,
@@ -476,7 +476,7 @@ test('a producer that is refused says that word whole, however narrow its box', 
   expect(all('text').map((text) => text.firstChild?.textContent)).toContain('refused');
 });
 
-test('the place of a replica that a broker does not have has no number below it, and says what it is', () => {
+test('gives the placeholder for a missing replica a tooltip and no number', () => {
   const without = ({ brokers }: View): Partial<View> => ({
     brokers: brokers.map((broker) => ({ ...broker, replicas: [] })),
   });
@@ -502,7 +502,7 @@ test('the place of a replica that a broker does not have has no number below it,
   expect(all('rect > title').map((title) => title.textContent)).toContain('No replica of orders-0 here');
 });
 
-test('running, dead, paused, cut off, zombie and recovering differ by shape and by word, without any colour', () => {
+test('distinguishes running, dead, paused, isolated, zombie and recovering brokers by shape and text', () => {
   const cut = ['b1', 'b3'].map((a) => ({ a, b: 'b2', cut: 'both', slow: false }) as const);
   const with2 = ({ brokers }: View, change: Partial<BrokerView>) => ({
     brokers: brokers.map((one) => (one.host === 'b2' ? { ...one, ...change } : one)),

@@ -9,7 +9,7 @@ import { Eased } from './Eased.tsx';
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 
-/** Water at height 0 of the log `a`, on a page that stands still. */
+/** Renders the water of log `a` at height 0 on a paused page. */
 function newWater({ isMotionReduced = false, isCrowd = false }) {
   vi.spyOn(window, 'matchMedia').mockReturnValue({ matches: isMotionReduced } as MediaQueryList);
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
@@ -46,7 +46,7 @@ function newWater({ isMotionReduced = false, isCrowd = false }) {
   return { move, heightAt, asked };
 }
 
-test('water glides to its level, goes on from where it is when that changes, and then asks for no frames', () => {
+test('animates water to its level, retargets from its current position, and then stops requesting frames', () => {
   const { move, heightAt, asked } = newWater({});
   move(100);
   expect([heightAt(0), heightAt(36)]).toEqual([0, 41]);
@@ -59,7 +59,7 @@ test.each([
   ['with reduced motion', { isMotionReduced: true }, 'a'],
   ['beside a crowded stage', { isCrowd: true }, 'a'],
   ['when the tank shows another log', {}, 'b'],
-])('water steps %s', (_, page, log) => {
+])('moves water without animation %s', (_, page, log) => {
   const { move, heightAt } = newWater(page);
   move(100, log);
   expect(heightAt(0)).toBe(100);

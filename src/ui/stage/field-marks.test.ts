@@ -18,8 +18,8 @@ function marksOf(brokerId: number): ReturnType<typeof fieldMarks> {
   return fieldMarks(broker, places, VIEW);
 }
 
-describe('a broker among many', () => {
-  test('has a mark for each replica, which says its part and how full it is', () => {
+describe('a broker in the dense layout', () => {
+  test('has a mark for each replica with its role and fill level', () => {
     const marks = marksOf(1);
     const counts = countReplicas(1, VIEW.partitions);
     expect(marks).toHaveLength(60);
@@ -29,7 +29,7 @@ describe('a broker among many', () => {
     expect(marksOf(7).every((mark) => mark.isDead)).toBe(true);
   });
 
-  test('replicas of a partition that is being created are new, not out of the ISR', () => {
+  test('shows the replicas of a partition that is being created as new, not out of sync', () => {
     const partitions = VIEW.partitions.map((row) => ({ ...row, leader: null, isr: [] }));
     const [broker] = VIEW.brokers;
     if (broker === undefined) throw new Error('expected a broker');
@@ -39,7 +39,7 @@ describe('a broker among many', () => {
     expect(new Set(marks.map((mark) => mark.look))).toEqual(new Set(['coming']));
   });
 
-  test('marks that are worked out from those before are the same as new ones, also where only another broker has got records', () => {
+  test('computes the same marks incrementally as from scratch, even if only another broker received records', () => {
     const [first, second] = VIEW.brokers;
     if (first === undefined || second === undefined) throw new Error('expected two brokers');
     const withSecond = (replicas: typeof second.replicas): typeof VIEW => ({
@@ -51,7 +51,7 @@ describe('a broker among many', () => {
     const marks = marksSince(before, first, view);
     expect(marks).not.toEqual(before.marks);
     expect(marks).toEqual(fieldMarks(first, fieldPlaces(FIELD, { brokerId: 1, partitions: VIEW.partitions }), view));
-    // The index that finds a mark is handed on, and finds the new one.
+    // The reused index finds the updated marks.
     const now = marks ?? [];
     for (const mark of now) expect(markOf(now, mark.key)).toBe(mark);
     expect(marksSince(before, first, withSecond(second.replicas.slice(1)))).toBeNull();
@@ -59,7 +59,7 @@ describe('a broker among many', () => {
     expect(marksSince(before, { ...first, process: 'killed' }, VIEW)).toBeNull();
   });
 
-  test('is drawn low beside a longer replica, but not without its water, also when nobody leads', () => {
+  test('draws a lagging replica short but with water, even without a leader', () => {
     const partitions = VIEW.partitions.map((row) => ({ ...row, leader: -1 }));
     const brokers = VIEW.brokers.map((row) => ({
       ...row,
@@ -71,14 +71,14 @@ describe('a broker among many', () => {
     expect(new Set(marks.flatMap(({ full, wet }) => [full, wet]))).toEqual(new Set([1 / 16]));
   });
 
-  test('a press reaches the mark under it, or the nearest when it is a little off', () => {
+  test('hit-tests the mark under the pointer, or the nearest one within a small distance', () => {
     const places = fieldPlaces(FIELD, { brokerId: 1, partitions: VIEW.partitions });
     for (const place of places)
       expect(placeAt(FIELD, places, { x: place.x + place.width / 2, y: place.y + 2 })?.key).toBe(place.key);
     expect(placeAt(FIELD, places, { x: -40, y: -40 })).toBeNull();
   });
 
-  test('who copies from whom counts each follower once, and apart those that are behind', () => {
+  test('counts each follower once in the replication table, and out-of-sync ones separately', () => {
     const table = copyTable(VIEW.partitions);
     const copies = VIEW.partitions.reduce((sum, row) => sum + row.replicas.length - 1, 0);
     expect(table.pairs.reduce((sum, pair) => sum + pair.count, 0)).toBe(copies);

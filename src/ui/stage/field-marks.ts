@@ -6,34 +6,37 @@ import type { FieldPlace } from '../layout/replica-field.ts';
 import { windowBase } from '../layout/tank-window.ts';
 import { brokerLook, replicaLook, type ReplicaLook } from './appearance.ts';
 
-/** One replica among many: where it stands in its card, what part it plays, and how full it is. */
+/** One replica in the replica grid: its position in the card, its role and its fill level. */
 export interface FieldMark extends Rect {
   readonly key: string;
   readonly look: ReplicaLook;
   readonly isDead: boolean;
-  /** Shares of its height: up to where water stands, and up to where records do. */
+  /** The high watermark and the log end offset, as fractions of the height. */
   readonly wet: number;
   readonly full: number;
 }
 
-/** Rows of a bar: fewer than in a tank, so that a few records show. */
+/** A bar has fewer rows than a tank, so that even a few records are visible. */
 const ROWS = 16;
 
 type FieldView = Pick<View, 'brokers' | 'partitions' | 'metadata'>;
 
-/** The marks of a broker. A place whose replica it has not been told of stays empty. */
+/** Returns a broker's marks. A cell stays empty until the broker has created its replica. */
 export function fieldMarks(broker: BrokerView, places: readonly FieldPlace[], view: FieldView): FieldMark[] {
   const markAt = marker(broker, view);
   return places.map(markAt).filter((mark) => mark !== null);
 }
 
-/** All cards ask the same. */
+/** Cached, because every card needs the same result. */
 const changesSince = new WeakMap<
   readonly BrokerView[],
   { readonly until: readonly BrokerView[]; readonly changed: ReadonlySet<string> | null }
 >();
 
-/** The same as `fieldMarks`, from those of an earlier view with the same places: of hundreds, a few have changed. Null when more than replicas did. */
+/**
+ * Updates the marks of an earlier view incrementally, since few of the hundreds change per frame. Returns null if
+ * anything other than replica state changed.
+ */
 export function marksSince(
   before: { readonly marks: readonly FieldMark[]; readonly view: FieldView },
   broker: BrokerView,
@@ -61,7 +64,10 @@ export function marksSince(
   return marks;
 }
 
-/** Where in their list the marks of a card are, so that a frame need not look at all of them. It holds for as long as none comes, goes or moves. */
+/**
+ * Maps partition keys to positions in a card's list of marks. An index stays valid until a mark is added, removed or
+ * moved.
+ */
 const indexes = new WeakMap<readonly FieldMark[], ReadonlyMap<string, number>>();
 
 function indexOf(marks: readonly FieldMark[]): ReadonlyMap<string, number> {
@@ -70,13 +76,13 @@ function indexOf(marks: readonly FieldMark[]): ReadonlyMap<string, number> {
   return index;
 }
 
-/** The mark of a partition; undefined where the card has none. */
+/** Returns the mark of a partition, or undefined if the card has none. */
 export function markOf(marks: readonly FieldMark[], key: string | null): FieldMark | undefined {
   const at = key === null ? undefined : indexOf(marks).get(key);
   return at === undefined ? undefined : marks[at];
 }
 
-/** Those of which any replica is otherwise; null when replicas came, went or moved. */
+/** Returns the partitions with a changed replica, or null if replicas were added, removed or moved. */
 function changedPartitions(before: readonly BrokerView[], now: readonly BrokerView[]): ReadonlySet<string> | null {
   if (before.length !== now.length) return null;
   const changed = new Set<string>();
@@ -106,7 +112,7 @@ function marker(broker: BrokerView, view: FieldView): (place: Rect & { readonly 
     let greatestEnd = replica.logEndOffset;
     for (const brokerId of partition.replicas)
       greatestEnd = Math.max(greatestEnd, replicaOn(brokers.get(brokerId), key)?.logEndOffset ?? 0);
-    // A bar has no fold: it shows the newest records, and what is below them keeps one row.
+    // A bar has no collapsed row. It shows the newest records, and all earlier ones share one row.
     const base = windowBase(greatestEnd, ROWS, greatestEnd);
     const shareOf = (offset: number): number =>
       offset > replica.logStartOffset ? Math.max(1, offset - base) / ROWS : 0;
@@ -124,7 +130,7 @@ function marker(broker: BrokerView, view: FieldView): (place: Rect & { readonly 
   };
 }
 
-/** The marks that look otherwise than before; null when marks came, went or moved. */
+/** Returns the marks whose appearance changed, or null if marks were added, removed or moved. */
 export function changedMarks(before: readonly FieldMark[], now: readonly FieldMark[]): FieldMark[] | null {
   if (before.length !== now.length) return null;
   const changed: FieldMark[] = [];
@@ -138,7 +144,10 @@ export function changedMarks(before: readonly FieldMark[], now: readonly FieldMa
   return changed;
 }
 
-/** How many replicas of a broker lead, are in sync, and are not; whoever is down has none that leads or is in sync. Those of a partition that is being created are none of these. */
+/**
+ * The numbers of a broker's leader, in-sync and out-of-sync replicas. Partitions that are being created are not
+ * counted.
+ */
 export interface ReplicaCounts {
   readonly leaders: number;
   readonly inSync: number;

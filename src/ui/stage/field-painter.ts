@@ -3,7 +3,7 @@ import type { ReplicaField } from '../layout/replica-field.ts';
 import type { FieldMark } from './field-marks.ts';
 import type { Pen } from '../layout/pen.ts';
 
-/** The tokens that marks are painted in. */
+/** The colour tokens that marks use. */
 export const FIELD_TOKENS = [
   'well',
   'water-1',
@@ -19,7 +19,7 @@ export const FIELD_TOKENS = [
 ] as const;
 export type FieldColors = Readonly<Record<(typeof FIELD_TOKENS)[number], string>>;
 
-/** Rectangles of one colour. Each is filled by itself: a path of hundreds takes several times as long. */
+/** Rectangles of one colour. They are filled one by one, because a single path of hundreds is several times slower. */
 type Layer = Rect[];
 type Layers = Readonly<
   Record<'ground' | 'water' | 'dry' | 'surface' | 'dead' | 'deadGaps' | 'out' | 'leader' | 'stale' | 'accent', Layer>
@@ -39,7 +39,7 @@ const INKS: Readonly<Record<(typeof ORDER)[number], keyof FieldColors>> = {
   accent: 'accent',
 };
 
-/** Where a card's contents begin on the stage, and how much larger than in its layout they are drawn. */
+/** The origin of a card's contents on the stage, and their scale. */
 export interface CardFrame extends Point {
   readonly scale: number;
 }
@@ -82,7 +82,10 @@ export function paintField(
 
 const STRIPE = 4;
 
-/** Water, then dry; a gold cap leads; stripes are out of sync; grey with gaps is down. */
+/**
+ * Adds a bar: committed records below uncommitted ones. A gold cap marks the leader, stripes mean out of sync, and grey
+ * with gaps means down.
+ */
 function addBar(layers: Layers, mark: FieldMark): void {
   const { x, y, width, height } = mark;
   const levelAt = (share: number): number => y + height * (1 - share);
@@ -103,7 +106,7 @@ function addBar(layers: Layers, mark: FieldMark): void {
   addCap(layers, mark);
 }
 
-/** All that is painted of a mark. */
+/** Returns the bounds of a mark including its cap. */
 export function withCap({ x, y, width, height }: Rect): Rect {
   return { x, y: y - CAP_HEIGHT, width, height: height + CAP_HEIGHT };
 }
@@ -121,7 +124,10 @@ function addCap(layers: Layers, { x, y, width, look, isDead }: FieldMark): void 
   else if (look === 'coming' || look === 'going') layers.accent.push({ x, y: y - 4, width, height: 2 });
 }
 
-/** Full and gold leads, full and blue is in sync, hollow is out, half full leads in its own belief, a dash moves, small is down. */
+/**
+ * Adds a cell: gold for the leader, blue for in sync, hollow for out of sync, half filled for a stale leader, a dash
+ * for reassignment, and small for down.
+ */
 function addCell(layers: Layers, mark: FieldMark): void {
   const { x, y, width, height } = mark;
   if (mark.isDead) {
@@ -158,10 +164,10 @@ function frame(layer: Layer, { x, y, width, height }: Rect): void {
   );
 }
 
-/** How wide the ring is, with its halo. */
+/** The stroke width of the ring, including its halo. */
 export const RING_PIXELS = 4;
 
-/** A ring around the partition in focus, cap and all. */
+/** Paints a ring around the focused partition's mark. */
 export function paintRing(pen: Pen, rect: Rect, colors: FieldColors): void {
   for (const [color, width] of [
     [colors.bg, RING_PIXELS],

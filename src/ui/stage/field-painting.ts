@@ -18,22 +18,22 @@ export interface CardPicture {
   readonly brokerId: number;
   readonly form: ReplicaField['form'];
   readonly marks: readonly FieldMark[];
-  /** The place of the partition in focus. */
+  /** The cell of the focused partition. */
   readonly chosen: Rect | undefined;
   readonly frame: CardFrame;
-  /** All of the card, on the stage. */
+  /** The card's bounds on the stage. */
   readonly box: Rect;
 }
 
-/** All that stands on the canvas. */
+/** Everything needed to paint the canvas. */
 export interface FieldPicture {
   readonly cards: readonly CardPicture[];
   readonly colors: FieldColors;
-  /** Canvas pixels for one of the stage. */
+  /** Canvas pixels per stage pixel. */
   readonly ratio: number;
 }
 
-/** A card anew, or those of its marks that look otherwise in their old places. */
+/** A replacement for a whole card, or the marks that changed appearance without moving. */
 export type CardChange =
   { readonly card: CardPicture } | { readonly brokerId: number; readonly marks: readonly FieldMark[] };
 
@@ -42,14 +42,14 @@ export function paintCard(pen: Pen, { form, marks, chosen, frame }: CardPicture,
   if (chosen !== undefined) paintRing(pen, onStage(ringAround(chosen, form), frame), colors);
 }
 
-/** Where more of a card's marks changed, to paint it whole costs less. */
+/** If a larger fraction of a card's marks changed, repainting the whole card is cheaper. */
 const MOST_TOUCHED_UP = 1 / 4;
 const NEIGHBOURS_PIXELS = 1;
 
 interface KeptCard {
   readonly picture: CardPicture;
   readonly marks: Map<string, FieldMark>;
-  /** The keys of a mark and of those that touch it, for the marks that have changed so far. */
+  /** For each mark that has changed so far, its key and the keys of adjacent marks. */
   readonly neighbours: Map<string, readonly string[]>;
 }
 
@@ -59,7 +59,7 @@ export class FieldPainting {
   private readonly picture: FieldPicture;
   private readonly cards: Map<number, KeptCard>;
 
-  /** `pen` is that of an empty canvas, and draws in the pixels of the stage. */
+  /** The context must belong to an empty canvas and use stage coordinates. */
   constructor(pen: CanvasPen, picture: FieldPicture) {
     this.pen = pen;
     this.picture = picture;
@@ -91,7 +91,10 @@ function kept(picture: CardPicture): KeptCard {
   return { picture, marks: new Map(picture.marks.map((mark) => [mark.key, mark])), neighbours: new Map() };
 }
 
-/** As much of a card as shows where a mark is: whole pixels are painted, and its neighbours may reach into those. */
+/**
+ * Returns the part of a card needed to repaint one mark. Repainting covers whole pixels, which adjacent marks may
+ * overlap.
+ */
 function around({ picture, marks, neighbours }: KeptCard, mark: FieldMark): CardPicture {
   const { chosen, form, frame } = picture;
   const reach = grownBy(withCap(mark), NEIGHBOURS_PIXELS / frame.scale);

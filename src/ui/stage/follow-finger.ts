@@ -1,17 +1,17 @@
 import type { Load } from './carry.ts';
 
-/** A finger that moves less than this taps. */
+/** A touch that moves less than this is a tap. */
 const TAP_PIXELS = 12;
 
 interface Hands<Held> {
   readonly subjectOf: (event: MouseEvent) => Load | null;
-  /** Null: nothing is dropped. */
+  /** Ends the drag. Null cancels it. */
   readonly letGo: (held: Held | null) => void;
 }
 
 /**
- * Carries by one finger on a stage that is whole, and gives what ends that. It goes by pointer events, as D3's zoom keeps the touches for itself; a second finger
- * makes it a pinch.
+ * Handles one-finger dragging while the stage is not zoomed, and returns a cleanup function. It uses pointer events
+ * because d3-zoom consumes touch events. A second finger turns the gesture into a pinch.
  */
 export function followFinger<Held>(
   element: HTMLElement,

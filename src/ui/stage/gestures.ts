@@ -1,10 +1,10 @@
 import { useEffect, useEffectEvent, type RefObject } from 'react';
 import type * as D3Gestures from './d3-gestures.ts';
 
-/** What of D3 moves and drags the stage; a script of its own, as nobody drags before there is a picture. */
+/** The D3 modules for zooming and dragging. They load lazily, since they are not needed for the first render. */
 export type Gestures = typeof D3Gestures;
 
-/** Lets D3 listen to an element once its script is there; `listen` answers with what ends that. */
+/** Attaches D3 listeners to an element once D3 has loaded. `listen` returns a cleanup function. */
 export function useGestures(
   element: RefObject<HTMLElement | null>,
   listen: (d3: Gestures, element: HTMLElement) => () => void,

@@ -8,9 +8,9 @@ import { paintField, type FieldColors } from './field-painter.ts';
 import { BarCap, ReplicaCap } from './ReplicaCap.tsx';
 import type { Pen } from '../layout/pen.ts';
 
-/** Every meaning has a shape or a pattern besides its colour. */
+/** Every state must be recognisable by shape or pattern, not only by colour. */
 
-/** Those looks that are drawn like another one, once all inks are the same and nothing is fainter than the rest. */
+/** Returns the states that are drawn like another one once colour and opacity are removed. */
 function alike<Look extends string>(looks: readonly Look[], draw: (look: Look) => ReactNode): readonly Look[] {
   const shapes = looks.map((look) =>
     renderToStaticMarkup(<svg>{draw(look)}</svg>)
@@ -27,24 +27,24 @@ const REPLICAS = Object.keys({ leader: 0, ghost: 0, isr: 0, out: 0, coming: 0, g
   0
 >) as ReplicaLook[];
 
-test('without colour each state of a broker has a frame of its own, and a sign', () => {
+test('gives each broker state a distinct frame and icon without colour', () => {
   expect(alike(BROKERS, (look) => <CardFrame look={look} width={200} height={300} isSelected={false} />)).toEqual([]);
   expect(alike(BROKERS, (look) => <StateGlyph look={look} />)).toEqual([]);
 });
 
-/** Where there is little room, a replica that comes looks like one that goes, in colour too. */
+/** At small sizes, adding and removing replicas look the same, even in colour. */
 const SMALL = REPLICAS.filter((look) => look !== 'going');
 
-test('without colour each part of a replica has a cap of its own, on a tank and on a bar', () => {
+test('gives each replica role a distinct cap on tanks and bars without colour', () => {
   expect(alike(REPLICAS, (look) => <ReplicaCap look={look} x={0} y={0} width={20} />)).toEqual([]);
   expect(alike(SMALL, (look) => <BarCap look={look} x={0} y={0} width={6} />)).toEqual([]);
 });
 
 test.each([
   ['bars', []],
-  // Those two are told apart by their lightness: see the test of contrasts.
+  // These two differ in lightness; see the contrast test.
   ['cells', ['leader', 'isr']],
-] as const)('without colour replicas that are painted as %s differ in their shapes', (form, full) => {
+] as const)('gives replicas painted as %s distinct shapes without colour', (form, full) => {
   const painted = (look: ReplicaLook | 'dead'): string => {
     const rects = new Set<string>();
     const pen = { fillRect: (...rect: readonly number[]) => rects.add(rect.join()) } as unknown as Pen;

@@ -1,12 +1,15 @@
 import type { Size } from '../interactions/use-size.ts';
 import type { CanvasPen } from './canvas-parts.ts';
 
-/** Canvas pixels for one of the stage. A projector's stage is enlarged; to ask by how much would make the browser work out styles in each frame. */
+/**
+ * Returns canvas pixels per stage pixel. Projector mode uses a fixed factor, because reading the real scale would force
+ * a style recalculation every frame.
+ */
 export function pixelRatio(): number {
   return window.devicePixelRatio * (document.documentElement.dataset['projector'] === 'true' ? 2 : 1);
 }
 
-/** One canvas over the whole stage, for marks that are too many for SVG. It is there from when it is first painted until it is taken away. */
+/** A canvas that covers the stage, for marks that are too many for SVG. Its element is created on the first paint. */
 export class LayerCanvas {
   private readonly parent: HTMLElement;
   private canvas: HTMLCanvasElement | null = null;
@@ -15,7 +18,7 @@ export class LayerCanvas {
     this.parent = parent;
   }
 
-  /** All of it anew. */
+  /** Clears and repaints the whole canvas. */
   paint(size: Size, paint: (pen: CanvasPen) => void): void {
     const canvas = this.fitted(size);
     const context = canvas.getContext('2d');
@@ -26,7 +29,7 @@ export class LayerCanvas {
     paint(context);
   }
 
-  /** Its element, of that size and as sharp as the screen. */
+  /** Returns the canvas element, resized for the given size and the device pixel ratio. */
   private fitted(size: Size): HTMLCanvasElement {
     const canvas = (this.canvas ??= this.parent.appendChild(document.createElement('canvas')));
     const ratio = pixelRatio();
@@ -42,7 +45,7 @@ export class LayerCanvas {
   }
 }
 
-/** Colours by the names of their tokens, as they hold at an element. */
+/** Reads the computed values of colour tokens at an element. */
 export function readTokens<Name extends string>(
   element: Element,
   names: readonly Name[],

@@ -9,7 +9,7 @@ import { Clients } from './Clients.tsx';
 import { LegendList } from './Legend.tsx';
 import { mountPart } from './stage.test-support.tsx';
 
-/** What the stage still says where it has little room. */
+/** Tests what the stage shows when space is tight. */
 
 const PHONE = { width: 390, height: 503 };
 const STATES = 'cluster:brokers=8,replicas=30,states=1';
@@ -20,7 +20,7 @@ async function mount(
   { size = PHONE, change = (_view: View): Partial<View> => ({}) } = {},
 ) {
   const { store, all } = mountPart(fixture, part, { input: size, change, language: 'en' });
-  // The page hears that its words have come.
+  // Let the page react to the loaded dictionary.
   await act(() => Promise.resolve());
   return {
     store,
@@ -36,14 +36,14 @@ const cards = ({ cards: all, card }: StageLayout): ReactNode =>
 
 const numberOf = (element: Element | undefined, name: string): number => Number(element?.getAttribute(name) ?? NaN);
 
-test('a button that counts hidden clients has one plus', async () => {
+test('shows no second plus on a button that counts hidden clients', async () => {
   const { shown } = await mount('failover', () => (
     <AddButton box={{ x: 0, y: 0, width: 124, height: 34 }} dialog="addProducer" text="producer" more={1} />
   ));
   expect(shown('svg')).toEqual(['1 more']);
 });
 
-test('on a phone each of eight brokers that is not well says so in a word, once', async () => {
+test('labels each unhealthy broker of eight with one word on a phone', async () => {
   const { shown } = await mount(STATES, cards);
   const said = [2, 3, 4, 5, 6, 8].map((id) =>
     shown(`[data-host=b${id}] > .pressable:not([data-field])`).filter((text) => /[a-z]/.test(text ?? '')),
@@ -51,14 +51,14 @@ test('on a phone each of eight brokers that is not well says so in a word, once'
   expect(said).toEqual([['killed'], ['paused'], ['cut off'], ['zombie'], ['recovering'], ['killed']]);
 });
 
-test('the outline of a field stays clear of the names of its topics', async () => {
+test('keeps the outline of a replica grid clear of its topic names', async () => {
   const { all } = await mount(STATES, cards);
   expect(
     numberOf(all('[data-field] text')[0], 'x') - numberOf(all('[data-field] .hit')[0], 'x'),
   ).toBeGreaterThanOrEqual(3);
 });
 
-test('a click gives a field the focus, so that the arrow keys go on from there', async () => {
+test('focuses a replica grid on click, so that arrow keys continue from there', async () => {
   const { all, store } = await mount(STATES, cards);
   act(() => void all('[data-field] .hit')[0]?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
   expect(document.activeElement).toBe(all('[data-field] [role=button]')[0]);
@@ -66,19 +66,19 @@ test('a click gives a field the focus, so that the arrow keys go on from there',
   expect(store.getState().look.chosenPartition).toMatch(/^clicks-/);
 });
 
-test('the ring around a broker’s head ends above the names of its topics', async () => {
+test("ends the focus ring of a broker's header above its topic names", async () => {
   const { all } = await mount('failover', cards, { size: { width: 1120, height: 712 } });
   const [head] = all('.hit');
   const name = all('text').find((text) => text.textContent === 'orders');
   expect(numberOf(name, 'y') - 11).toBeGreaterThan(numberOf(head, 'y') + numberOf(head, 'height'));
 });
 
-test('the legend’s dead bar has gaps, as dead bars have', async () => {
+test("draws the legend's dead bar with gaps, like real dead bars", async () => {
   const { all } = await mount('failover', () => <LegendList field="bars" />);
   expect(all('li:last-child [stroke-dasharray]')).toHaveLength(1);
 });
 
-test('in a phone’s full line of clients, names that fit are whole', async () => {
+test('does not truncate names that fit in a full row of clients on a phone', async () => {
   const { shown } = await mount('failover', (layout) => <Clients layout={layout} />, {
     change: ({ producers, consumers }) => ({
       producers: producers.slice(0, 1).map((row) => ({ ...row, host: 'p', name: 'producer1' })),

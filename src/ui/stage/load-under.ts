@@ -10,7 +10,10 @@ interface Shown {
   readonly brokers: readonly { readonly host: string; readonly brokerId: number }[];
 }
 
-/** What a drag from an element carries: a replica, else an end of the machine's cables. Without a point, as by keyboard, of many replicas the one in focus. */
+/**
+ * Returns what a drag from an element moves: a replica, or else the end of a network link. Without a point (keyboard),
+ * a replica grid yields the focused partition.
+ */
 export function loadUnder(
   target: Element,
   at: Point | null,

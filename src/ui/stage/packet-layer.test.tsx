@@ -19,13 +19,13 @@ beforeEach(async () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => SIZE.width });
   Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => SIZE.height });
-  // Takes everything that is painted.
+  // A canvas context that accepts every call.
   const context = new Proxy({}, { get: () => () => ({ width: 0 }), set: () => true });
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(context as never);
   await fetchWords('en');
 });
 
-/** A page on which messages are on their way. */
+/** Creates a page with messages in flight. */
 function page(scene: Parameters<typeof fixtureSession>[0] = 'failover') {
   const playground = startPlayground(fixtureSession(scene, { nowMs: () => 0, everyFrame: () => () => undefined }), {
     language: 'en',
@@ -41,7 +41,7 @@ function page(scene: Parameters<typeof fixtureSession>[0] = 'failover') {
   const packets = nothingPainted();
   const place = document.createElement('div');
   const root = createRoot(place);
-  /** Shows a part of it, and draws one frame. */
+  /** Renders a component and runs one frame. */
   const show = (part: ReactNode): void => {
     act(() =>
       root.render(
@@ -55,7 +55,7 @@ function page(scene: Parameters<typeof fixtureSession>[0] = 'failover') {
   return { playground, packets, place, root, show };
 }
 
-test('a packet is found where it is painted, and nowhere once none are painted any more', () => {
+test('hit-tests a packet where it is painted, and finds none after the layer unmounts', () => {
   const { playground, root, show } = page();
   const layout = layoutStage({ ...SIZE, focus: null, ...castKeeper()(playground.store.getState()) });
   const hitTest = Object.assign(createRef<PacketHitTest>(), { current: () => null });
@@ -70,7 +70,7 @@ test('a packet is found where it is painted, and nowhere once none are painted a
   expect(isHit()).toBe(false);
 });
 
-test('a saved picture is of the open future, also while another one stands beside it', () => {
+test('exports the image of the open branch while another branch is compared', () => {
   const { playground, packets, place, root, show } = page();
   const { paint } = packets;
   const { view, time } = playground.store.getState();
@@ -87,7 +87,7 @@ test('a saved picture is of the open future, also while another one stands besid
 test.each([
   [25, 'svg'],
   [26, 'canvas'],
-])('twelve brokers of %d replicas have their bars in %s', (replicas, surface) => {
+])('draws the bars of twelve brokers with %d replicas in %s', (replicas, surface) => {
   const { place, root, show } = page(`cluster:brokers=12,replicas=${replicas}`);
   show(<Stage />);
   const drawn = place.querySelectorAll('.sprites[aria-hidden] > *');

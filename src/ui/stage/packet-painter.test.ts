@@ -45,38 +45,38 @@ function at(
 }
 
 describe('packets of a frame', () => {
-  test('one is drawn from when it is sent until it arrives, and nowhere else', () => {
+  test('draws a packet only between its send and arrival times', () => {
     expect(at([message({})], 999)).toEqual([]);
     expect(at([message({})], 1000)).toHaveLength(1);
     expect(at([message({})], 1999)).toHaveLength(1);
     expect(at([message({})], 2000)).toEqual([]);
   });
 
-  test('half the time is half the way; going back in time goes back on the way', () => {
+  test('positions a packet in proportion to the elapsed time', () => {
     const half = at([message({})], 1500)[0];
     const quarter = at([message({})], 1250)[0];
     expect((half?.along ?? 0) * 2).toBeCloseTo(half?.route.track.length ?? -1);
     expect((quarter?.along ?? 0) * 4).toBeCloseTo(half?.route.track.length ?? -1);
   });
 
-  test('what waits for a cut cable stands before the cut, at any time', () => {
+  test('keeps a packet that is held by a cut link in front of the cut', () => {
     const held = at([message({ held: true })], 99_000)[0];
     expect((held?.along ?? 0) * 4).toBeCloseTo(held?.route.track.length ?? -1);
   });
 
-  test('with reduced motion packets stand at their place', () => {
+  test('does not move packets with reduced motion', () => {
     expect(at([message({})], 1100, true)[0]?.at).toEqual(at([message({})], 1900, true)[0]?.at);
   });
 
   test.each([
     { from: 'b2', to: 'b1', answer: { from: 'b2', to: 'b1' } },
     { from: 'b3', to: 'b1', answer: { from: 'b1', to: 'b3' } },
-  ])('with reduced motion a fetch from $from does not hide records on its way', ({ answer, ...way }) => {
+  ])('keeps a fetch from $from clear of a response on its route with reduced motion', ({ answer, ...way }) => {
     const [fetch, records] = at([message(way), message({ ...answer, id: 2, kind: 'data', answer: true })], 1500, true);
     expect(Math.abs((fetch?.at.x ?? 0) - (records?.at.x ?? 0))).toBeGreaterThan(12);
   });
 
-  test('a tag speaks the reader’s language, and calls an empty answer so', () => {
+  test('translates tags and labels an empty response as empty', () => {
     const messages = ['LeaderAndIsr epoch 1', 'UpdateMetadata refused', 'HW', 'HW 4'].map((label) =>
       message({ label }),
     );
@@ -88,11 +88,11 @@ describe('packets of a frame', () => {
     ]);
   });
 
-  test('a message whose way is not on the stage is not drawn', () => {
+  test('does not draw a message that has no route on the stage', () => {
     expect(at([message({ from: 'nobody', to: 'b1' })], 1500)).toEqual([]);
   });
 
-  test('on a phone only traffic with the leader in focus has a tag, one a lane, and it keeps it', () => {
+  test("tags only the focused leader's traffic on a phone, with one stable tag per lane", () => {
     const far = { from: 'b3', to: 'b1' };
     const packets = at(
       [
@@ -109,7 +109,7 @@ describe('packets of a frame', () => {
     expect(tagged(new Map([[3, 'right']]), ['b1'])).toEqual([3]);
   });
 
-  test('a phone leaves out fetches of other partitions, but nothing that is stuck, refused or about something else', () => {
+  test('hides fetches of other partitions on a phone, but not held, rejected or unrelated messages', () => {
     const other = { from: 'b1', to: 'b2' };
     const changes = [
       {},
@@ -125,7 +125,7 @@ describe('packets of a frame', () => {
     expect(messagesInFocus(messages, null)).toBe(messages);
   });
 
-  test('ZooKeeper packets have no tag; a press finds the packet or its tag', () => {
+  test('gives ZooKeeper packets no tag, and hit-tests both packets and tags', () => {
     const packets = at([message({}), message({ id: 2, kind: 'zk', from: 'b1', to: 'zk1', label: 'getData' })], 1500);
     const tags = tagsFor(packets, new Map(), roughMeasure);
     expect(tags.map((tag) => tag.id)).toEqual([1]);

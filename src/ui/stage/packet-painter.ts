@@ -26,15 +26,18 @@ export interface DrawnPacket {
   readonly message: MessageView;
   readonly route: Route;
   readonly at: Point;
-  /** Pixels from the start of its way. */
+  /** The distance from the start of its route, in pixels. */
   readonly along: number;
-  /** What its tag says. */
+  /** The text of its tag. */
   readonly text: string;
 }
 
-/** What waits for a cut cable stands before the mark of the cut, which is in the middle. */
+/** A message held by a cut link waits before the cut marker, which is at the middle of the route. */
 const HELD_AT = 0.25;
-/** With reduced motion a request stands in the middle of its way and an answer a little further, so that neither hides the other. */
+/**
+ * With reduced motion, a request rests at the middle of its route and a response slightly further on, so that they do
+ * not overlap.
+ */
 function stillAt({ answer }: MessageView, { track }: Route): number {
   return answer ? 0.5 + Math.min(0.25, ANSWER_AHEAD / track.length) : 0.5;
 }
@@ -50,7 +53,7 @@ interface PacketsInput {
   readonly words: Dictionary['stage']['tag'];
 }
 
-/** Where each message is at `nowUs`; those that are not under way then, or whose way is not shown, are left out. */
+/** Returns the position of each message at `nowUs`, omitting those that are not in flight or have no visible route. */
 export function packetsAt(input: PacketsInput): DrawnPacket[] {
   const drawn: DrawnPacket[] = [];
   for (const message of input.messages) {
@@ -70,7 +73,7 @@ export function packetsAt(input: PacketsInput): DrawnPacket[] {
   return drawn;
 }
 
-/** Ways depend on the layout and the zoom alone, so they are computed once for each pair and kind. */
+/** Caches routes by endpoints and message kind, since they depend only on the layout and zoom. */
 export interface RouteCache {
   get(message: Pick<MessageView, 'from' | 'to' | 'kind'>): Route | null;
 }
@@ -94,12 +97,18 @@ const WEIGHTS: Readonly<Record<MessageKind, number>> = { control: 5, data: 4, pr
 const TAG_PAD = 14;
 export const TAG_TEXT = { size: 11, bold: true } as const;
 
-/** Who speaks about the partition in focus: a produce or fetch is asked of one of its `leaders`, each in its own belief. */
+/**
+ * Checks whether a message concerns the focused partition: it is a controller message, or an exchange with one of
+ * `leaders`, which may include stale leaders.
+ */
 function concernsLeaders({ kind, answer, from, to }: MessageView, leaders: readonly string[]): boolean {
   return kind === 'control' || leaders.includes(answer ? from : to);
 }
 
-/** A phone shows one partition, so it leaves out the records and fetches of brokers that do not lead it, unless they are stuck or refused. */
+/**
+ * A phone shows one partition, so this drops Produce and Fetch traffic of brokers that do not lead it, unless the
+ * message is held or rejected.
+ */
 export function messagesInFocus(
   messages: readonly MessageView[],
   leaders: readonly string[] | null,
@@ -115,13 +124,16 @@ export function messagesInFocus(
 }
 
 export interface TagSetting {
-  /** Of the one partition that a phone shows: only their traffic has tags there, one a lane, which keeps it until it arrives. */
+  /**
+   * The leaders of the partition shown on a phone. Only their traffic gets tags, one per lane, and a packet keeps its
+   * tag until it arrives.
+   */
   readonly leaders?: readonly string[] | null;
-  /** The labels of cut cables. */
+  /** The bounds of cut-link labels, which tags avoid. */
   readonly texts?: readonly Rect[];
 }
 
-/** Tags for the packets of a frame; `before` remembers where each stood. */
+/** Places the tags for a frame's packets. `before` holds their previous positions. */
 export function tagsFor(
   packets: readonly DrawnPacket[],
   before: ReadonlyMap<number, TagPlace>,
@@ -145,7 +157,7 @@ export function tagsFor(
 }
 
 export const TAIL_PIXELS = 46;
-/** A tail fades in so many steps, and among many packets in one. */
+/** The number of steps in which a tail fades. With many packets it has only one. */
 const TAIL_STEPS = { fine: 5, plain: 1, none: 0 } as const;
 export type Tail = keyof typeof TAIL_STEPS;
 const FEW = 60;
@@ -160,7 +172,7 @@ export function paintPacket(context: Pen, packet: DrawnPacket, colors: PacketCol
   paintShape(context, { kind: packet.message.kind, at: packet.at, color, ground: colors.ground });
 }
 
-/** The tail points where it came from, thinner and fainter with distance. */
+/** Paints the tail behind a packet, thinner and fainter with distance. */
 function paintTail(
   context: Pen,
   packet: DrawnPacket,
@@ -243,7 +255,7 @@ function colorOf(kind: MessageKind, colors: PacketColors): string {
 
 const REACH = 12;
 
-/** The packet under a point, the nearest first; for a press. */
+/** Returns the message whose tag contains the point, or else the nearest packet within reach. */
 export function packetUnder(
   packets: readonly DrawnPacket[],
   tags: readonly PlacedTag[],

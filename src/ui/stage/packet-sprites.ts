@@ -20,19 +20,22 @@ export interface Frame {
   readonly packets: readonly DrawnPacket[];
   readonly tags: readonly PlacedTag[];
   readonly colors: PacketColors;
-  /** Reduced motion. */
+  /** Whether reduced motion is on. */
   readonly still: boolean;
 }
 
-/** Its shape, five steps of its tail, and its tag. */
+/** The SVG elements per packet: its shape, five tail steps and its tag. */
 const MARKS_A_PACKET = 9;
-/** Room for the width of lines. */
+/** Padding for stroke widths. */
 const RIM = 2;
-/** Nearly every tag fits into a drawing of this width, which then keeps its size. */
+/** Almost every tag fits in this width, so its sprite rarely needs resizing. */
 const TAG_ROOM = 200;
 const TAG_FONT = canvasFont(TAG_TEXT);
 
-/** Where packets are drawn, and above them their tags: each in an SVG of its own, or, when that would be too many marks, all on a canvas. */
+/**
+ * Draws packets with their tags above them. Each gets its own SVG element, or all go on one canvas if there are too
+ * many.
+ */
 export class PacketSurface {
   private readonly packets: SpritePool;
   private readonly tags: SpritePool;

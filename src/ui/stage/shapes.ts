@@ -1,7 +1,7 @@
 import { path as d3Path } from 'd3-path';
 import type { Rect } from '../layout/geometry.ts';
 
-/** An open vessel with a round bottom, drawn from its left rim to its right rim. */
+/** Returns the path of an open tank with rounded bottom corners, from its left rim to its right rim. */
 export function vesselPath(box: Rect, radius: number): string {
   const { x, y, width, height } = box;
   const path = d3Path();
@@ -14,25 +14,25 @@ export function vesselPath(box: Rect, radius: number): string {
   return path.toString();
 }
 
-/** A surface of two waves over `width`, at height 0. */
+/** Returns the path of a water surface with two waves across `width`, at y = 0. */
 export function waveOpen(width: number, amplitude: number): string {
   const quarter = width / 4;
   return `M0 0q${quarter / 2} ${-amplitude * 2} ${quarter} 0t${quarter} 0 ${quarter} 0 ${quarter} 0`;
 }
 
-/** The water below that surface. */
+/** Returns the closed path of the water below the surface. */
 export function waveClosed(width: number, amplitude: number, depth: number): string {
   return `${waveOpen(width, amplitude)}V${depth}H0z`;
 }
 
-/** A rectangle with round corners, as a part of a path. */
+/** Returns the subpath of a rounded rectangle. */
 export function roundedBox({ x, y, width, height }: Rect, radius: number): string {
   const r = Math.min(radius, width / 2, height / 2);
   const [across, down] = [(width - 2 * r).toFixed(2), (height - 2 * r).toFixed(2)];
   return `M${x + r} ${y.toFixed(2)}h${across}q${r} 0 ${r} ${r}v${down}q0 ${r} -${r} ${r}h-${across}q-${r} 0 -${r} -${r}v-${down}q0 -${r} ${r} -${r}z`;
 }
 
-/** A line across a tank with a wedge at each wall, to be filled. */
+/** Returns the fillable path of a line across a tank with a wedge at each wall. */
 export function seamPath(y: number, width: number): string {
   return `M0 ${y - 4}l5 3H${width - 5}l5 -3v8l-5 -3H5l-5 3z`;
 }

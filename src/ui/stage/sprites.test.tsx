@@ -8,14 +8,14 @@ import { PacketSurface } from './packet-sprites.ts';
 
 const STAGE = { x: 0, y: 0, width: 800, height: 600 };
 const DARK = { produce: 'orange', fetch: 'cyan', control: 'violet', dead: 'grey', ground: 'black', tag: 'navy' };
-/** To the right for 300 pixels, then down. */
+/** The route goes right for 300 pixels, then down. */
 const TRACK = trackThrough([
   { x: 0, y: 100 },
   { x: 300, y: 100 },
   { x: 300, y: 500 },
 ]);
 
-/** Each packet that is painted on a canvas is filled once. */
+/** `fill` is called once per packet painted on a canvas. */
 const fill = vi.fn<() => void>();
 
 beforeEach(() => {
@@ -35,7 +35,10 @@ function packet(id: number, along: number): DrawnPacket {
   };
 }
 
-/** Shows a frame, and says where the drawings stand that show something, what they show, and how many packets were painted on a canvas. */
+/**
+ * Returns a function that shows a frame and reports the positions and contents of visible sprites, and the number of
+ * packets painted on a canvas.
+ */
 function newLayer() {
   const layer = document.createElement('div');
   const surface = new PacketSurface({ packets: layer, tags: document.createElement('div') });
@@ -57,7 +60,7 @@ function newLayer() {
   };
 }
 
-test('on a straight way a packet is only moved; around a corner, or in another theme, it is drawn again', () => {
+test('only translates a packet on a straight route, and redraws it at a corner or on a theme change', () => {
   const show = newLayer();
   const first = show([packet(1, 100)]);
   expect(first.places).toEqual(['translate(52px, 52px)']);
@@ -68,7 +71,7 @@ test('on a straight way a packet is only moved; around a corner, or in another t
   expect(show([packet(1, 310)], { ...DARK, ground: 'white' }).drawn).not.toEqual(turned.drawn);
 });
 
-test('a packet that has arrived is gone, and leaves nothing of itself to the next in its drawing', () => {
+test('removes an arrived packet and clears its sprite before reuse', () => {
   const show = newLayer();
   show([packet(1, 100), packet(2, 200)]);
   expect(show([packet(2, 200)]).places).toEqual(['translate(152px, 52px)']);
@@ -80,7 +83,7 @@ test('a packet that has arrived is gone, and leaves nothing of itself to the nex
   expect(show([held]).drawn).toEqual(newLayer()([held]).drawn);
 });
 
-test('packets of up to 300 marks are SVG, more are painted on a canvas, and fewer are SVG again', () => {
+test('uses SVG for up to 300 marks, switches to a canvas above that, and switches back', () => {
   const show = newLayer();
   const many = (length: number): DrawnPacket[] => Array.from({ length }, (_, i) => packet(i, i));
   const most = show(many(33));

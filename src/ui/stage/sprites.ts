@@ -3,17 +3,17 @@ import { pixelRatio } from './layer-canvas.ts';
 import { svgMarksOf, type SvgMark } from './svg-marks.ts';
 import type { Pen } from '../layout/pen.ts';
 
-/** So many bars, cells or parts of packets are SVG; more are painted on a canvas. */
+/** Up to this many bars, cells or packet parts are drawn as SVG. More are painted on a canvas. */
 export const MOST_SVG_MARKS = 300;
 
-/** Something that is drawn in a small SVG of its own. */
+/** Something that is drawn in its own small SVG element. */
 export interface Sprite {
   readonly id: number;
-  /** Its place on the stage; nothing of it lies outside. */
+  /** Its bounds on the stage. */
   readonly box: Rect;
-  /** The same for as long as it looks the same within its box; null when that cannot be said. */
+  /** A cache key that stays equal while its appearance is unchanged. Null always redraws. */
   readonly look: string | null;
-  /** In the coordinates of the stage. */
+  /** Paints in stage coordinates. */
   paint(pen: Pen): void;
 }
 
@@ -27,7 +27,10 @@ interface Slot {
 
 const SVG = 'http://www.w3.org/2000/svg';
 
-/** Drawings that the compositor moves, each drawn only when it looks otherwise than before. To move a part of the stage's own SVG would have all of that drawn anew. */
+/**
+ * A pool of SVG elements that the compositor moves and that are redrawn only when their appearance changes. Moving part
+ * of the stage's SVG would repaint all of it.
+ */
 export class SpritePool {
   private readonly parent: HTMLElement;
   private readonly slots: Slot[] = [];
@@ -36,7 +39,7 @@ export class SpritePool {
     this.parent = parent;
   }
 
-  /** These, and no others. */
+  /** Shows these sprites and hides all others. */
   show(sprites: readonly Sprite[]): void {
     for (const slot of this.slots) if (!sprites.some(({ id }) => id === slot.id)) slot.id = null;
     for (const sprite of sprites) place(this.slotFor(sprite), sprite);
@@ -57,7 +60,7 @@ export class SpritePool {
 function place(slot: Slot, sprite: Sprite): void {
   const { x, y, width, height } = sprite.box;
   const ratio = pixelRatio();
-  // Between two pixels it would be blurred.
+  // Snap to device pixels to avoid blur.
   const whole = (pixels: number): string => `${Math.round(pixels * ratio) / ratio}px`;
   slot.id = sprite.id;
   slot.svg.style.transform = `translate(${whole(x)}, ${whole(y)})`;
@@ -67,7 +70,7 @@ function place(slot: Slot, sprite: Sprite): void {
   draw(slot, { look: sprite.look, marks: svgMarksOf((pen) => sprite.paint(pen)) });
 }
 
-/** Changes only what differs from the marks that are there. */
+/** Updates only the elements and attributes that changed. */
 function draw(slot: Slot, { look, marks }: Pick<Slot, 'look' | 'marks'>): void {
   const { group } = slot;
   const elements = Array.from(group.children);

@@ -15,13 +15,13 @@ import { castKeeper } from './cast.ts';
 await fetchWords('en');
 
 interface Setting {
-  /** The size of the stage, and what else is laid out otherwise than the fixture has it. */
+  /** The stage size, and any overrides of the fixture's layout input. */
   readonly input: Pick<StageInput, 'width' | 'height'> & Partial<StageInput>;
   readonly change: (view: View) => Partial<View>;
   readonly language: Language;
 }
 
-/** A part of a fixture's stage, which can be pressed until the test ends. */
+/** Mounts part of a fixture's stage until the test ends. */
 export function mountPart(
   fixture: Parameters<typeof fixtureSession>[0],
   part: (layout: StageLayout) => ReactNode,

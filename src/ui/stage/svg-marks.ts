@@ -1,17 +1,17 @@
 import type { Pen } from '../layout/pen.ts';
 
-/** An element of SVG, as data. */
+/** A description of an SVG element. */
 export interface SvgMark {
   readonly tag: 'path' | 'text';
   readonly attributes: Record<string, string | number>;
   readonly text: string;
 }
 
-/** What `paint` would paint on a canvas, as SVG: so one function draws a thing on either. */
+/** Records canvas drawing calls as SVG elements, so that one function can draw on both. */
 export function svgMarksOf(paint: (pen: Pen) => void): SvgMark[] {
   const marks: SvgMark[] = [];
   let path = '';
-  /** Rectangles of one colour that follow one another are one path. */
+  /** Consecutive rectangles of one colour are merged into one path. */
   let rectangles: SvgMark | null = null;
   const add = (tag: SvgMark['tag'], attributes: SvgMark['attributes'], text = ''): SvgMark => {
     const mark = {
@@ -36,7 +36,7 @@ export function svgMarksOf(paint: (pen: Pen) => void): SvgMark[] {
     lineTo: (x, y) => (path += `L${rounded(x)} ${rounded(y)}`),
     bezierCurveTo: (...points) => (path += `C${points.map(rounded).join(' ')}`),
     arc: (x, y, radius, from, to) => {
-      // Two halves, as an arc of SVG cannot end where it begins.
+      // Draw two halves, because an SVG arc cannot end where it starts.
       const at = (angle: number): string =>
         `${rounded(x + radius * Math.cos(angle))} ${rounded(y + radius * Math.sin(angle))}`;
       const r = rounded(radius);
@@ -70,12 +70,12 @@ export function svgMarksOf(paint: (pen: Pen) => void): SvgMark[] {
   return marks;
 }
 
-/** Marks have plain colours; gradients and patterns of a canvas have no name in SVG. */
+/** Only plain colours are supported, not canvas gradients or patterns. */
 function colorOf(style: Pen['fillStyle']): string {
   return typeof style === 'string' ? style : 'none';
 }
 
-/** `600 11px Inter, sans-serif` */
+/** Parses a canvas font such as `600 11px Inter, sans-serif`. */
 function fontOf(font: string): SvgMark['attributes'] {
   const [, weight = '400', size = '11', family = 'sans-serif'] = /^(?:(\w+) )?([\d.]+)px (.+)$/.exec(font) ?? [];
   return { 'font-weight': weight, 'font-size': size, 'font-family': family };

@@ -4,11 +4,14 @@ import type { Dictionary } from '../i18n/en.ts';
 
 type TagWords = Dictionary['stage']['tag'];
 
-/** What a message is called, in the reader's language. The answer to a fetch that names no partition has no high watermark to tell. */
+/**
+ * Returns a message's label in the user's language. A fetch response without partitions has no high watermark, so it is
+ * labelled as empty.
+ */
 export function tagText({ label, api }: MessageView, words: TagWords): string {
   if (label === '') return api;
   return label === 'HW' ? words.empty : label.replace('refused', words.refused).replace('epoch', words.epoch);
 }
 
-/** Put into words once, not for each frame of its way. */
+/** Memoised, so that the label is not rebuilt every frame. */
 export const rememberedTagText = remember(tagText);

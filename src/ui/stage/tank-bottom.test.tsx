@@ -14,7 +14,7 @@ test.each([
   { highWatermark: 40, logEndOffset: 43, texts: ['40–41', '42', '0–39'], isWet: true },
   { highWatermark: 11, logEndOffset: 27, texts: ['11–26', '0–10'], isWet: true },
 ])(
-  'what is below the window is parted at high watermark $highWatermark, with log end $logEndOffset',
+  'splits the records below the visible range at high watermark $highWatermark, with log end $logEndOffset',
   ({ texts, isWet, ...marks }) => {
     const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
     if (first === undefined) throw new Error('expected a replica');
@@ -41,7 +41,7 @@ test.each([
   },
 );
 
-test('a folded tank names what it leaves out, between the first dry record and the newest', () => {
+test('labels the collapsed records between the first uncommitted record and the newest ones', () => {
   const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
   if (first === undefined) throw new Error('expected a replica');
   const replica = { ...first, highWatermark: 22, lastStableOffset: 22, logEndOffset: 41 };
@@ -70,7 +70,7 @@ test('a folded tank names what it leaves out, between the first dry record and t
   ]);
 });
 
-test('a seam is drawn under the first record of each segment that is in sight', () => {
+test('draws a boundary below the first record of each visible segment', () => {
   const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
   if (first === undefined) throw new Error('expected a replica');
   const replica = { ...first, highWatermark: 44, lastStableOffset: 44, logEndOffset: 44, rolledAt: [20, 42] };
@@ -92,7 +92,7 @@ test('a seam is drawn under the first record of each segment that is in sight', 
   expect(document.querySelector('.seams')?.getAttribute('d')).toBe(seamPath(-42 * ROW_HEIGHT, 40));
 });
 
-test.each([0, 3, 7])('a dead tank is striped as far as its disk reaches, with high watermark %i', (highWatermark) => {
+test.each([0, 3, 7])('stripes a dead tank up to its flushed offset, with high watermark %i', (highWatermark) => {
   const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
   if (first === undefined) throw new Error('expected a replica');
   const replica = { ...first, logStartOffset: 0, highWatermark, flushedOffset: 5, logEndOffset: 8 };
@@ -121,7 +121,7 @@ test.each([
   { logEndOffset: 43, flushedOffset: 41, fill: 'url(#dead-water)', rows: 1 },
   { logEndOffset: 43, flushedOffset: 0, fill: 'var(--dead-fill)', rows: 1 },
 ])(
-  'a dead tank that has saved no high watermark is not empty: $flushedOffset of $logEndOffset records on its disk',
+  'does not draw a dead tank without a checkpointed high watermark as empty: $flushedOffset of $logEndOffset records flushed',
   ({ fill, rows, ...marks }) => {
     const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
     if (first === undefined) throw new Error('expected a replica');
@@ -146,7 +146,7 @@ test.each([
   },
 );
 
-test('in a low row no dash runs into a numeral, and no hatching lies over one', () => {
+test('keeps dashes and hatching clear of the numbers in a short row', () => {
   const first = fixtureView('failover', 0).brokers[1]?.replicas[0];
   if (first === undefined) throw new Error('expected a replica');
   const replica = { ...first, logStartOffset: 0, lastStableOffset: 0, highWatermark: 1, logEndOffset: 3 };

@@ -7,12 +7,12 @@ import { dropOn, type Load } from './carry.ts';
 import { useGestures } from './gestures.ts';
 import { CLICK_PIXELS, isGrip } from './use-zoom.ts';
 
-/** Something that is carried now. */
+/** A drag in progress. */
 export interface Carrying {
   readonly load: Load;
-  /** The machine that it is held over. */
+  /** The machine that the item is over. */
   readonly over: string | null;
-  /** Where it is, from the stage's top left corner. */
+  /** The position relative to the stage's top left corner. */
   readonly at: Point;
   readonly by: 'pointer' | 'keys';
 }
@@ -23,12 +23,12 @@ interface Carry {
   readonly onFocusCapture: (event: FocusEvent) => void;
 }
 
-/** Picks up what has the focus. */
+/** The key that picks up the focused item. */
 const CARRY_KEY = 'm';
 
 /**
- * Dragging from one machine to another, by D3; or M on a machine or partition, then Tab to another machine and Enter. A finger carries too while all of
- * the stage is in sight; once it is not, a finger moves the stage.
+ * Handles dragging from one machine to another. By keyboard, press M on a machine or partition, Tab to another machine,
+ * then Enter. Touch drags only while the stage is not zoomed; otherwise it pans.
  */
 export function useCarry(
   layers: RefObject<HTMLElement | null>,

@@ -6,9 +6,9 @@ import { GREATEST_ZOOM, WHOLE, within, type Zoom } from '../layout/zoom.ts';
 import { useGestures } from './gestures.ts';
 
 export interface StageZoom {
-  /** As it is now, also in the middle of a gesture; for who draws in frames. */
+  /** The current zoom, updated during gestures, for code that draws every frame. */
   readonly live: RefObject<Zoom>;
-  /** As it was when the last gesture ended: details are laid out for this. */
+  /** The zoom at the end of the last gesture, which determines the level of detail. */
   readonly settled: Zoom;
   readonly to: (zoom: Zoom) => void;
 }
@@ -16,7 +16,10 @@ export interface StageZoom {
 /** A press that moves less than this is a click. */
 export const CLICK_PIXELS = 4;
 
-/** Wheel, pinch and dragging the ground, by D3. While they last only the `.world` of each layer moves; React draws when they end. */
+/**
+ * Handles wheel zoom, pinch and panning with D3. During a gesture only each layer's `.world` is transformed; React
+ * renders when it ends.
+ */
 export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): StageZoom {
   const { frames } = usePage();
   const live = useRef<Zoom>(WHOLE);
@@ -25,7 +28,7 @@ export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): Stag
   useGestures(
     layers,
     (d3, element) => {
-      // D3 counts in pixels of the window.
+      // D3 works in viewport pixels.
       const enlarged = zoomOf(element);
       const room: [[number, number], [number, number]] = [
         [0, 0],
@@ -62,8 +65,8 @@ export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): Stag
 }
 
 /**
- * Within another page the wheel belongs to that page, unless Control is held; a pinch on a touchpad comes as such. Where the style sheet lets a finger scroll
- * over the stage, so does the wheel.
+ * Checks whether the stage handles a gesture. In an iframe, or where CSS allows touch scrolling, the wheel scrolls the
+ * page unless Control is held. A touchpad pinch arrives as Control + wheel.
  */
 function isOurs(this: HTMLElement, event: MouseEvent | TouchEvent): boolean {
   const scrolls = getComputedStyle(this).touchAction.includes('pan');
@@ -73,7 +76,10 @@ function isOurs(this: HTMLElement, event: MouseEvent | TouchEvent): boolean {
   return !event.ctrlKey && (event.type !== 'mousedown' || event.button === 0);
 }
 
-/** Where a drag by mouse carries something instead of moving the stage: on machines; once they fill it, only on what of them can be pressed. */
+/**
+ * Checks whether a mouse drag from this element drags an item instead of panning. That is anywhere on a machine, or
+ * only on its buttons when zoomed in.
+ */
 export function isGrip(target: Element): boolean {
   if (target.closest('[data-host]') === null) return false;
   return target.closest('.zoomed') === null || target.closest('.pressable') !== null;

@@ -13,7 +13,7 @@ const state = startPlayground(fixtureSession('failover', { nowMs: () => 0, every
 const input = { width: 1120, height: 712, focus: 'orders-0', ...castKeeper()(state) };
 const layout = layoutStage(input);
 
-/** Broker 3 leads, and its water stands at the floor of the tank. */
+/** Broker 3 leads, and its high watermark is at the bottom of the tank. */
 const view = {
   brokers: state.view.brokers.map((row) => ({
     ...row,
@@ -22,7 +22,7 @@ const view = {
   partitions: state.view.partitions.map((row) => ({ ...row, leader: 3 })),
 };
 
-test('steps from the whole stage keep the waterline of the leader’s wide tank in sight', () => {
+test("keeps the leader's high watermark visible when zooming in by steps", () => {
   const [card, slot] = [layout.cards[2], layout.card.slots[0]];
   if (card === undefined || slot === undefined) throw new Error('expected a third broker with a tank');
   let zoom = WHOLE;
@@ -35,7 +35,7 @@ test('steps from the whole stage keep the waterline of the leader’s wide tank 
   expect(zoom.k).toBeCloseTo(1.5 ** 5);
 });
 
-test('whoever has moved the stage elsewhere, or has no partition in focus, zooms into the middle', () => {
+test('zooms into the centre after panning, or without a focused partition', () => {
   const moved = movedBy(steppedZoom(WHOLE, 2, { view, layout, input }), { x: 80, y: 0 }, layout);
   expect(steppedZoom(moved, 1.5, { view, layout, input })).toEqual(zoomedBy(moved, 1.5, layout));
   expect(steppedZoom(WHOLE, 1.5, { view, layout, input: { ...input, focus: null } })).toEqual(

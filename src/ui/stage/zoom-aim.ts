@@ -11,7 +11,10 @@ interface Scene {
   readonly input: StageInput;
 }
 
-/** Buttons and keys have no pointer that says where to: they aim at the leader's waterline, until the stage has been moved away from that. */
+/**
+ * Zooms by one step. Buttons and keys have no pointer position, so they target the leader's high watermark until the
+ * user pans away.
+ */
 export function steppedZoom(now: Zoom, factor: number, scene: Scene): Zoom {
   const { layout } = scene;
   const aimedAt = (k: number): Zoom | null => {
@@ -20,12 +23,15 @@ export function steppedZoom(now: Zoom, factor: number, scene: Scene): Zoom {
   };
   const before = aimedAt(now.k);
   const plain = zoomedBy(now, factor, layout);
-  // The water may have risen since the last step.
+  // The high watermark may have risen since the last step.
   const isOnAim = before !== null && Math.abs(before.x - now.x) < 1 && Math.abs(before.y - now.y) < layout.height / 4;
   return (isOnAim ? aimedAt(plain.k) : null) ?? plain;
 }
 
-/** At the right wall of the leader's wide tank, on a card as it is laid out for `k`; the card's middle where it has none. Null while nobody leads. */
+/**
+ * Returns the position of the high watermark on the leader's wide tank at zoom `k`, or the card's centre if it has no
+ * such tank. Returns null without a leader.
+ */
 function waterline({ view, layout, input }: Scene, k: number): Point | null {
   const leader = view.partitions.find(({ key }) => key === input.focus)?.leader;
   const placed = layout.cards.find(({ brokerId }) => brokerId === leader);

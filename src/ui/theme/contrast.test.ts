@@ -10,7 +10,7 @@ function tokensOf(theme: 'dark' | 'light'): ReadonlyMap<string, string> {
 
 type Rgb = readonly [red: number, green: number, blue: number];
 
-/** Light as it is mixed, from 0 to 1. */
+/** Converts an sRGB colour to linear components from 0 to 1. */
 function linear(color: string): Rgb {
   const part = (at: number): number => {
     const value = Number.parseInt(color.slice(at, at + 2), 16) / 255;
@@ -30,7 +30,10 @@ function contrast(a: string, b: string): number {
   return (light + 0.05) / (dark + 0.05);
 }
 
-/** What is left of the colours without the cones for red (protanopia), green (deuteranopia) or blue (tritanopia): Machado, Oliveira and Fernandes, 2009. */
+/**
+ * Simulation matrices for colour blindness: protanopia (red), deuteranopia (green) and tritanopia (blue). From Machado,
+ * Oliveira and Fernandes, 2009.
+ */
 const BLINDNESS = {
   protanopia: [
     [0.152286, 1.052583, -0.204868],
@@ -49,7 +52,7 @@ const BLINDNESS = {
   ],
 } as const satisfies Readonly<Record<string, readonly [Rgb, Rgb, Rgb]>>;
 
-/** CIELAB, in which equal distances look about equally different. */
+/** Converts to CIELAB, where distance approximates perceived difference. */
 function lab(color: string, [red, green, blue]: readonly [Rgb, Rgb, Rgb]): Rgb {
   const light = linear(color);
   const seen = (row: Rgb): number =>
@@ -68,7 +71,7 @@ function lab(color: string, [red, green, blue]: readonly [Rgb, Rgb, Rgb]): Rgb {
   return [116 * y - 16, 500 * (x - y), 200 * (y - z)];
 }
 
-/** Colours that stand side by side and mean something else. Shapes tell them apart, too. */
+/** Pairs of colours that appear side by side with different meanings. Shapes also distinguish them. */
 const APART = [
   ['leader', 'isr'],
   ['leader', 'out'],
@@ -111,21 +114,21 @@ describe.each(['dark', 'light'] as const)('colours of the %s theme', (theme) => 
       }),
     );
 
-  test('text has 4.5 to 1 on every ground that it stands on', () => {
+  test('gives text a contrast of 4.5:1 on every background', () => {
     expect(tokens.size).toBeGreaterThan(30);
     expect(weak(TEXTS, 4.5)).toEqual([]);
   });
 
-  test('marks have 3 to 1', () => {
+  test('gives graphics a contrast of 3:1', () => {
     expect(weak(MARKS, 3)).toEqual([]);
   });
 
-  test('in greyscale the cell of a leader is plainly lighter or darker than that of a follower', () => {
+  test('distinguishes leader cells from follower cells in greyscale', () => {
     expect(contrast(tokens.get('leader-rim') ?? '#000000', tokens.get('water-1') ?? '#000000')).toBeGreaterThan(1.8);
   });
 
   test.each(['protanopia', 'deuteranopia', 'tritanopia'] as const)(
-    'what stands side by side stays apart with %s',
+    'keeps adjacent colours distinguishable with %s',
     (blindness) => {
       const close = APART.flatMap(([a, b]) => {
         const [first, second] = [a, b].map((name) => lab(tokens.get(name) ?? '#000000', BLINDNESS[blindness]));
@@ -136,7 +139,7 @@ describe.each(['dark', 'light'] as const)('colours of the %s theme', (theme) => 
     },
   );
 
-  test('in projector mode all running text has 7 to 1', () => {
+  test('gives body text a contrast of 7:1 in projector mode', () => {
     const css = readFileSync(new URL('./projector.css', import.meta.url), 'utf8');
     const block = css.split('}')[theme === 'dark' ? 0 : 1] ?? '';
     const louder = new Map(

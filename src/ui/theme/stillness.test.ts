@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 
 const UI = new URL('../', import.meta.url);
 
-/** Each place where the page's sources match, with its file. */
+/** Returns every match in the UI's source files, with its file name. */
 function found(files: RegExp, pattern: RegExp): readonly string[] {
   return readdirSync(UI, { recursive: true, encoding: 'utf8' })
     .filter((file) => files.test(file) && !file.includes('.test.'))
@@ -12,10 +12,10 @@ function found(files: RegExp, pattern: RegExp): readonly string[] {
     );
 }
 
-test('nothing blinks: no animation repeats, and none goes there and back', () => {
+test('has no repeating or alternating animations, so nothing blinks', () => {
   const animations = found(/\.css$/, /\banimation(?:-iteration-count|-direction)?:[^;]*/g);
   expect(animations).not.toEqual([]);
-  // A number without a unit counts the repetitions.
+  // A unitless number is an iteration count.
   expect(animations.filter((rule) => /infinite|alternate|\s[\d.]+(?:\s|$)/.test(rule.replace(/\(.*?\)/g, '')))).toEqual(
     [],
   );

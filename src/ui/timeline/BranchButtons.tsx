@@ -3,7 +3,7 @@ import { usePage, usePlayground, useWords } from '../context/playground-context.
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 
-/** Undo, redo, and the list of all futures. */
+/** The buttons for undo, redo and the branch list. */
 export function BranchButtons() {
   const { playground } = usePage();
   const words = useWords();

@@ -11,7 +11,10 @@ const ROWS = [LINE_Y + 30, LINE_Y + 41] as const;
 const NAME = { size: 11 } as const;
 const MOST_NAME = 230;
 
-/** Other futures: a dashed line down from where each parts from the open one, with its name at the end, which leads there. Those that are not drawn are counted. */
+/**
+ * Draws other branches as dashed lines from where they fork, each ending in a name that opens the branch. Branches that
+ * are not drawn are counted.
+ */
 export function BranchLines(span: Span) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
@@ -19,7 +22,7 @@ export function BranchLines(span: Span) {
   const { branches, openBranch, comparedWith } = usePlayground((state) => state.time);
   const paths = useMemo(() => branchPaths(branches, openBranch), [branches, openBranch]);
   const { window, x0, x1 } = span;
-  // The latest ones, where there are more than rows; all are in the list of branches.
+  // Show only the latest branches if there are more than rows. The branch list has all of them.
   const seen = paths.filter((path) => path.fromUs < window.toUs && path.toUs > window.fromUs).slice(-ROWS.length);
   const moreCount = branches.length - 1 - seen.length;
   return (

@@ -3,7 +3,7 @@ import { usePage, usePlayground, useWords } from '../context/playground-context.
 import { IconButton } from '../components/IconButton.tsx';
 import { Unbroken } from '../components/Unbroken.tsx';
 
-/** Back and forward from event to event of one thing. */
+/** Buttons that step to the previous or next event of one item. */
 export function EventSteps({ of, name }: { readonly of: EventsOf; readonly name: string }) {
   const { playground } = usePage();
   const { time } = useWords();

@@ -16,7 +16,7 @@ const TONES: Readonly<Record<MarkerTone, string>> = {
   plain: 'var(--ink-2)',
 };
 
-/** What happened, and in the past also what is still to come. */
+/** The timeline's event markers. While viewing the past, they include later events. */
 export const Marks = memo(function Marks({ window, x0, x1 }: Span) {
   const events = usePlayground((state) => state.course ?? state.view.events);
   const language = usePlayground((state) => state.preferences.language);

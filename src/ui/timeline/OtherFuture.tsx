@@ -9,7 +9,7 @@ import { branchName, differenceText } from './branch-words.ts';
 
 const MOST_DIFFERENCES = 8;
 
-/** The branch that is compared with, at the same virtual time, and in words what differs. */
+/** Shows the compared branch at the same virtual time, with a list of differences. */
 export function OtherFuture() {
   const isComparing = usePlayground((state) => state.compared !== null && state.time.comparedWith !== null);
   return isComparing ? <Other /> : null;
@@ -24,11 +24,11 @@ function Other() {
   const branch = usePlayground(({ time }) => time.branches.find((one) => one.id === time.comparedWith) ?? null);
   const open = usePlayground(({ time }) => time.branches.find((one) => one.id === time.openBranch) ?? null);
   const differences = usePlayground((state) => state.compared?.differences ?? null);
-  /** Where only one has room, the reader switches. */
+  /** If only one stage fits, the user switches between them. */
   const [seesOther, setSeesOther] = useState(false);
   const turn = (): void => setSeesOther(!seesOther);
   usePort('otherFuture', { isOn: seesOther, turn });
-  /** The same page with the other view in it; only to be looked at. */
+  /** A read-only copy of the store that holds the compared branch's view. */
   const mirror = useMemo(() => createStore<PlaygroundState>(() => mirrored(store.getState())), [store]);
   useEffect(() => store.subscribe((state) => mirror.setState(mirrored(state))), [store, mirror]);
   const context = useMemo(

@@ -2,7 +2,7 @@ import { usePage, usePlayground, useWords } from '../context/playground-context.
 import { Icon } from '../components/Icon.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 
-/** Says that the page shows the past, and leads back to the present. */
+/** Indicates that the page shows the past, and offers a return to the present. */
 export function PastBar() {
   const { playground } = usePage();
   const words = useWords();

@@ -5,11 +5,11 @@ import { clockText } from '../layout/timeline-layout.ts';
 import { instantAt, type Span } from './span.ts';
 import { pointerWithin } from '../interactions/pointer-within.ts';
 
-/** A press of an arrow key moves by so much of what the line shows. */
+/** The fraction of the visible time range that an arrow key moves by. */
 const KEY_STEP = 1 / 160;
 const PAGE_STEP = 1 / 8;
 
-/** Takes the reader to any moment: dragged, or by the keys of a slider. With Shift an arrow goes to the next event. */
+/** A slider that seeks to any time by pointer or keyboard. Shift with an arrow key goes to the adjacent event. */
 export function Scrubber({ span, children }: { readonly span: Span; readonly children: ReactNode }) {
   const { playground } = usePage();
   const words = useWords();

@@ -13,7 +13,7 @@ import { HEAD_Y, labelSize, LINE_Y, padOf, placeOf, type Span } from './span.ts'
 import { TrafficWave } from './TrafficWave.tsx';
 import { useTimeWindow } from './use-time-window.ts';
 
-/** Virtual time from left to right: what happened, where we are, and what lies ahead empty. */
+/** Shows virtual time from left to right, with event markers and the playhead. */
 export function Timeline() {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
@@ -87,11 +87,14 @@ function Line({ width }: { readonly width: number }) {
   );
 }
 
-/** How far the run has come, and, looking at its past, what of it lies ahead. Moved by the compositor alone, as it moves each frame. */
+/**
+ * The progress bar, including the part ahead while viewing the past. It changes every frame, so only the compositor
+ * moves it.
+ */
 function Played(span: Span) {
   const bar = useRef<HTMLDivElement>(null);
   const edgeUs = usePlayground(({ time }) => (time.standing === 'live' ? null : time.edgeUs));
-  // Shifted within its track, not stretched: only for a shift does the browser leave the layers of the page as they are.
+  // Translate rather than scale: only then does the browser avoid re-layerising the page.
   const upTo = (atUs: number): string => `translateX(${pixelOf(span, atUs) - span.x1}px)`;
   useFrame((nowUs) => {
     if (bar.current !== null) bar.current.style.transform = upTo(nowUs);
@@ -105,13 +108,13 @@ function Played(span: Span) {
   );
 }
 
-/** On a whole pixel of the screen: there text is sharp, and most frames have nothing to move. */
+/** Snaps to a device pixel, which keeps text sharp and leaves most frames with nothing to move. */
 function pixelOf(span: Span, atUs: number): number {
   const ratio = window.devicePixelRatio;
   return Math.round(placeOf(span, atUs) * ratio) / ratio;
 }
 
-/** A clock that runs is written anew no more often than this. */
+/** The minimum interval between updates of a running clock. */
 const CLOCK_MS = 60;
 
 function Playhead(span: Span) {

@@ -16,13 +16,16 @@ const REDRAW_US = 500_000;
 const GREATEST_HEIGHT = 13;
 const SAMPLES = 160;
 
-/** How busy the wires were, as a swell above the line. By the square root, so that one burst does not flatten all the rest. */
+/**
+ * Shows network traffic as an area chart above the timeline. The square-root scale keeps one burst from flattening the
+ * rest.
+ */
 export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: WaveProps) {
   const { playground } = usePage();
   const untilUs = useSampled(
     ({ view, time }) => Math.floor((time.standing === 'live' ? view.nowUs : time.edgeUs) / REDRAW_US) * REDRAW_US,
   );
-  // Counts come just before a view, so the store's news are theirs too.
+  // Counts arrive just before each view, so store updates cover them too.
   const counts = usePlayground(() => playground.traffic.counts());
   const path = useMemo(() => {
     const step = Math.max(SENT_STRETCH_US, (window.toUs - window.fromUs) / SAMPLES);

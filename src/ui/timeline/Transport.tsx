@@ -6,7 +6,7 @@ import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { BranchButtons } from './BranchButtons.tsx';
 
-/** Play and pause, run to the next event, speed. */
+/** The playback controls: play and pause, step to an event, and speed. */
 export function Transport() {
   const { playground } = usePage();
   const words = useWords();

@@ -6,7 +6,7 @@ import { writeCommand } from '../../scenario/links/write-command.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
-/** A branch as the reader called it, or by what parts it from where it came from. */
+/** Returns the name that the user gave a branch, or else one based on its first command. */
 export function branchName(servers: Servers, words: Dictionary, { name, parent, firstCommand }: Branch): string {
   if (name !== '') return name;
   if (parent === null) return words.time.trunk;
@@ -15,7 +15,7 @@ export function branchName(servers: Servers, words: Dictionary, { name, parent, 
     : words.time.whatIf(commandText(servers, words, firstCommand));
 }
 
-/** What somebody did, in a few words; the rest as links write it. */
+/** Describes a command briefly. Commands without a translation use the link syntax. */
 function commandText(servers: Servers, words: Dictionary, command: Command): string {
   const { did } = words.time;
   switch (command.type) {
@@ -40,7 +40,7 @@ function machineName(servers: Servers, { stage }: Dictionary, host: string): str
   return brokerId === null ? host : stage.broker(brokerId);
 }
 
-/** What two futures differ in, as a sentence. */
+/** Describes one difference between two branches. */
 export function differenceText(servers: Servers, words: Dictionary, one: Difference): string {
   const { time, stage } = words;
   const broker = (id: number | null): string => (id === null || id < 0 ? time.nobody : stage.broker(id));

@@ -6,7 +6,7 @@ import { servers } from '../../testing/servers.ts';
 const KILLED: ToldEvent = { type: 'ProcessKilled' };
 const RESUMED: ToldEvent = { type: 'ProcessResumed', waitingInputs: 0 };
 
-/** A microsecond is a pixel. */
+/** One microsecond is one pixel. */
 function marksOf(width: number, ...events: readonly (readonly [atUs: number, host: string, event: ToldEvent])[]) {
   const views = events.map(([atUs, host, event], id): EventView => ({ id, atUs, host, event }));
   return gatherMarks(servers, views, 'en', { window: { fromUs: 0, toUs: width }, x0: 0, x1: width }).map(
@@ -14,14 +14,14 @@ function marksOf(width: number, ...events: readonly (readonly [atUs: number, hos
   );
 }
 
-test('marks that would lie on one another are one, at the moment of the weightiest', () => {
+test('merges overlapping markers at the time of the most important one', () => {
   expect(marksOf(900, [10, 'b1', RESUMED], [22, 'b2', KILLED], [34, 'b3', RESUMED], [46, 'b4', RESUMED])).toEqual([
     [22, 'kill 2'],
     [46, 'resume 4'],
   ]);
 });
 
-test('faults in one place are all named, or counted on a short line; a cable is cut once', () => {
+test('names all faults of a marker, or counts them on a short timeline, and lists a cut link once', () => {
   expect(marksOf(900, [10, 'zk1', KILLED], [10, 'zk2', KILLED])).toEqual([[10, 'kill zk1, kill zk2']]);
   expect(marksOf(150, [10, 'zk1', KILLED], [10, 'zk2', KILLED])).toEqual([[10, 'kill zk1 (+1)']]);
   expect(marksOf(900, [10, 'b1', { type: 'LinkCut', to: 'b3' }], [10, 'b3', { type: 'LinkCut', to: 'b1' }])).toEqual([

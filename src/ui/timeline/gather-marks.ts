@@ -4,9 +4,9 @@ import type { EventView } from '../../projection/view.ts';
 import { placeOf, type Span } from './span.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 
-/** The width of the largest mark: those that stand closer are one. */
+/** The width of the largest marker. Closer markers are merged. */
 const MERGE_PIXELS = 16;
-/** A shorter line has no room for two names over one mark. */
+/** A shorter timeline has no space for two names on one marker. */
 const LEAST_FOR_TWO_NAMES = 400;
 const MOST_TOLD = 8;
 
@@ -17,15 +17,18 @@ export interface Marked {
   readonly marker: Marker;
 }
 
-/** The weightiest of the events in one place, at its own moment. */
+/** A marker for a group of nearby events, placed at the most important one. */
 export interface PlacedMark extends Marked {
   readonly x: number;
   readonly label: string;
-  /** The last few that it stands for. */
+  /** The last few events of the group. */
   readonly told: readonly Marked[];
 }
 
-/** Marks of which none lies on another. Faults that share one are all named or counted, as what follows comes of them together. */
+/**
+ * Merges events into markers that do not overlap. All faults in a marker are named or counted, because they jointly
+ * cause what follows.
+ */
 export function gatherMarks(
   servers: Servers,
   events: readonly Happened[],
@@ -59,7 +62,7 @@ function labelOf({ label, weight }: Marker, all: readonly Marked[], mostNames: n
   if (weight !== FAULT_WEIGHT) return label;
   const names = new Map<string, string>();
   for (const { event, marker } of all) {
-    // Both directions of a cable are one cut.
+    // Both directions of a link count as one cut.
     const key = event.event.type === 'LinkCut' ? [event.host, event.event.to].sort().join() : marker.label;
     if (marker.weight === weight && !names.has(key)) names.set(key, marker.label);
   }

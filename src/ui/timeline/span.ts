@@ -5,17 +5,19 @@ export const LINE_Y = 34;
 export const LABEL_Y = 13;
 export const HEAD_Y = 60;
 
-/** At either end of a line so wide: for half the clock, or, where the line is short, half a tick's time. */
+/**
+ * Returns the padding at each end of the timeline: half the clock's width, or half a tick label's on a short timeline.
+ */
 export function padOf(width: number): number {
   return width < 260 ? 18 : 38;
 }
 
-/** Of the names of events and times. On a projector the line keeps its height, and they grow for the back row. */
+/** Returns the font size of timeline labels, which is larger in projector mode. */
 export function labelSize({ preferences }: PlaygroundState): number {
   return preferences.projector === true ? 14 : 11;
 }
 
-/** A stretch of time, and the pixels that it takes. */
+/** A time range and the pixels that it spans. */
 export interface Span {
   readonly window: TimeWindow;
   readonly x0: number;
@@ -27,7 +29,7 @@ export function placeOf({ window, x0, x1 }: Span, atUs: number): number {
   return x0 + Math.max(0, Math.min(1, t)) * (x1 - x0);
 }
 
-/** The instant at a place, within the window. */
+/** Returns the time at an x position, clamped to the range. */
 export function instantAt({ window, x0, x1 }: Span, x: number): number {
   const t = Math.max(0, Math.min(1, (x - x0) / (x1 - x0)));
   return Math.round(window.fromUs + t * (window.toUs - window.fromUs));

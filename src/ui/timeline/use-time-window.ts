@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { usePlayground } from '../context/playground-context.tsx';
 import { spanOf, timeWindow, type TimeWindow } from '../layout/timeline-layout.ts';
 
-/** The stretch of time that timeline and charts show; the same value until it moves. */
+/** Returns the time range that the timeline and charts show. The object is stable until the range moves. */
 export function useTimeWindow(): TimeWindow {
   const spanUs = usePlayground((state) => spanOf(state.view.run.timing, state.look.timelineZoom));
   const fromUs = usePlayground(({ view, time, look }) => {

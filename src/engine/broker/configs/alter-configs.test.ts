@@ -24,9 +24,12 @@ function on(resourceType: number, resourceName: string, ...operations: readonly 
 }
 const shop = (...operations: readonly Operation[]): Alteration => on(TOPIC_RESOURCE, 'shop', ...operations);
 
-/** Most of Kafka's words are held against `goldens/configs/calls.jsonl`; here stands what a call to a real cluster cannot ask. */
-describe('what becomes of stored configs', () => {
-  test('set, delete, append to and subtract from a list; what was stored is not touched', () => {
+/**
+ * Most error messages are compared with `goldens/configs/calls.jsonl`. These tests cover the cases that cannot be
+ * recorded from a real cluster.
+ */
+describe('altering stored configs', () => {
+  test('applies set, delete, append and subtract without mutating the stored configs', () => {
     const before = { 'retention.ms': '1000', 'min.insync.replicas': '2' };
     const operations = [
       ['segment.bytes', SET, '2048'],
@@ -46,7 +49,7 @@ describe('what becomes of stored configs', () => {
     expect(before).toEqual({ 'retention.ms': '1000', 'min.insync.replicas': '2' });
   });
 
-  test('AlterConfigs names all that there will be', () => {
+  test('AlterConfigs replaces all stored configs', () => {
     const all = { ...shop(['segment.bytes', SET, '2048']), replacesAll: true };
     expect(alterConfigs(all, { 'retention.ms': '1000' }, FACTS)).toEqual({
       ok: true,
@@ -54,14 +57,14 @@ describe('what becomes of stored configs', () => {
     });
   });
 
-  test('a topic must fit what the broker has for the rest', () => {
+  test('rejects a topic config that conflicts with a broker default', () => {
     expect(alterConfigs(shop(['min.compaction.lag.ms', SET, '6000']), {}, FACTS)).toMatchObject({
       error: 'INVALID_CONFIG',
       message: 'conflict topic config setting min.compaction.lag.ms (6000) > max.compaction.lag.ms (5000)',
     });
   });
 
-  test('a broker takes only what is for it', () => {
+  test('rejects a broker resource that does not name this broker', () => {
     const set: Operation = ['log.retention.ms', SET, '1000'];
     expect(alterConfigs(on(BROKER_RESOURCE, '2', set), {}, FACTS)).toMatchObject({
       error: 'INVALID_REQUEST',

@@ -7,26 +7,26 @@ import { validateTopicConfigs } from '../../log/log-config.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 
-/** ConfigResource.Type by number. */
+/** The ids of ConfigResource.Type. */
 export const TOPIC_RESOURCE = 2;
 export const BROKER_RESOURCE = 4;
 const CLIENT_METRICS_RESOURCE = 16;
-/** AlterConfigOp.OpType by number. */
+/** The ids of AlterConfigOp.OpType. */
 const SET = 0;
 const DELETE = 1;
 const APPEND = 2;
 const SUBTRACT = 3;
 
-/** What is to become of the configs of one topic, of one broker, or (a broker without a name) of the whole cluster. */
+/** A config change for one topic, one broker, or all brokers (a broker resource with an empty name). */
 export interface Alteration {
   readonly resourceType: number;
   readonly resourceName: string;
   readonly operations: readonly { readonly name: string; readonly value: string | null; readonly operation: number }[];
-  /** AlterConfigs names all that there will be, IncrementalAlterConfigs only what changes. */
+  /** True for AlterConfigs, which replaces all configs, and false for IncrementalAlterConfigs. */
   readonly replacesAll: boolean;
 }
 
-/** What the broker that is asked knows. */
+/** The state of the broker that handles the request. */
 export interface AlterFacts {
   readonly brokerId: BrokerId;
   readonly sources: BrokerConfigSources;
@@ -59,8 +59,8 @@ export function alterationsOf(
 }
 
 /**
- * The configs that are to be stored once the operations are done on those that are; or Kafka's refusal (ConfigAdminManager.preprocess, then
- * ZkAdminManager.incrementalAlterConfigs). Nothing is half done.
+ * Applies all operations to the stored configs and returns the result, or returns Kafka's error and applies none
+ * (ConfigAdminManager.preprocess, then ZkAdminManager.incrementalAlterConfigs).
  */
 export function alterConfigs(alteration: Alteration, stored: ConfigTexts, facts: AlterFacts): AlterOutcome {
   const { resourceType, operations } = alteration;
@@ -81,7 +81,10 @@ export function alterConfigs(alteration: Alteration, stored: ConfigTexts, facts:
   return refused('INVALID_REQUEST', `Unknown resource type ${resourceType}`);
 }
 
-/** A value that does not parse is a ConfigException, which the admin manager wraps; the other refusals go out as they are. */
+/**
+ * Alters a topic's configs. The admin manager wraps the ConfigException for an unparsable value and returns other
+ * errors unchanged.
+ */
 function alterTopic(alteration: Alteration, before: ConfigTexts, facts: AlterFacts): AlterOutcome {
   const { resourceName } = alteration;
   if (resourceName === '') return refused('INVALID_REQUEST', 'Default topic resources are not allowed.');
@@ -118,7 +121,7 @@ function alterBroker(alteration: Alteration, before: ConfigTexts, facts: AlterFa
   return problem === null ? altered : refused('INVALID_REQUEST', problem);
 }
 
-/** ConfigAdminManager.prepareIncrementalConfigs. */
+/** Applies incremental operations to a set of configs (ConfigAdminManager.prepareIncrementalConfigs). */
 function applyOperations({ resourceType, operations }: Alteration, before: ConfigTexts): AlterOutcome {
   const configs = new Map(Object.entries(before));
   for (const { name, value, operation } of operations) {
@@ -132,7 +135,7 @@ function applyOperations({ resourceType, operations }: Alteration, before: Confi
       case APPEND:
       case SUBTRACT: {
         const def = findConfig(resourceType === TOPIC_RESOURCE ? 'topic' : 'broker', name);
-        // Kafka looks the name up without checking, and answers for the exception.
+        // Kafka does not check that the name exists, so the client gets the resulting exception.
         if (def === undefined) return refused('UNKNOWN_SERVER_ERROR', null);
         const verb = operation === APPEND ? 'append' : 'subtract';
         if (def.type !== 'LIST')

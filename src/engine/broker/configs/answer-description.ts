@@ -25,8 +25,8 @@ type Resource = DescribeConfigsRequestDescribeConfigsResource;
 type Described = readonly DescribedConfig[] | { readonly error: ErrorName; readonly message?: string };
 
 /**
- * ConfigHelper.describeConfigs. `overridesOf` tells what is stored for a topic. `Simplified:` without documentation (`include_documentation`): the page has
- * sentences of its own; and no loggers.
+ * Builds a DescribeConfigs response (ConfigHelper.describeConfigs). `overridesOf` returns a topic's stored configs.
+ * `Simplified:` there are no loggers, and `include_documentation` is ignored because the page has its own descriptions.
  */
 export function answerDescription(
   facts: AlterFacts,

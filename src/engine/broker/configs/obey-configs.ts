@@ -17,7 +17,10 @@ export function obeyConfigs(state: BrokerState, change: ConfigChange, scope: Bro
   return isOurs ? obeyBroker(state, change, scope) : state;
 }
 
-/** TopicConfigHandler: the logs of the topic go by it, and a controller that may elect unclean leaders from now on looks for partitions without one. */
+/**
+ * Applies topic configs to the topic's logs and notifies the controller, which elects leaders for offline partitions if
+ * unclean election was just enabled (TopicConfigHandler).
+ */
 function obeyTopic(
   state: BrokerState,
   { topic, configs }: Extract<ConfigChange, { resource: 'topic' }>,
@@ -40,7 +43,10 @@ function obeyTopic(
   return result;
 }
 
-/** BrokerConfigHandler: the broker, its controller, and every log whose topic has no value of its own go by it. */
+/**
+ * Applies broker configs to the broker, its controller and every log whose topic does not override them
+ * (BrokerConfigHandler).
+ */
 function obeyBroker(
   state: BrokerState,
   { brokerId, configs }: Extract<ConfigChange, { resource: 'broker' }>,
@@ -64,7 +70,7 @@ function obeyBroker(
   return next.config.numReplicaFetchers === state.config.numReplicaFetchers ? obeying : resizeFetchers(obeying, scope);
 }
 
-/** Logs of one topic, or of all, with what their topic's configs come to now. */
+/** Recomputes the log configs of one topic, or of all topics if `topic` is null. */
 function withLogConfigs(state: BrokerState, topic: string | null): BrokerState {
   const resolved = new Map<string, LogConfig>();
   const configOf = (name: string): LogConfig => {

@@ -6,11 +6,11 @@ import { resolveGroupConfig, type GroupConfig } from '../groups/group-config.ts'
 import { resolveLogDirs, type LogDir } from './log-dirs.ts';
 import { resolveTransactionConfig, type TransactionConfig } from '../transactions/transaction-config.ts';
 
-/** What the broker part and its process go by, resolved once. Field names are Kafka's config names in camel case. */
+/** The resolved config of a broker and its process. Field names are Kafka's config names in camel case. */
 export interface BrokerConfig {
-  /** What was given at the start and since; `texts` is what of it is in force. */
+  /** The static and dynamic configs from which the effective values in `texts` are computed. */
   readonly sources: BrokerConfigSources;
-  /** Topic configs fall back on these. */
+  /** The effective broker configs, which also provide the defaults for topic configs. */
   readonly texts: ConfigTexts;
   readonly replicaLagTimeMaxMs: number;
   readonly replicaFetchWaitMaxMs: number;
@@ -19,9 +19,9 @@ export interface BrokerConfig {
   readonly replicaFetchResponseMaxBytes: number;
   readonly replicaFetchBackoffMs: number;
   readonly replicaSocketTimeoutMs: number;
-  /** Threads that copy from one source broker. */
+  /** The number of fetcher threads per source broker. */
   readonly numReplicaFetchers: number;
-  /** Bytes a second of throttled replicas, as leader and as follower; MAX_LONG for any amount. */
+  /** The leader and follower replication throttles in bytes per second. MAX_LONG means unlimited. */
   readonly leaderReplicationThrottledRate: number;
   readonly followerReplicationThrottledRate: number;
   readonly replicationQuotaWindowNum: number;
@@ -36,7 +36,10 @@ export interface BrokerConfig {
   readonly logSegmentDeleteDelayMs: number;
   readonly fetchMaxBytes: number;
   readonly maxIncrementalFetchSessionCacheSlots: number;
-  /** Whether `replica.selector.class` names the RackAwareReplicaSelector; any other leaves consumers with the leader (KIP-392). */
+  /**
+   * Whether `replica.selector.class` is RackAwareReplicaSelector. With any other value, consumers fetch from the leader
+   * (KIP-392).
+   */
   readonly rackAwareReplicaSelector: boolean;
   readonly controllerSocketTimeoutMs: number;
   readonly requestTimeoutMs: number;
@@ -44,7 +47,7 @@ export interface BrokerConfig {
   readonly controlledShutdownMaxRetries: number;
   readonly controlledShutdownRetryBackoffMs: number;
   readonly zookeeperSessionTimeoutMs: number;
-  /** `zookeeper.connection.timeout.ms`, by default the session's. */
+  /** The value of `zookeeper.connection.timeout.ms`, which defaults to the session timeout. */
   readonly zookeeperConnectionTimeoutMs: number;
   readonly zookeeperMaxInFlightRequests: number;
   readonly autoCreateTopicsEnable: boolean;
@@ -58,16 +61,16 @@ export interface BrokerConfig {
 
 export const RACK_AWARE_REPLICA_SELECTOR = 'org.apache.kafka.common.replica.RackAwareReplicaSelector';
 
-/** Constants that Kafka has in its code, in milliseconds. */
+/** Kafka hard-codes these delays. */
 export const ALTER_PARTITION_RETRY_MS = 50;
 export const CONTROLLER_LOOKUP_BACKOFF_MS = 100;
 
-/** What a broker goes by when it starts with these texts; they must have been judged. */
+/** Resolves a broker's config from static configs that have already been validated. */
 export function resolveBrokerConfig(staticConfigs: ConfigTexts): BrokerConfig {
   return resolveSources({ staticConfigs, dynamicDefaultConfigs: {}, dynamicBrokerConfigs: {} });
 }
 
-/** The same broker after values for the whole cluster, or for it alone, were set or taken back. */
+/** Resolves the config again after a change to the cluster-wide or per-broker dynamic configs. */
 export function reconfigured(config: BrokerConfig, change: Partial<BrokerConfigSources>): BrokerConfig {
   return resolveSources({ ...config.sources, ...change });
 }

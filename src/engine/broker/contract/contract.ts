@@ -25,13 +25,16 @@ import type { AlterPartitionResponsePartitionData } from '../../protocol/generat
  */
 export type BrokerInput =
   | BrokerRequest
-  /** The broker has registered (again); the epoch is the czxid of `/brokers/ids/N`. */
+  /** The broker has registered or re-registered. The epoch is the czxid of `/brokers/ids/N`. */
   | { readonly type: 'registered'; readonly brokerEpoch: BrokerEpoch }
-  /** Controlled shutdown begins: from now on no fetcher is started (ReplicaManager.isShuttingDown). */
+  /** Controlled shutdown has begun, so no more fetchers are started (ReplicaManager.isShuttingDown). */
   | { readonly type: 'shutdownStarted' }
-  /** Stop for good: fetchers and timers go, files are written, `.kafka_cleanshutdown` last. */
+  /** Stops the fetchers and timers and flushes the files, writing `.kafka_cleanshutdown` last. */
   | { readonly type: 'shutdown' }
-  /** The topics of `createTopics` are written, or refused; REQUEST_TIMED_OUT says that one is written and not known here yet. */
+  /**
+   * The result of `createTopics`. REQUEST_TIMED_OUT means that a topic was written but is not in the metadata cache
+   * yet.
+   */
   | TopicsCreated
   /** The result of a `writeIsr` effect. */
   | { readonly type: 'isrWritten'; readonly answer: AlterPartitionAnswer }
@@ -45,10 +48,10 @@ export interface TopicsCreated {
 
 export interface BrokerRequest {
   readonly type: 'request';
-  /** Unique among the requests under way. */
+  /** An id that is unique among the requests in flight. */
   readonly requestId: number;
   readonly frame: RequestFrame;
-  /** Where the connection comes from; members of groups are described with it. */
+  /** The host of the connection, which is reported when group members are described. */
   readonly clientHost: HostName;
 }
 
@@ -68,40 +71,40 @@ export type BrokerEffect =
         readonly body: ResponseBodies[Api];
       };
     }[ApiName]
-  /** Done without an answer: Produce with acks=0. */
+  /** Completes a request without a response, for Produce with acks=0. */
   | { readonly type: 'finish'; readonly requestId: number }
-  /** Produce with acks=0 that failed: the only way to tell the producer is to close its connection. */
+  /** Closes the connection, which is the only way to report a failed Produce with acks=0. */
   | { readonly type: 'closeRequest'; readonly requestId: number }
-  /** Configs of the broker, or of a topic, are others from now on: the controller in the same process goes by them too. */
+  /** Passes changed broker or topic configs to the controller in the same process. */
   | { readonly type: 'configured'; readonly configs: ConfigTexts }
   | { readonly type: 'topicConfigured'; readonly topic: string; readonly uncleanElection: boolean }
-  /** Create these topics in ZooKeeper; `topicsCreated` tells of the same number. */
+  /** Creates topics in ZooKeeper. The result arrives as `topicsCreated` with the same number. */
   | {
       readonly type: 'createTopics';
       readonly creation: number;
       readonly topics: readonly CreateTopicsRequestCreatableTopic[];
     }
-  /** After `shutdown`: all files are on the device. */
+  /** Reports that all files are durable after `shutdown`. */
   | { readonly type: 'shutdownComplete' };
 
 export type BrokerScope = Scope<BrokerEffect>;
 
-/** Who this broker is. */
+/** The identity and address of a broker. */
 export interface BrokerIdentity {
   readonly brokerId: BrokerId;
   readonly rack: string | null;
   readonly host: HostName;
   readonly port: number;
-  /** 22 characters of base64. */
+  /** The cluster id, as 22 base64 characters. */
   readonly clusterId: string;
 }
 
-/** The controller's word on one item: the state it wrote, or an error. */
+/** The controller's result for one item: the state that it wrote, or an error. */
 export type AlterPartitionAnswer =
   | { readonly item: AlterPartitionItem; readonly error: null; readonly state: AlterPartitionResponsePartitionData }
   | { readonly item: AlterPartitionItem; readonly error: ErrorName };
 
-/** One ISR change that a leader wants. */
+/** An ISR change proposed by a leader. */
 export interface AlterPartitionItem {
   readonly key: string;
   readonly topic: string;

@@ -1,8 +1,8 @@
 import type { BrokerId, LeaderEpoch, PartitionId } from '../../kernel/units.ts';
 
-/** What happens to the coordinators of a broker as such. */
+/** The trace events common to all coordinators. */
 export type CoordinatorTrace =
-  /** The broker has read a partition of a coordinator's topic that it leads, and answers for all that is kept there. */
+  /** The broker has loaded a coordinator partition and now serves the groups or transactional ids in it. */
   | {
       readonly type: 'CoordinatorLoaded';
       readonly brokerId: BrokerId;

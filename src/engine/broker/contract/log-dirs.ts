@@ -2,15 +2,18 @@ import { assert } from '../../kernel/assert.ts';
 import type { ConfigTexts } from '../../log/log-config.ts';
 import { logName, type LogState } from '../../log/log-state.ts';
 
-/** One of a broker's `log.dirs`, each thought of as a disk of its own. */
+/** One entry of `log.dirs`, modelled as a separate disk. */
 export interface LogDir {
-  /** As the configuration names it, and as Kafka says it. */
+  /** The configured path, which also appears in Kafka's messages. */
   readonly path: string;
-  /** What paths of its files begin with on the machine's disk: empty for the only directory, else with a slash at the end (`data-1/`). */
+  /** The prefix of its files on the machine's disk, such as `data-1/`. It is empty if there is only one log dir. */
   readonly prefix: string;
 }
 
-/** Which of the directories serve (LogManager.liveLogDirs) and which have failed in this life of the process, each in order of `log.dirs`. */
+/**
+ * The online log dirs (LogManager.liveLogDirs) and those that have failed since the process started, each in `log.dirs`
+ * order.
+ */
 export interface LogDirs {
   readonly online: readonly LogDir[];
   readonly offline: readonly LogDir[];
@@ -18,7 +21,7 @@ export interface LogDirs {
 
 const DEFAULT_LOG_DIR = '/tmp/kafka-logs';
 
-/** `log.dirs`, or `log.dir`, or Kafka's default. */
+/** Resolves the log dirs from `log.dirs`, then `log.dir`, then Kafka's default. */
 export function resolveLogDirs(texts: ConfigTexts): readonly LogDir[] {
   const paths = (texts['log.dirs'] ?? texts['log.dir'] ?? DEFAULT_LOG_DIR)
     .split(',')
@@ -29,7 +32,7 @@ export function resolveLogDirs(texts: ConfigTexts): readonly LogDir[] {
   return paths.map((path) => ({ path, prefix: `${path.replace(/^\/+/, '')}/` }));
 }
 
-/** What Kafka says of a list that names a directory twice, or null (LogManager.createAndValidateLogDirs). */
+/** Returns Kafka's error message if a directory is listed twice, or null (LogManager.createAndValidateLogDirs). */
 export function duplicateLogDir(dirs: readonly LogDir[]): string | null {
   const isTwice = dirs.some((dir, i) => dirs.findIndex((other) => other.prefix === dir.prefix) !== i);
   return isTwice ? `Duplicate log directory found: ${namesOf(dirs)}` : null;
@@ -39,7 +42,7 @@ export function namesOf(dirs: readonly LogDir[]): string {
   return dirs.map((dir) => dir.path).join(', ');
 }
 
-/** The serving directory that a file lies in; undefined for a file of one that is offline already. */
+/** Returns the online log dir that contains a file, or undefined if its log dir is offline. */
 export function logDirOfPath(dirs: LogDirs, path: string): LogDir | undefined {
   return dirs.online.find((dir) => path.startsWith(dir.prefix));
 }
@@ -48,12 +51,12 @@ export function withoutDir(dirs: LogDirs, failed: LogDir): LogDirs {
   return { online: dirs.online.filter((dir) => dir.prefix !== failed.prefix), offline: [...dirs.offline, failed] };
 }
 
-/** Prefix of the directory that a log lies in. */
+/** Returns the prefix of the log dir that contains a log. */
 export function prefixOfLog(log: Pick<LogState, 'dir' | 'topic' | 'partition'>): string {
   return log.dir.slice(0, log.dir.length - logName(log).length);
 }
 
-/** LogManager.nextLogDirs: the serving directory with the fewest logs, the first of them in order of `log.dirs`. */
+/** Returns the online log dir with the fewest logs. Ties go to the first in `log.dirs` (LogManager.nextLogDirs). */
 export function nextLogDir(dirs: LogDirs, allLogs: () => readonly LogState[]): LogDir | undefined {
   if (dirs.online.length <= 1) return dirs.online[0];
   const logs = allLogs();

@@ -1,6 +1,6 @@
 import type { BrokerId } from '../../kernel/units.ts';
 
-/** Owners of the timers and connections of the broker part. The process routes by `isBrokerOwner`. */
+/** The owners of the broker component's timers and connections. The process routes inputs with `isBrokerOwner`. */
 export const REPLICA_MANAGER = 'replica-manager';
 export const PURGATORY_PRODUCE = 'purgatory-produce';
 export const PURGATORY_FETCH = 'purgatory-fetch';
@@ -16,7 +16,7 @@ export const TRANSACTION_MARKERS = 'transaction-markers';
 export const TRANSACTION_VERIFICATION = 'transaction-verification';
 const FETCHER_PREFIX = 'fetcher-';
 
-/** ReplicaFetcherThread-<fetcherId>-<leaderId>. */
+/** Identifies a fetcher, as in the thread name `ReplicaFetcherThread-<fetcherId>-<leaderId>`. */
 export interface FetcherName {
   readonly fetcherId: number;
   readonly leader: BrokerId;
@@ -30,7 +30,7 @@ export function isFetcherOwner(owner: string): boolean {
   return owner.startsWith(FETCHER_PREFIX);
 }
 
-/** Flushes are owned by `log` (LOG_OWNER of the log folder). */
+/** Returns whether an owner belongs to the broker component. `log` (LOG_OWNER) owns the flushes. */
 export function isBrokerOwner(owner: string): boolean {
   switch (owner) {
     case REPLICA_MANAGER:

@@ -21,7 +21,7 @@ interface OnReplica {
   readonly partition: PartitionId;
 }
 
-/** Domain events of a broker (and of its process), in Kafka's words. */
+/** The trace events of a broker and its process. */
 export type BrokerTrace =
   | CoordinatorTrace
   | GroupTrace
@@ -36,8 +36,14 @@ export type BrokerTrace =
   | { readonly type: 'ZooKeeperSessionLost'; readonly brokerId: BrokerId; readonly state: 'disconnected' | 'expired' }
   | { readonly type: 'ZooKeeperSessionBack'; readonly brokerId: BrokerId; readonly state: 'established' | 'connected' }
   | { readonly type: 'ControlledShutdownStarted'; readonly brokerId: BrokerId }
-  /** LogDirFailureChannel: an I/O error takes a log dir offline, with every replica in it. Without any dir left the broker halts. */
-  /** `reason`: the file whose system call was refused, or what is wrong with the files. `partitions`: hosted replicas that went offline with it. */
+  /**
+   * An I/O error took a log dir and its replicas offline (LogDirFailureChannel). The broker halts if no log dir is
+   * left.
+   */
+  /**
+   * `reason` names the failed file or describes the corruption, and `partitions` lists the hosted replicas that went
+   * offline.
+   */
   | {
       readonly type: 'LogDirFailed';
       readonly brokerId: BrokerId;
@@ -51,16 +57,16 @@ export type BrokerTrace =
       readonly type: 'LogRecovered';
       readonly logEndOffset: Offset;
       readonly discardedBytes: number;
-      /** Base offsets of the segments that were read through and whose indexes were made anew. */
+      /** The base offsets of the segments that were scanned and reindexed. */
       readonly segments: readonly Offset[];
-      /** Why the first bad batch was bad, `none` without one. */
+      /** The reason why the first invalid batch was discarded, or `none`. */
       readonly cutReason: CutReason | 'none';
-      /** Why segments were read through for their indexes' sake. */
+      /** The index errors that caused segments to be scanned. */
       readonly indexProblems: readonly string[];
     })
   | (OnReplica & {
       readonly type: 'BecameLeader';
-      /** Base64, as Kafka prints it: a topic that was deleted and made anew has another. */
+      /** The topic id in base64, as Kafka prints it. A recreated topic has a new id. */
       readonly topicId: string;
       readonly leaderEpoch: LeaderEpoch;
       readonly isr: readonly BrokerId[];
@@ -83,20 +89,20 @@ export type BrokerTrace =
       readonly logEndOffset: Offset;
       readonly sizeBytes: number;
       readonly batchCrc: number;
-      /** As it came: a leader that compresses a batch anew or stamps its time gives it another CRC. */
+      /** The CRC as received. It changes if the leader recompresses the batch or sets its timestamp. */
       readonly sentCrc: number;
-      /** Who sent it; null for a producer without idempotence. */
+      /** The batch's producer, or null if it is not idempotent. */
       readonly producer: BatchProducer | null;
     })
   | (OnReplica & { readonly type: 'SegmentRolled'; readonly baseOffset: Offset })
-  /** Retention let segments go, oldest first; their files follow after `file.delete.delay.ms`. */
+  /** Retention deleted segments, oldest first. Their files are removed after `file.delete.delay.ms`. */
   | (OnReplica & {
       readonly type: 'SegmentsDeleted';
       readonly reason: DeletionReason;
       readonly baseOffsets: readonly Offset[];
       readonly logStartOffset: Offset;
     })
-  /** The log starts later now: a client had records deleted, or the leader's log starts there. */
+  /** The log start offset advanced, because a client deleted records or to match the leader. */
   | (OnReplica & {
       readonly type: 'LogStartOffsetIncremented';
       readonly logStartOffset: Offset;
@@ -107,10 +113,12 @@ export type BrokerTrace =
       readonly firstDirtyOffset: Offset;
       readonly firstUncleanableOffset: Offset;
     })
-  /** The cleaner has gone through a log: records and bytes that it read and kept, and the segments, by base offset, before and after. */
+  /**
+   * The cleaner finished a log. The event has the record and byte counts and the segment base offsets before and after.
+   */
   | (OnReplica & {
       readonly type: 'LogCleaned';
-      /** Everything below is clean now. */
+      /** The log is clean below this offset. */
       readonly endOffset: Offset;
       readonly records: number;
       readonly kept: number;
@@ -121,7 +129,7 @@ export type BrokerTrace =
       readonly cleanedSegments: readonly Offset[];
     })
   | (OnReplica & { readonly type: 'LogCleaningAborted' })
-  /** A batch in it cannot be opened: it is not cleaned any more before a restart. */
+  /** The log has an unreadable batch and is not cleaned until a restart. */
   | (OnReplica & { readonly type: 'LogUncleanable' })
   | (OnReplica & {
       readonly type: 'HighWatermarkAdvanced';
@@ -159,8 +167,8 @@ export type BrokerTrace =
       readonly leaderEpoch: LeaderEpoch;
       readonly partitionEpoch: PartitionEpoch;
     })
-  /** The broker obeys other overrides of a topic: `retention.ms=60000` for what is set, `-retention.ms` for what was taken away. */
-  /** Values that the whole cluster (`forAll`) or this broker alone was given while it runs. */
+  /** The broker applied config changes, written as `retention.ms=60000` when set and `-retention.ms` when removed. */
+  /** Dynamic broker configs apply to the entire cluster (`forAll`) or to this broker alone. */
   | {
       readonly type: 'BrokerConfigChanged';
       readonly brokerId: BrokerId;
@@ -173,14 +181,14 @@ export type BrokerTrace =
       readonly topic: string;
       readonly changes: readonly string[];
     }
-  /** An error in answer to a client's or follower's request, by partition. */
+  /** A partition-level error was returned to a client or follower. */
   | (OnReplica & {
       readonly type: 'RequestRefused';
       readonly api: 'Produce' | 'Fetch' | 'ListOffsets' | 'OffsetForLeaderEpoch' | 'DeleteRecords';
       readonly error: string;
       readonly from: string;
     })
-  /** A controller's request that counts for nothing: another one with a higher epoch has spoken since, or it was for an earlier registration. */
+  /** A control request was rejected because its controller epoch or broker epoch is stale. */
   | {
       readonly type: 'ControlRequestRefused';
       readonly brokerId: BrokerId;
@@ -192,13 +200,13 @@ export type BrokerTrace =
     }
   | { readonly type: 'HighWatermarksCheckpointed'; readonly brokerId: BrokerId };
 
-/** What a batch's header says of its producer. */
+/** The producer fields of a batch header. */
 export interface BatchProducer {
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** -1 for a marker. */
+  /** This is -1 for a marker. */
   readonly baseSequence: number;
   readonly isTransactional: boolean;
-  /** How the producer's transaction ended here; null for records. */
+  /** The transaction result if the batch is a marker, and otherwise null. */
   readonly marker: EndTxnResult | null;
 }

@@ -25,8 +25,8 @@ import {
 import { ALTER_PARTITION } from '../contract/owners.ts';
 
 /**
- * DefaultAlterPartitionManager: one request in flight, with all items of its moment, repeated until the controller answers. Items
- * stay in `unsent` until then, so that a partition has one at most.
+ * Batches ISR changes into one request at a time and retries until the controller responds
+ * (DefaultAlterPartitionManager). Items stay in `unsent` until then, so each partition has at most one.
  */
 export interface AlterPartitionManager {
   readonly channel: ControllerChannel;
@@ -35,11 +35,11 @@ export interface AlterPartitionManager {
   readonly inFlight: readonly AlterPartitionItem[] | null;
 }
 
-/** What the manager needs to know of its broker at this moment. */
+/** The current broker state that the manager needs. */
 export interface ControllerFacts {
   readonly brokerId: BrokerId;
   readonly brokerEpoch: BrokerEpoch;
-  /** By the metadata cache. */
+  /** The controller according to the metadata cache. */
   readonly controller: NodeAddress | null;
 }
 
@@ -49,7 +49,10 @@ export function newAlterPartitionManager(config: BrokerConfig, brokerId: BrokerI
   return { channel: newControllerChannel(ALTER_PARTITION, brokerId, config), unsent: [], inFlight: null };
 }
 
-/** Queues a change and sends it if nothing is in flight. Refused (OPERATION_NOT_ATTEMPTED) while the partition has one already. */
+/**
+ * Queues a change and sends it if nothing is in flight. It is rejected (OPERATION_NOT_ATTEMPTED) if the partition
+ * already has one queued.
+ */
 export function submitAlterPartition(
   manager: AlterPartitionManager,
   item: AlterPartitionItem,
@@ -77,7 +80,7 @@ function buildRequest(items: readonly AlterPartitionItem[], facts: ControllerFac
     const partition = alterPartitionRequestPartitionData({
       partitionIndex: item.partition,
       leaderEpoch: item.leaderEpoch,
-      // Broker epochs are KRaft's; in ZooKeeper mode the controller goes by its own list of live brokers.
+      // These broker epochs are only used by KRaft. The ZooKeeper controller uses its own list of live brokers.
       newIsrWithEpochs: item.isr.map((brokerId) => ({ brokerId, brokerEpoch: -1 })),
       partitionEpoch: item.partitionEpoch,
     });
@@ -91,8 +94,8 @@ function buildRequest(items: readonly AlterPartitionItem[], facts: ControllerFac
 }
 
 /**
- * Handles what is addressed to the manager's owner. The answers, if there are any, are for the partitions to act upon, in order, and then
- * `settleAlterPartition` lets the next request go, so that what they submit meanwhile travels together.
+ * Handles a timer or network input. The caller applies any results in order and only then completes the request, so
+ * that changes submitted in the meantime are sent together.
  */
 export function onAlterPartitionInput(
   manager: AlterPartitionManager,
@@ -117,7 +120,7 @@ export function onAlterPartitionInput(
   return readAnswers(next, response.body);
 }
 
-/** An item that the answer leaves out stays in `unsent` and goes again. */
+/** Matches the response to the items in flight. An omitted item stays in `unsent` and is resent. */
 function readAnswers(
   manager: AlterPartitionManager,
   body: AlterPartitionResponse,
@@ -141,7 +144,7 @@ function findAnswer(
   return topic?.partitions.find((each) => each.partitionIndex === item.partition);
 }
 
-/** After the answers were acted upon: the request is done, the next one may go. */
+/** Completes the request in flight after its results were applied, and sends the next one. */
 export function settleAlterPartition(
   manager: AlterPartitionManager,
   facts: ControllerFacts,

@@ -22,14 +22,14 @@ export type ControllerRequest = {
 export type ControllerResponse = { [Api in ControllerApi]: ResponseFrameOf<Api> }[ControllerApi];
 
 /**
- * NodeToControllerChannelManager: one request at a time to whoever is controller by the metadata cache. A lost connection or
- * NOT_CONTROLLER sends the same request again, to the controller of that moment.
+ * Sends one request at a time to the controller named in the metadata cache (NodeToControllerChannelManager). After a
+ * lost connection or NOT_CONTROLLER, it resends the request to the current controller.
  */
 export interface ControllerChannel {
   readonly client: NetworkClientState;
-  /** The request that waits for its answer. */
+  /** The request in flight. */
   readonly request: ControllerRequest | null;
-  /** Where it went; null while no controller is known. */
+  /** The broker that the request was sent to, or null while no controller is known. */
   readonly controllerId: BrokerId | null;
 }
 
@@ -51,7 +51,7 @@ export function newControllerChannel(owner: string, brokerId: BrokerId, config: 
   return { client, request: null, controllerId: null };
 }
 
-/** Sends a request; there must be none under way. */
+/** Sends a request to the controller. No other request may be in flight. */
 export function sendToController(
   channel: ControllerChannel,
   request: ControllerRequest,
@@ -84,7 +84,9 @@ function sendAgain(channel: ControllerChannel, controller: NodeAddress | null, s
   return { ...channel, client: result.client, controllerId: controller.nodeId };
 }
 
-/** Handles an input of the channel's owner. An answer ends the request; the caller may send the next one. */
+/**
+ * Handles a timer or network input for the channel. Once it returns a response, the caller may send the next request.
+ */
 export function onChannelInput(
   channel: ControllerChannel,
   input: SystemInput<WireMessage, never>,
@@ -117,7 +119,10 @@ export function onChannelInput(
   return { channel: next, response };
 }
 
-/** At any place of the answer (errorCounts): of one partition it says that the leader knows of a newer controller than the one asked. */
+/**
+ * Returns whether NOT_CONTROLLER appears anywhere in the response (errorCounts). On a partition, it means that the
+ * leader knows of a newer controller.
+ */
 function saysNotController(frame: ControllerResponse): boolean {
   const codes = [frame.body.errorCode];
   if (frame.api === 'AlterPartition')

@@ -2,7 +2,10 @@ import type { ErrorName } from '../../protocol/errors.ts';
 
 type Told = Readonly<Partial<Record<ErrorName, ErrorName>>>;
 
-/** What all coordinators make of an append that failed: whoever asked looks for a coordinator again, or asks this one later. */
+/**
+ * The append errors that all coordinators translate alike, so that the client rediscovers its coordinator or retries
+ * later.
+ */
 const ALIKE: Told = {
   UNKNOWN_TOPIC_OR_PARTITION: 'COORDINATOR_NOT_AVAILABLE',
   NOT_ENOUGH_REPLICAS: 'COORDINATOR_NOT_AVAILABLE',
@@ -11,7 +14,10 @@ const ALIKE: Told = {
   KAFKA_STORAGE_ERROR: 'NOT_COORDINATOR',
 };
 
-/** What a client is told when its coordinator's append failed; `own` is what this kind of write tells otherwise. Null: nothing special. */
+/**
+ * Translates a coordinator's append error for the client, preferring the mappings in `own`. Returns null if there is no
+ * mapping.
+ */
 export function toldOfAppend(error: ErrorName, own: Told): ErrorName | null {
   return own[error] ?? ALIKE[error] ?? null;
 }

@@ -6,15 +6,15 @@ import type { CoordinatorWrite } from '../state/inbox.ts';
 
 export interface CoordinatorAppend {
   readonly entries: readonly { readonly topic: string; readonly partition: PartitionId; readonly batch: Uint8Array }[];
-  /** How long replication may take before the write counts as timed out; the records stay in the log all the same. */
+  /** The replication timeout. The records stay in the log even if the write times out. */
   readonly timeoutMs: number;
   readonly write: CoordinatorWrite;
 }
 
 /**
- * ReplicaManager.appendRecords with AppendOrigin.COORDINATOR and acks=all. What became of it comes back as `appended` in the coordinators' inbox, with `write` as it
- * was given here: in this step when there is nothing to wait for, else when the high watermark has passed the records, when an error ends the wait, or with
- * REQUEST_TIMED_OUT.
+ * Appends records with acks=all (ReplicaManager.appendRecords with AppendOrigin.COORDINATOR). The result is queued for
+ * the coordinators as an `appended` event with the same `write`. That happens in this step if there is nothing to wait
+ * for, and otherwise when the high watermark passes the records, an error occurs or the write times out.
  */
 export function appendAsCoordinator(state: BrokerState, append: CoordinatorAppend, scope: BrokerScope): BrokerState {
   const topicData = append.entries.map(({ topic, partition, batch }) => ({
@@ -28,7 +28,7 @@ export function appendAsCoordinator(state: BrokerState, append: CoordinatorAppen
   );
 }
 
-/** The same with acks=0: nobody hears of it. */
+/** Appends coordinator records with acks=0, so no result is reported. */
 export function appendWithoutAcks(
   state: BrokerState,
   entry: CoordinatorAppend['entries'][number],

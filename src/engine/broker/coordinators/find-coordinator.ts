@@ -22,10 +22,10 @@ import {
 
 const FIRST_VERSION_WITH_MANY_KEYS = 4;
 const FIRST_VERSION_WITH_SHARE_GROUPS = 6;
-/** FindCoordinatorRequest.CoordinatorType: group and transaction by their place, then share. */
+/** The coordinator topics, indexed by FindCoordinatorRequest.CoordinatorType. The share type comes next. */
 const TOPICS: readonly CoordinatorTopic[] = [GROUP_METADATA_TOPIC, TRANSACTION_STATE_TOPIC];
 const SHARE_TYPE = 2;
-/** Node.noNode. */
+/** The equivalent of Node.noNode. */
 const NO_NODE = { nodeId: -1 as BrokerId, host: '', port: -1 };
 
 interface Found {
@@ -34,8 +34,9 @@ interface Found {
 }
 
 /**
- * FindCoordinator (KafkaApis.getCoordinator): the leader of the partition that keeps the group or the transactional id, by this broker's metadata cache. A topic
- * that is not there yet is created on the way; until it has a leader the answer is COORDINATOR_NOT_AVAILABLE, and the client asks again.
+ * Responds with the leader of the partition that stores the group or transactional id, according to the metadata cache
+ * (KafkaApis.getCoordinator). A missing topic is created, and the client gets COORDINATOR_NOT_AVAILABLE and retries
+ * until it has a leader.
  */
 export function onFindCoordinator(
   state: BrokerState,

@@ -18,12 +18,18 @@ export const COORDINATOR_PARTITION_CHART: Chart<CoordinatorPartitionState> = {
   },
 };
 
-/** As a start reads its logs; a short log takes a moment all the same (it is a task of the scheduler). */
+/**
+ * Loading reads at the same rate as broker startup. It runs as a scheduler task, so even a short log takes a minimum
+ * time.
+ */
 const LOAD_BYTES_PER_SECOND = 150_000_000;
 const LEAST_LOAD_US = 1_000;
 const MICROSECONDS_PER_SECOND = 1_000_000;
 
-/** This broker leads the partition: its log is read from start to end, which takes time by size, and then `onLoadingTimer` tells. */
+/**
+ * Starts loading a partition that this broker now leads. `onLoadingTimer` runs after a delay proportional to the log
+ * size.
+ */
 export function beginLoading(
   state: BrokerState,
   elected: { readonly topic: CoordinatorTopic; readonly partition: PartitionId; readonly leaderEpoch: LeaderEpoch },
@@ -52,7 +58,10 @@ export function beginLoading(
   return putCoordinatorPartition(state, { key, topic, partition, coordinatorEpoch: leaderEpoch, state: loading });
 }
 
-/** The time that reading takes is over. Null when the partition was lost meanwhile; else its coordinator takes in `storedBatches` in the same step. */
+/**
+ * Marks a partition as loaded, or returns null if leadership was lost during loading. The coordinator must read
+ * `storedBatches` in the same step.
+ */
 export function finishLoading(
   state: BrokerState,
   key: string,
@@ -66,7 +75,10 @@ export function finishLoading(
   return { state: putCoordinatorPartition(state, loaded), loaded };
 }
 
-/** Another broker leads now, or the topic goes. Null for news that are out of date or no news; else the coordinator forgets what it had there. */
+/**
+ * Resigns from a partition after a leader change or topic deletion, so that the caller can unload it. Returns null for
+ * a stale or duplicate event.
+ */
 export function resign(
   state: BrokerState,
   resigned: {
@@ -90,7 +102,7 @@ export function resign(
   });
 }
 
-/** Why this broker cannot speak for what is kept in the partition; null when it can. */
+/** Returns the reason why this broker cannot act as coordinator for the partition, or null if it can. */
 export function coordinatorError(
   state: BrokerState,
   topic: CoordinatorTopic,
@@ -101,7 +113,7 @@ export function coordinatorError(
   return known.state === 'Loading' ? 'COORDINATOR_LOAD_IN_PROGRESS' : null;
 }
 
-/** Everything in the partition's log, from its start to its end, committed or not. */
+/** Returns all batches in the partition's log, including uncommitted ones. */
 export function storedBatches(state: BrokerState, key: string): readonly Uint8Array[] {
   const hosted = getPartition(state, key);
   return hosted === null ? [] : batchesBetween(hosted.log, hosted.log.logStartOffset, hosted.log.logEndOffset);

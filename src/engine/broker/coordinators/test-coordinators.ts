@@ -12,19 +12,19 @@ import { partitionKey } from '../state/broker-state.ts';
 import { COORDINATOR_LOADING } from '../contract/owners.ts';
 import type { CoordinatorTopic } from '../metadata/internal-topics.ts';
 
-/** A partition of a coordinator's topic, as a test's controller sees it. */
+/** The state of a coordinator partition, as sent by the controller in a test. */
 export interface ToldPartition {
   readonly topic: CoordinatorTopic;
   readonly partition?: number;
   readonly leader: number;
   readonly leaderEpoch: number;
-  /** All of them alive and in sync. */
+  /** The replicas, which are all alive and in sync. */
   readonly replicas: readonly number[];
 }
 
 const TOPIC_IDS = { __consumer_offsets: '1'.repeat(32), __transaction_state: '2'.repeat(32) } as const;
 
-/** UpdateMetadata and LeaderAndIsr for one partition; the log has been read when this returns, if the broker leads. */
+/** Sends UpdateMetadata and LeaderAndIsr for one partition, and finishes loading it if the broker is the leader. */
 export function tellCoordinatorPartition(broker: TestBroker, told: ToldPartition): void {
   tellOfPartition(broker, told);
   const { topic, partition = 0 } = told;
@@ -33,7 +33,7 @@ export function tellCoordinatorPartition(broker: TestBroker, told: ToldPartition
     step(broker, { type: 'timer', owner: COORDINATOR_LOADING, name });
 }
 
-/** The same, but the log has yet to be read. */
+/** Sends UpdateMetadata and LeaderAndIsr for one partition without finishing the load. */
 export function tellOfPartition(
   broker: TestBroker,
   { topic, partition = 0, leader, leaderEpoch, replicas }: ToldPartition,

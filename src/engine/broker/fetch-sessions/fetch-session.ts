@@ -3,23 +3,23 @@ import type { EpochMs, Offset, PartitionId, Uuid } from '../../kernel/units.ts';
 import type { FetchRequest, FetchRequestFetchPartition } from '../../protocol/generated/fetch-request.ts';
 
 /**
- * What a fetcher follows here (FetchSession, KIP-227): it names only what changes, and is told only what changed. Plain data; a parked
- * fetch refers to the partitions that it has here.
+ * An incremental fetch session, in which requests and responses contain only changes (FetchSession, KIP-227). A delayed
+ * fetch refers to the session's partitions.
  */
 export interface FetchSession {
   readonly sessionId: number;
-  /** A follower's: it may push out those of consumers, and not the other way round. */
+  /** True for a follower's session, which may evict a consumer's session but not the reverse. */
   readonly privileged: boolean;
   readonly usesTopicIds: boolean;
   readonly creationMs: EpochMs;
   readonly lastUsedMs: EpochMs;
-  /** Of the next request. */
+  /** The epoch expected in the next request. */
   readonly epoch: number;
-  /** In the order in which they are read: who got records goes to the end, so that under a limit all have their turn. */
+  /** The partitions in read order. One that returns records moves to the end, so that a size limit starves none. */
   readonly partitions: readonly FetchedPartition[];
 }
 
-/** A copy to change before anybody sees it. */
+/** Returns a shallow mutable copy. Modify it only before it is shared. */
 export function copySession(session: FetchSession): Mutable<FetchSession> {
   return {
     sessionId: session.sessionId,
@@ -32,19 +32,19 @@ export function copySession(session: FetchSession): Mutable<FetchSession> {
   };
 }
 
-/** One partition of a fetch (CachedPartition): what is asked, and what the fetcher was last told. */
+/** The fetch parameters of one partition and the offsets last sent to the fetcher (CachedPartition). */
 export interface FetchedPartition {
-  /** `orders-0`; empty, as is the topic, while its topic id is unknown here. */
+  /** The partition key, such as `orders-0`. The key and topic are empty while the topic id is unknown. */
   readonly key: string;
   readonly topic: string;
   readonly topicId: Uuid;
   readonly fetch: FetchRequestFetchPartition;
-  /** -1 before the first answer and after an error, so that the next answer speaks of it. */
+  /** This is -1 before the first response and after an error, so that the next response includes the partition. */
   readonly highWatermark: Offset;
   readonly logStartOffset: Offset;
 }
 
-/** Names for the partitions of a request: the key and the topic of a topic id. */
+/** Resolves a requested partition to its key and topic name. */
 export type NamePartition = (
   topic: { readonly topic: string; readonly topicId: Uuid },
   partition: PartitionId,
@@ -58,7 +58,7 @@ export function fetchedPartition(
   return { key: named.key, topic: named.topic, topicId, fetch, highWatermark: -1, logStartOffset: -1 };
 }
 
-/** All partitions that a request names. */
+/** Returns all partitions named in a request. */
 export function partitionsOfRequest(body: FetchRequest, name: NamePartition): readonly FetchedPartition[] {
   const partitions: FetchedPartition[] = [];
   for (const topic of body.topics)
@@ -67,7 +67,7 @@ export function partitionsOfRequest(body: FetchRequest, name: NamePartition): re
   return partitions;
 }
 
-/** FetchSession.update: new partitions join at the end, known ones are asked for anew in their place, forgotten ones go. */
+/** Appends new partitions, updates existing ones in place and removes forgotten ones (FetchSession.update). */
 export function updatePartitions(
   session: FetchSession,
   body: FetchRequest,
@@ -106,7 +106,10 @@ interface PartitionName {
   readonly usesTopicIds: boolean;
 }
 
-/** Where a partition stands, or -1. Requests name them nearly in this order, so the search goes on where the last one ended. */
+/**
+ * Returns a partition's index, or -1. Requests list partitions in nearly this order, so the search resumes where the
+ * previous one ended.
+ */
 function placeOf(partitions: readonly FetchedPartition[], name: PartitionName, from: number): number {
   for (let i = from; i < partitions.length; i++) if (isNamed(partitions[i] as FetchedPartition, name)) return i;
   for (let i = 0; i < from && i < partitions.length; i++)

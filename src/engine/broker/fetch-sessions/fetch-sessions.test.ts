@@ -34,7 +34,7 @@ interface Asked {
   readonly maxWaitMs?: number;
 }
 
-/** A fetch of `orders`; returns its request id. */
+/** Sends a fetch for `orders` and returns its request id. */
 function ask(broker: TestBroker, asked: Asked): number {
   const { replicaId = -1, sessionId = 0, sessionEpoch, partitions = [], forgotten = [], maxWaitMs = 0 } = asked;
   const body: FetchRequest = fetchRequest({
@@ -91,8 +91,8 @@ function leaderOf(
   return broker;
 }
 
-describe('a session', () => {
-  test('a full fetch of epoch 0 makes one, and the next answers tell only what changed', () => {
+describe('fetch sessions', () => {
+  test('creates a session for a full fetch with epoch 0 and then returns only changes', () => {
     const broker = leaderOf(1, [0, 1, 2]);
     const full = fetchNow(broker, {
       sessionEpoch: 0,
@@ -113,7 +113,7 @@ describe('a session', () => {
     ).toEqual([]);
   });
 
-  test('a high watermark or log start that moved, and every error, is told without records; after an error the partition is told again', () => {
+  test('includes a partition without records when its offsets change, on an error and after an error', () => {
     const broker = leaderOf(1, [0], [1, 2]);
     const { sessionId } = fetchNow(broker, {
       replicaId: 2,
@@ -122,7 +122,7 @@ describe('a session', () => {
     });
     produce(broker, 1);
     expect(partitionsIn(fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 1 }))).toEqual([[0, 0, 1]]);
-    // This fetch moves the high watermark, and is answered with the one from before.
+    // This fetch advances the high watermark, but its response has the previous value.
     expect(
       partitionsIn(
         fetchNow(broker, {
@@ -146,7 +146,7 @@ describe('a session', () => {
     ]);
   });
 
-  test('partitions join and are forgotten; without any the session ends', () => {
+  test('adds and forgets partitions and closes the session when none remain', () => {
     const broker = leaderOf(1, [0, 1]);
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }] });
     expect(partitionsIn(fetchNow(broker, { sessionId, sessionEpoch: 1, partitions: [{ partition: 1 }] }))).toEqual([
@@ -164,7 +164,7 @@ describe('a session', () => {
     expect(broker.state.fetchSessions.sessions.size).toBe(0);
   });
 
-  test('who gets records goes to the end, so that under a limit all have their turn', () => {
+  test('moves a partition that returned records to the end of the read order', () => {
     const broker = leaderOf(1, [0, 1]);
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }, { partition: 1 }] });
     produce(broker, 1);
@@ -174,7 +174,7 @@ describe('a session', () => {
     ]);
   });
 
-  test('a parked fetch of a session is answered with what changed meanwhile', () => {
+  test('completes a delayed fetch with the changes made while it waited', () => {
     const broker = leaderOf(1, [0, 1]);
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }, { partition: 1 }] });
     const quiet = ask(broker, { sessionId, sessionEpoch: 1, maxWaitMs: 500 });
@@ -185,7 +185,7 @@ describe('a session', () => {
     expect(partitionsIn(answered(broker, waiting))).toEqual([[0, 0, 1]]);
   });
 
-  test('a topic that the broker had not heard of is named once it has', () => {
+  test('resolves an unknown topic id once the broker receives its metadata', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1]);
     const full = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }] });
@@ -195,8 +195,8 @@ describe('a session', () => {
   });
 });
 
-describe('errors of a session', () => {
-  test('an unknown session, another epoch, and a version without topic ids', () => {
+describe('fetch session errors', () => {
+  test('rejects an unknown session, a wrong epoch and a version without topic ids', () => {
     const broker = leaderOf(1, [0]);
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }] });
     expect(fetchNow(broker, { sessionId: sessionId + 1, sessionEpoch: 1 })).toMatchObject({
@@ -210,11 +210,11 @@ describe('errors of a session', () => {
     });
     const requestId = request(broker, 'Fetch', fetchRequest({ sessionId, sessionEpoch: 1 }), 'old', 12);
     expect(answered(broker, requestId).errorCode).toBe(errorCode('FETCH_SESSION_TOPIC_ID_ERROR'));
-    // None of these took it an epoch on.
+    // None of these requests advanced the epoch.
     expect(fetchNow(broker, { sessionId, sessionEpoch: 1 }).errorCode).toBe(0);
   });
 
-  test('a full fetch closes the session that it names, and makes another only if asked to', () => {
+  test('closes the session named by a full fetch and creates a new one only on request', () => {
     const broker = leaderOf(1, [0]);
     const first = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }] });
     const second = fetchNow(broker, { sessionId: first.sessionId, sessionEpoch: 0, partitions: [{ partition: 0 }] });
@@ -227,11 +227,11 @@ describe('errors of a session', () => {
   });
 });
 
-describe('the cache of sessions', () => {
+describe('fetch session cache', () => {
   const ONE_SLOT_A_SHARD = { 'max.incremental.fetch.session.cache.slots': '8' };
   const one = [{ partition: 0 }];
 
-  /** Eight sessions, one in each shard. */
+  /** Fills the cache with eight sessions, one in each shard. */
   function full(asked: Omit<Asked, 'sessionEpoch'> = { partitions: one }): {
     readonly broker: TestBroker;
     readonly ids: readonly number[];
@@ -240,14 +240,14 @@ describe('the cache of sessions', () => {
     return { broker, ids: Array.from({ length: 8 }, () => fetchNow(broker, { ...asked, sessionEpoch: 0 }).sessionId) };
   }
 
-  test('without room a consumer goes without a session, and its next fetch is full again', () => {
+  test('gives a consumer no session when the cache is full', () => {
     const { broker, ids } = full();
     expect(ids.every((id) => id > 0)).toBe(true);
     expect(fetchNow(broker, { sessionEpoch: 0, partitions: one })).toMatchObject({ sessionId: 0, errorCode: 0 });
     expect(broker.state.fetchSessions.sessions.size).toBe(8);
   });
 
-  test('a follower pushes out a consumer, never the other way round', () => {
+  test("lets a follower evict a consumer's session but not the reverse", () => {
     const { broker, ids } = full();
     const follower = fetchNow(broker, {
       replicaId: 2,
@@ -262,7 +262,7 @@ describe('the cache of sessions', () => {
     expect(findSession(broker.state.fetchSessions, follower.sessionId)?.privileged).toBe(true);
   });
 
-  test('what was not used for two minutes goes', () => {
+  test('evicts a session that has been unused for two minutes', () => {
     const { broker } = full();
     advance(broker, 120_000);
     expect(fetchNow(broker, { sessionEpoch: 0, partitions: one }).sessionId).toBe(0);
@@ -270,7 +270,7 @@ describe('the cache of sessions', () => {
     expect(fetchNow(broker, { sessionEpoch: 0, partitions: one }).sessionId).toBeGreaterThan(0);
   });
 
-  test('of those that are older than two minutes the smaller goes for a greater one', () => {
+  test('evicts a session older than two minutes in favour of a larger one', () => {
     const { broker, ids } = full();
     advance(broker, 120_001);
     ids.forEach((sessionId) => fetchNow(broker, { sessionId, sessionEpoch: 1 }));
@@ -281,7 +281,7 @@ describe('the cache of sessions', () => {
   });
 });
 
-describe('what a session says of a follower', () => {
+describe('follower fetch times in a session', () => {
   const LAG = { 'replica.lag.time.max.ms': '10000' };
 
   function inSession(): { readonly broker: TestBroker; readonly sessionId: number } {
@@ -294,7 +294,7 @@ describe('what a session says of a follower', () => {
     return { broker, sessionId };
   }
 
-  test('fetches without news write nothing to the partition, and yet it is known when the follower was last caught up', () => {
+  test('tracks the last caught-up time on idle fetches without updating the partition', () => {
     const { broker, sessionId } = inSession();
     fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 1 });
     const before = thePartition(broker);
@@ -309,7 +309,7 @@ describe('what a session says of a follower', () => {
     );
   });
 
-  test('a follower that fell silent after an hour of idle fetches leaves the ISR only after the lag time', () => {
+  test('waits for the full lag time before removing a follower that stops after an hour of idle fetches', () => {
     const { broker, sessionId } = inSession();
     fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 1 });
     advance(broker, 3_600_000);
@@ -324,7 +324,7 @@ describe('what a session says of a follower', () => {
   test.each([
     ['closed', { sessionEpoch: -1 }],
     ['left by the partition', { sessionEpoch: 3, forgotten: [0] }],
-  ])('a session that is %s leaves the times behind', (_how, end) => {
+  ])('preserves the fetch times when a session is %s', (_how, end) => {
     const { broker, sessionId } = inSession();
     fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 1 });
     advance(broker, 60_000);
@@ -339,7 +339,7 @@ describe('what a session says of a follower', () => {
     });
   });
 
-  test('whatever happens, a session comes to the same times as fetches that name everything', () => {
+  test('computes the same fetch times as full fetches for a random sequence of operations', () => {
     const [withSession, without] = [inSession(), inSession()];
     let epoch = 1;
     let offset = 0;

@@ -4,21 +4,24 @@ import { INITIAL_SESSION_EPOCH, nextSessionEpoch, NO_SESSION } from '../../proto
 import type { BrokerScope } from '../contract/contract.ts';
 import type { FetchedPartition, FetchSession } from './fetch-session.ts';
 
-/** FetchSessionCache: the sessions by id, in shards that each have their range of ids and their share of the slots. */
+/** Holds the sessions by id in shards, each with its own id range and share of the slots (FetchSessionCache). */
 export interface FetchSessionCache {
   readonly sessions: PersistentMap<FetchSession>;
-  /** New sessions go to the shards in turn. */
+  /** The number of creation attempts, used to pick shards round-robin. */
   readonly created: number;
-  /** IncrementalFetchSessionEvictionsPerSec counts these. */
+  /** The eviction count behind IncrementalFetchSessionEvictionsPerSec. */
   readonly evictions: number;
 }
 
 export const NO_FETCH_SESSIONS: FetchSessionCache = { sessions: emptyMap(), created: 0, evictions: 0 };
 
-/** KafkaBroker.NumFetchSessionCacheShards. */
+/** The value of KafkaBroker.NumFetchSessionCacheShards. */
 const SHARDS = 8;
 const IDS_PER_SHARD = Math.floor(MAX_INT / SHARDS);
-/** KafkaServer.MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS: unused for longer is stale, and younger ones are spared. */
+/**
+ * A session unused for longer than this is stale, and a younger session is protected from eviction by its peers
+ * (KafkaServer.MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS).
+ */
 const MIN_EVICTION_MS = 120_000;
 
 export function findSession(cache: FetchSessionCache, sessionId: number): FetchSession | null {
@@ -44,8 +47,9 @@ export interface NewSession {
 }
 
 /**
- * Who must go so that a new session finds room in the next shard (FetchSessionCacheShard.tryEvict): nobody while there is a free slot; else one that
- * was not used for two minutes; else the least one that the new one outweighs. `refused`: there is none, and the fetcher goes without.
+ * Chooses the session to evict from the next shard (FetchSessionCacheShard.tryEvict). Returns `free` if a slot is
+ * available, then prefers a session unused for two minutes, then the smallest one that the new session outranks.
+ * Returns `refused` if none qualifies.
  */
 export function makeRoom(
   cache: FetchSessionCache,
@@ -63,7 +67,7 @@ export function makeRoom(
   return weakest === null || compareWeight(wanted, weakest) <= 0 ? 'refused' : weakest;
 }
 
-/** Kafka decides it when a session is used. */
+/** Returns whether the session is old enough to be evicted. Kafka evaluates this when the session is used. */
 function isSettled(session: FetchSession): boolean {
   return session.lastUsedMs - session.creationMs > MIN_EVICTION_MS;
 }
@@ -88,7 +92,7 @@ function shardOf(sessionId: number): number {
   return Math.floor(sessionId / IDS_PER_SHARD);
 }
 
-/** Adds a session for which there is room, under an id of the next shard. */
+/** Adds a session with an id from the next shard, which must have a free slot. */
 export function addSession(
   cache: FetchSessionCache,
   wanted: NewSession,
@@ -108,7 +112,7 @@ export function addSession(
   return { cache: putSession(inNextShard(cache), session), sessionId };
 }
 
-/** Each attempt takes its turn, also one that finds no room. */
+/** Advances to the next shard. Every creation attempt does this, even a failed one. */
 export function inNextShard(cache: FetchSessionCache): FetchSessionCache {
   return { sessions: cache.sessions, created: cache.created + 1, evictions: cache.evictions };
 }
@@ -117,7 +121,7 @@ export function countEviction(cache: FetchSessionCache): FetchSessionCache {
   return { sessions: cache.sessions, created: cache.created, evictions: cache.evictions + 1 };
 }
 
-/** Drawn anew until it is free, says Kafka; the next free one after the drawn one is as good. */
+/** Picks a random id and probes for the next free one. Kafka redraws instead, which is equivalent. */
 function drawId(cache: FetchSessionCache, scope: BrokerScope): number {
   const first = (cache.created % SHARDS) * IDS_PER_SHARD;
   let place = scope.context.draw('fetch-session-id') % IDS_PER_SHARD;

@@ -31,15 +31,16 @@ import { fetchingFrom, truncateReplica, truncationOf } from './truncation.ts';
 import type { FetcherPartition, ReplicaFetcher } from '../state/replica-fetcher-state.ts';
 
 /**
- * Before 2.7 a follower compared its epochs with the leader's in a phase of its own, ahead of the first fetch: OffsetsForLeaderEpoch for its
- * latest epoch (KIP-101), again for an earlier one where the leader does not know that one (KIP-279). AbstractFetcherThread.truncateToEpochEndOffsets.
- * `Simplified:` up to 2.0 a broker ended itself where its log was to be cut by the leader's end and unclean elections were not allowed.
+ * Returns whether followers truncate in a separate phase before fetching, as before 2.7
+ * (AbstractFetcherThread.truncateToEpochEndOffsets). They send OffsetsForLeaderEpoch for their latest epoch (KIP-101),
+ * and again for an earlier one if the leader does not know it (KIP-279). `Simplified:` up to 2.0, a broker halted if it
+ * had to truncate to the leader's end while unclean elections were disabled.
  */
 export function asksForEpochEnds({ truncation }: Features): boolean {
   return truncation === 'epochEnd' || truncation === 'commonEpoch';
 }
 
-/** Those without any epoch are cut to their high watermarks instead. */
+/** Returns the truncating partitions that have a leader epoch. The others are truncated to their high watermarks. */
 export function truncatingWithEpochs(fetcher: ReplicaFetcher, nowUs: InstantUs): readonly FetcherPartition[] {
   return fetcher.partitions.filter(
     (partition) => partition.state === 'truncating' && partition.lastFetchedEpoch >= 0 && !isDelayed(partition, nowUs),
@@ -96,7 +97,7 @@ function askedOf({
   };
 }
 
-/** Each partition is cut to where the logs part, unless its leader has changed meanwhile. */
+/** Truncates each partition to the point of divergence, unless its leader has changed since the request. */
 export function onEpochEnds(
   state: BrokerState,
   owner: string,
@@ -143,7 +144,7 @@ function onEpochEnd(
     delayed.push(about.key);
     return state;
   }
-  // The first version of the answer had no epoch: one cut, and that was it.
+  // The first version of the response had no epoch, so the follower truncated only once.
   const leaderEpoch = state.features.truncation === 'epochEnd' ? NO_EPOCH : answer.leaderEpoch;
   const { to, isComplete } = truncationOf(requirePartition(state, about.key), fetchState, {
     leaderEpoch,

@@ -27,7 +27,7 @@ import { delayPartitions, markPartitionFailed, onFenced } from './partition-erro
 import { fetchingFrom, truncateReplica, truncationOf } from './truncation.ts';
 import type { FetcherPartition } from '../state/replica-fetcher-state.ts';
 
-/** What the partitions of one answer leave to be done after all of them were looked at. */
+/** The work deferred until all partitions of a response have been processed. */
 interface Leftovers {
   readonly diverging: { readonly key: string; readonly end: EpochEnd }[];
   readonly delayed: string[];
@@ -35,7 +35,10 @@ interface Leftovers {
   readonly movedHighWatermark: string[];
 }
 
-/** AbstractFetcherThread.processFetchRequest: append, follow the high watermark, truncate where logs part, sit out errors. */
+/**
+ * Appends fetched records, updates high watermarks, truncates diverging logs and backs off after errors
+ * (AbstractFetcherThread.processFetchRequest).
+ */
 export function onFetchResponse(
   state: BrokerState,
   owner: string,
@@ -50,7 +53,8 @@ export function onFetchResponse(
   answered.request = null;
   const leftovers: Leftovers = { diverging: [], delayed: [], outOfRange: [], movedHighWatermark: [] };
   let next = putFetcher(state, answered);
-  // Two brokers that disagree about topic ids: Kafka throws here. After any other error of the session the next fetch is just a full one.
+  // Kafka throws if the two brokers disagree about topic ids. Any other session error just makes the next fetch a full
+  // one.
   if (errorName(body.errorCode) === 'FETCH_SESSION_TOPIC_ID_ERROR')
     for (const { key } of fetcher.partitions) leftovers.delayed.push(key);
   if (usable) {
@@ -75,7 +79,7 @@ interface PartitionAnswer {
   readonly leftovers: Leftovers;
 }
 
-/** An answer is dropped unless the partition still stands where it was asked about and may fetch. */
+/** Processes one partition's data, unless its fetch offset has changed or it is no longer ready to fetch. */
 function onPartitionData(state: BrokerState, owner: string, answer: PartitionAnswer, scope: BrokerScope): BrokerState {
   const { asked, data, leftovers } = answer;
   const fetcher = getFetcher(state, owner);
@@ -113,7 +117,10 @@ interface RecordsToProcess {
   readonly leftovers: Leftovers;
 }
 
-/** ReplicaFetcherThread.processPartitionData: append, then high watermark, then log start. */
+/**
+ * Appends the records, then updates the high watermark and the log start offset
+ * (ReplicaFetcherThread.processPartitionData).
+ */
 function processRecords(state: BrokerState, owner: string, what: RecordsToProcess, scope: BrokerScope): BrokerState {
   const { fetchState, data, leftovers } = what;
   const { key } = fetchState;
@@ -164,8 +171,8 @@ function sizeOf(records: readonly Uint8Array[]): number {
 }
 
 /**
- * A log that is empty behind a moved log start may be sent the whole batch that its start lies in: it begins with that batch then
- * (Partition.appendRecordsToFollowerOrFutureReplica).
+ * Appends fetched batches. If the log is empty and its start offset falls inside the first batch, the log restarts at
+ * that batch (Partition.appendRecordsToFollowerOrFutureReplica).
  */
 function appendFetched(
   { log, leaderEpoch }: Partition,
@@ -183,7 +190,7 @@ function appendFetched(
   return appendAsFollower(restarted, records, scope, leaderEpoch);
 }
 
-/** Most partitions of most answers: no records, and no offset that this replica has not. */
+/** Returns whether the response leaves this replica's offsets unchanged, which is the common case. */
 function hasNoNews(partition: Partition, fetchState: FetcherPartition, data: FetchResponsePartitionData): boolean {
   const { log } = partition;
   const highWatermark = Math.min(Math.max(data.highWatermark, log.logStartOffset), log.logEndOffset);

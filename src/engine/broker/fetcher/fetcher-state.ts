@@ -12,7 +12,9 @@ import type { ReplicaFetcher, FetcherPartition } from '../state/replica-fetcher-
 export const WORK = 'work';
 const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 
-/** Which thread copies a partition, of all that copy from the same broker (AbstractFetcherManager.getFetcherId). */
+/**
+ * Returns which of a source broker's fetcher threads replicates the partition (AbstractFetcherManager.getFetcherId).
+ */
 export function fetcherIdOf(
   partition: { readonly topic: string; readonly partition: PartitionId },
   numReplicaFetchers: number,
@@ -98,7 +100,10 @@ export function findFetcherPartition(fetcher: ReplicaFetcher, key: string): Fetc
   return null;
 }
 
-/** The partition's new state; it goes to the end of the order. Nothing happens if it was taken from the fetcher. */
+/**
+ * Updates a partition's state and moves it to the end of the order. It does nothing if the partition was removed from
+ * the fetcher.
+ */
 export function updateAndMoveToEnd(fetcher: ReplicaFetcher, partition: FetcherPartition): ReplicaFetcher {
   const partitions = fetcher.partitions.filter((other) => other.key !== partition.key);
   if (partitions.length === fetcher.partitions.length) return fetcher;
@@ -108,7 +113,7 @@ export function updateAndMoveToEnd(fetcher: ReplicaFetcher, partition: FetcherPa
   return next;
 }
 
-/** Back-off after an error; a partition that sits out already goes on doing so. */
+/** Starts a backoff after an error. An existing backoff is not extended. */
 export function delayPartition(
   fetcher: ReplicaFetcher,
   key: string,

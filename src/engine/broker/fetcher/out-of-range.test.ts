@@ -32,11 +32,11 @@ import { getFetcher } from './fetcher-state.ts';
 interface Following {
   readonly follower: TestBroker;
   readonly to: OpenConnection;
-  /** The request of the follower that waits for an answer. */
+  /** The follower's request in flight. */
   sent: RequestFrame;
 }
 
-/** Follower 1 of leader 2 whose first fetch is on the wire. */
+/** Starts broker 1 as a follower of broker 2, with its first fetch in flight. */
 function startFollowing(): Following {
   const follower = newTestBroker(1);
   makeFollower(follower, 2, [1, 2]);
@@ -77,7 +77,7 @@ function answerOffset(following: Following, offset: number, error = 0): void {
   takeSent(following);
 }
 
-/** Three records of epoch 0 copied, and the next fetch on the wire. */
+/** Replicates three records of epoch 0 and leaves the next fetch in flight. */
 function withThreeRecords(): Following {
   const following = startFollowing();
   const records = [0, 1, 2].map((baseOffset) => testBatch(['m'], { baseOffset, partitionLeaderEpoch: 0 }));
@@ -93,7 +93,7 @@ function fetchOffset(sent: RequestFrame): number | null {
 describe('OFFSET_OUT_OF_RANGE at a follower', () => {
   const outOfRange = { errorCode: errorCode('OFFSET_OUT_OF_RANGE'), highWatermark: -1 };
 
-  test('the leader ends below: cut to its end and go on from there', () => {
+  test("truncates to the leader's log end offset when that is lower", () => {
     const following = withThreeRecords();
     answerFetch(following, outOfRange);
     expect(following.sent).toMatchObject({
@@ -110,7 +110,7 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
     });
   });
 
-  test('the leader starts above: nothing of the log is of use, it restarts at the leader start', () => {
+  test("restarts the log at the leader's start offset when that is past its end", () => {
     const following = withThreeRecords();
     answerFetch(following, outOfRange);
     answerOffset(following, 20);
@@ -127,7 +127,7 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
     expect(fetchOffset(following.sent)).toBe(10);
   });
 
-  test('the leader has caught up meanwhile: the log is kept', () => {
+  test('keeps the log if the leader has caught up in the meantime', () => {
     const following = withThreeRecords();
     answerFetch(following, outOfRange);
     answerOffset(following, 5);
@@ -136,7 +136,7 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
     expect(fetchOffset(following.sent)).toBe(3);
   });
 
-  test('an error of the question makes the partition sit out a back-off', () => {
+  test('backs off when ListOffsets returns an error', () => {
     const following = withThreeRecords();
     answerFetch(following, outOfRange);
     answerOffset(following, -1, errorCode('NOT_LEADER_OR_FOLLOWER'));
@@ -146,8 +146,8 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
   });
 });
 
-describe('answers of a fetch', () => {
-  test('data that does not start at the end of the log, or is out of order, fails the partition', () => {
+describe('fetch responses', () => {
+  test('marks the partition as failed when fetched records are out of order', () => {
     const following = withThreeRecords();
     answerFetch(following, { records: [testBatch(['x'], { baseOffset: 1, partitionLeaderEpoch: 0 })] });
     expect(following.follower.state.failedPartitions).toEqual(['orders-0']);
@@ -162,7 +162,7 @@ describe('answers of a fetch', () => {
     'UNKNOWN_TOPIC_ID',
     'INCONSISTENT_TOPIC_ID',
     'KAFKA_STORAGE_ERROR',
-  ] as const)('after %s the follower asks again when replica.fetch.backoff.ms is over', (error) => {
+  ] as const)('retries after replica.fetch.backoff.ms on %s', (error) => {
     const following = withThreeRecords();
     answerFetch(following, { errorCode: errorCode(error), highWatermark: -1 });
     expect(sentRequests(following.follower.effects)).toEqual([]);
@@ -171,7 +171,7 @@ describe('answers of a fetch', () => {
     expect(following.follower.state.failedPartitions).toEqual([]);
   });
 
-  test('a damaged batch is asked for again after a back-off', () => {
+  test('fetches a corrupt batch again after a backoff', () => {
     const following = withThreeRecords();
     const damaged = testBatch(['x'], { baseOffset: 3, partitionLeaderEpoch: 0 });
     damaged[damaged.length - 1] = (damaged[damaged.length - 1] ?? 0) ^ 1;
@@ -180,7 +180,7 @@ describe('answers of a fetch', () => {
     expect(sentRequests(advance(following.follower, 1000)).map((each) => fetchOffset(each.frame))).toEqual([3]);
   });
 
-  test('the follower takes the high watermark of the leader as far as its own log goes, also backwards', () => {
+  test("adopts the leader's high watermark up to its own log end, even if it decreases", () => {
     const following = withThreeRecords();
     answerFetch(following, {
       records: [testBatch(['x'], { baseOffset: 3, partitionLeaderEpoch: 0 })],
@@ -191,14 +191,14 @@ describe('answers of a fetch', () => {
     expect(offsets(following.follower)).toEqual({ leo: 4, hw: 2 });
   });
 
-  test('a diverging epoch cuts the log and leaves the high watermark to the next answer', () => {
+  test('truncates on a diverging epoch and ignores the high watermark in that response', () => {
     const following = withThreeRecords();
     answerFetch(following, { divergingEpoch: { epoch: 0, endOffset: 2 }, highWatermark: 9 });
     expect(offsets(following.follower)).toEqual({ leo: 2, hw: 2 });
     expect(fetchOffset(following.sent)).toBe(2);
   });
 
-  test('the fetch names the last epoch fetched and this replica', () => {
+  test('sends the last fetched epoch and the replica id and epoch', () => {
     const following = withThreeRecords();
     expect(following.sent).toMatchObject({
       api: 'Fetch',

@@ -24,7 +24,10 @@ import type { FetcherPartition, FetcherRequest } from '../state/replica-fetcher-
 type OffsetQuestion = Extract<FetcherRequest, { kind: 'listOffsets' }>;
 const UNKNOWN_OFFSET = -1;
 
-/** After OFFSET_OUT_OF_RANGE the leader is asked where its log ends; one partition after another, and nothing is fetched meanwhile. */
+/**
+ * Requests the leader's log end offset after OFFSET_OUT_OF_RANGE. Partitions are handled one at a time, and fetching
+ * pauses meanwhile.
+ */
 export function askLatestOffset(
   state: BrokerState,
   owner: string,
@@ -68,8 +71,9 @@ function ask(state: BrokerState, owner: string, question: OffsetQuestion, scope:
 }
 
 /**
- * AbstractFetcherThread.fetchOffsetAndTruncate. The leader's end below ours: cut to it. Else its start above our end: nothing of ours
- * is of use. Else our log was right and the leader has caught up meanwhile.
+ * Recovers from an out-of-range offset (AbstractFetcherThread.fetchOffsetAndTruncate). If the leader's log ends before
+ * the follower's, the follower truncates to it. If it starts after the follower's end, the follower discards its log.
+ * Otherwise the leader has caught up and the log is kept.
  */
 export function onListOffsetsResponse(
   state: BrokerState,
@@ -106,7 +110,7 @@ function withoutRequest(state: BrokerState, owner: string): BrokerState {
   return fetcher === null ? state : putFetcher(state, changed(copyFetcher(fetcher), { request: null }));
 }
 
-/** The partition, if it is still followed in the epoch that was asked about. */
+/** Returns the partition's fetch state if its leader epoch has not changed since the request. */
 function stillAsked(state: BrokerState, owner: string, asked: SessionPartition): FetcherPartition | null {
   const fetcher = getFetcher(state, owner);
   const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, asked.key);
@@ -167,7 +171,7 @@ function onError(
   return delayPartitions(next, owner, delayed, scope);
 }
 
-/** No answer at all: this partition sits out a back-off, the next one is asked about. */
+/** Handles a ListOffsets request that got no response: it delays this partition and moves on to the next. */
 export function onListOffsetsFailed(state: BrokerState, owner: string, scope: BrokerScope): BrokerState {
   const question = takeQuestion(state, owner);
   if (question === null) return state;

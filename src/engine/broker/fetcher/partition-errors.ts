@@ -8,7 +8,10 @@ import type { BrokerScope } from '../contract/contract.ts';
 import { copyFetcher, delayPartition, findFetcherPartition, getFetcher, putFetcher } from './fetcher-state.ts';
 import type { ReplicaFetcher } from '../state/replica-fetcher-state.ts';
 
-/** The leader has a newer epoch. If this replica still has the one it asked with, only LeaderAndIsr can help; else it just tries again. */
+/**
+ * Handles FENCED_LEADER_EPOCH. If the replica still has the epoch that it sent, it must wait for LeaderAndIsr.
+ * Otherwise it retries.
+ */
 export function onFenced(state: BrokerState, owner: string, asked: SessionPartition, delayed: string[]): BrokerState {
   const fetcher = getFetcher(state, owner);
   const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, asked.key);
@@ -19,7 +22,7 @@ export function onFenced(state: BrokerState, owner: string, asked: SessionPartit
   return state;
 }
 
-/** These partitions sit out `replica.fetch.backoff.ms`. */
+/** Delays the partitions by `replica.fetch.backoff.ms`. */
 export function delayPartitions(
   state: BrokerState,
   owner: string,
@@ -34,7 +37,7 @@ export function delayPartitions(
   return putFetcher(state, fetcher);
 }
 
-/** Fetching stops until a new LeaderAndIsr (AbstractFetcherThread.markPartitionFailed). */
+/** Stops fetching the partition until the next LeaderAndIsr request (AbstractFetcherThread.markPartitionFailed). */
 export function markPartitionFailed(state: BrokerState, owner: string, key: string): BrokerState {
   const fetcher = getFetcher(state, owner);
   if (fetcher === null) return state;

@@ -41,8 +41,8 @@ function truncations(broker: TestBroker): readonly unknown[] {
     .map((event) => [event.from, event.to, event.reason]);
 }
 
-describe('copying', () => {
-  test('a follower that starts within a batch, as the records before were deleted, begins with that batch', () => {
+describe('replication', () => {
+  test("starts a follower's log at the batch that contains the leader's log start offset", () => {
     const cluster = newTestCluster([1, 2]);
     takeDown(cluster, 2);
     elect(cluster, 1, [1], [1]);
@@ -63,7 +63,7 @@ describe('copying', () => {
     expect(getFetcher(brokerOf(cluster, 2).state, 'fetcher-0-1')).not.toBeNull();
   });
 
-  test('followers copy batch by batch and take over the high watermark one fetch later', () => {
+  test("replicates batches and updates the follower's high watermark one fetch later", () => {
     const cluster = newTestCluster([1, 2, 3]);
     elect(cluster, 1, [1, 2, 3]);
     run(cluster, 1500);
@@ -75,7 +75,7 @@ describe('copying', () => {
     expect(offsets(brokerOf(cluster, 2))).toEqual({ leo: 1, hw: 1 });
   });
 
-  test('acks=all is answered as soon as every ISR member has fetched beyond the record', () => {
+  test('completes acks=all as soon as every ISR member has fetched past the record', () => {
     const cluster = newTestCluster([1, 2, 3]);
     elect(cluster, 1, [1, 2, 3]);
     run(cluster, 1500);
@@ -87,7 +87,7 @@ describe('copying', () => {
     expect(leader.state.delayedProduce.operations.length).toBe(0);
   });
 
-  test('a follower that hears of a topic before its leader does waits a back-off of one second', () => {
+  test('backs off for one second when the follower learns of a topic before its leader', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2], [2]);
     const follower = brokerOf(cluster, 2);
@@ -100,7 +100,7 @@ describe('copying', () => {
     expect(values(follower)).toEqual(['a/0']);
   });
 
-  test('with a dead leader a follower tries again every second until LeaderAndIsr moves it', () => {
+  test('retries a dead leader every second until LeaderAndIsr names a new one', () => {
     const cluster = newTestCluster([1, 2, 3]);
     elect(cluster, 1, [1, 2, 3]);
     run(cluster, 1500);
@@ -116,7 +116,7 @@ describe('copying', () => {
     expect(getFetcher(follower.state, 'fetcher-0-3')?.partitions.map((each) => each.key)).toEqual(['orders-0']);
   });
 
-  test('a fetcher without partitions ends, with its connection', () => {
+  test('stops a fetcher without partitions and closes its connection', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -125,7 +125,7 @@ describe('copying', () => {
     expect([...cluster.links.values()].filter((link) => link.owner === 'fetcher-0-1')).toEqual([]);
   });
 
-  test('a follower fenced in its own epoch stops until LeaderAndIsr brings a new one', () => {
+  test('stops a fenced follower until LeaderAndIsr brings a new epoch', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -142,14 +142,15 @@ describe('copying', () => {
   });
 });
 
-describe('several threads for a source broker (num.replica.fetchers)', () => {
-  test('each has its partitions, by Kafka’s rule, its connection and its session', () => {
+describe('multiple fetchers per source broker (num.replica.fetchers)', () => {
+  test('assigns partitions as Kafka does and gives each fetcher its own connection and session', () => {
     const follower = newTestBroker(2, { 'num.replica.fetchers': '3' });
     for (let partitionIndex = 0; partitionIndex < 6; partitionIndex++) {
       tellMetadata(follower, [1, 2], { partitionIndex, leader: 1, leaderEpoch: 0, isr: [1, 2], replicas: [1, 2] });
       tellLeader(follower, { partitionIndex, leader: 1, replicas: [1, 2], leaderEpoch: 0 });
     }
-    // What Java says of Utils.abs(31 * "orders".hashCode() + partition) % 3: the sum is negative here.
+    // The expected values come from Java's Utils.abs(31 * "orders".hashCode() + partition) % 3, where the sum is
+    // negative.
     const shares = mapEntries(follower.state.fetchers).map(([owner, fetcher]) => [
       owner,
       fetcher.partitions.map((each) => each.partition),
@@ -161,7 +162,7 @@ describe('several threads for a source broker (num.replica.fetchers)', () => {
     ]);
   });
 
-  test('they copy side by side, each from its own place', () => {
+  test('replicates a single partition over a single connection', () => {
     const cluster = newTestCluster([1, 2], { 'num.replica.fetchers': '4' });
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -171,8 +172,8 @@ describe('several threads for a source broker (num.replica.fetchers)', () => {
   });
 });
 
-describe('what a follower takes over beside records', () => {
-  test('records that were deleted at the leader are deleted at its followers by their next fetch', () => {
+describe('log start offset propagation', () => {
+  test('deletes records on followers at the next fetch after the leader deletes them', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -202,7 +203,7 @@ describe('truncation', () => {
     expect(truncations(follower)).toEqual([]);
   });
 
-  test('plain divergence: a deposed leader drops what nobody had, at the end of the common epoch', () => {
+  test("truncates a former leader's unreplicated records at the end of the common epoch", () => {
     const cluster = newTestCluster([1, 2, 3]);
     elect(cluster, 1, [1, 2, 3]);
     run(cluster, 1500);
@@ -216,7 +217,7 @@ describe('truncation', () => {
     run(cluster, 600);
     bringUp(cluster, 1);
     tellState(cluster, [1]);
-    // The broker was a zombie until it heard: same epoch again is no news, so the controller raises it.
+    // The zombie broker ignores an epoch that it has already seen, so the controller bumps it.
     elect(cluster, 2, [2, 3]);
     run(cluster, 1500);
     const returned = brokerOf(cluster, 1);
@@ -224,7 +225,7 @@ describe('truncation', () => {
     expect(truncations(returned)).toEqual([[2, 1, 'divergingEpoch']]);
   });
 
-  test('records lost by truncation at the high watermark are kept: a follower behind in its high watermark loses nothing (KIP-101, scenario 1)', () => {
+  test('keeps committed records on a follower whose high watermark lags (KIP-101, scenario 1)', () => {
     const cluster = newTestCluster([1, 2, 3], LAG);
     elect(cluster, 3, [1, 2, 3]);
     run(cluster, 1500);
@@ -242,7 +243,7 @@ describe('truncation', () => {
     expect(offsets(brokerOf(cluster, 2))).toEqual({ leo: 2, hw: 2 });
   });
 
-  test('two unclean leader changes: each answer names an epoch that the follower may not know, so it compares again (KIP-279)', () => {
+  test('truncates repeatedly after unclean elections until it reaches a common epoch (KIP-279)', () => {
     const cluster = newTestCluster([1, 2], LAG);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -281,7 +282,7 @@ describe('truncation', () => {
 });
 
 describe('rejoining', () => {
-  test('a broker that was away catches up and is put back in the ISR, last in the order', () => {
+  test('appends a returning broker to the ISR once it has caught up', () => {
     const cluster = newTestCluster([1, 2, 3], LAG);
     elect(cluster, 1, [1, 2, 3]);
     run(cluster, 1500);

@@ -40,8 +40,8 @@ const FETCHING: FetcherRequest = { kind: 'fetch' };
 type FetcherInput = Extract<SystemInput<WireMessage, never>, { type: 'timer' | 'connected' | 'received' | 'closed' }>;
 
 /**
- * Starts copying a partition from its leader: at the log's end, or with a cut, to the high watermark if there is nothing else to go by
- * (ReplicaManager.initialFetchOffset). Which of them depends on the log's epochs, and on the rule by which logs are cut.
+ * Starts replicating a partition (ReplicaManager.initialFetchOffset). Depending on the log's epochs and the truncation
+ * rule, it fetches from the log end or truncates first, falling back to the high watermark.
  */
 export function addToFetcher(state: BrokerState, partition: Partition, source: NodeAddress): BrokerState {
   const { log } = partition;
@@ -67,7 +67,7 @@ export function addToFetcher(state: BrokerState, partition: Partition, source: N
   return changed(copyBroker(next), { failedPartitions: next.failedPartitions.filter((key) => key !== partition.key) });
 }
 
-/** Stops copying a partition, wherever it comes from (AbstractFetcherManager.removeFetcherForPartitions). */
+/** Removes a partition from all fetchers (AbstractFetcherManager.removeFetcherForPartitions). */
 export function removeFromFetchers(state: BrokerState, key: string): BrokerState {
   let next = state;
   for (const fetcher of allFetchers(state)) {
@@ -79,7 +79,7 @@ export function removeFromFetchers(state: BrokerState, key: string): BrokerState
   return changed(copyBroker(next), { failedPartitions: next.failedPartitions.filter((failed) => failed !== key) });
 }
 
-/** After leaders changed: fetchers without partitions end, the others go on at once (shutdownIdleFetcherThreads, partitionMapCond). */
+/** Stops idle fetchers and wakes the others after a leader change (shutdownIdleFetcherThreads, partitionMapCond). */
 export function settleFetchers(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
   for (const fetcher of allFetchers(state))
@@ -94,8 +94,8 @@ export function stopFetcher(state: BrokerState, fetcher: ReplicaFetcher, scope: 
 }
 
 /**
- * One turn of the thread, unless a request is in flight: truncate what must be, then fetch what is ready; with nothing to ask or to forget,
- * back off (AbstractFetcherThread.doWork).
+ * Runs one fetcher iteration unless a request is in flight (AbstractFetcherThread.doWork). It truncates, then fetches
+ * the ready partitions, and backs off if there is nothing to send.
  */
 function runFetcher(state: BrokerState, owner: string, scope: BrokerScope): BrokerState {
   const idle = getFetcher(state, owner);
@@ -130,7 +130,7 @@ function truncateToHighWatermarks(state: BrokerState, fetcher: ReplicaFetcher, s
   return current === fetcher ? next : putFetcher(next, current);
 }
 
-/** What may be fetched now. A partition that stands where it was last asked for keeps the very same entry. */
+/** Returns the partitions that are ready to fetch. An unchanged partition reuses its session entry. */
 function wantedPartitions(
   state: BrokerState,
   fetcher: ReplicaFetcher,
@@ -167,7 +167,7 @@ function isAskedAlready(
   );
 }
 
-/** Before 2.7 a fetch said nothing of the records that the follower has. */
+/** Builds a partition's fetch entry. Before 2.7 it did not include the last fetched epoch. */
 function askFor(
   { features, config }: BrokerState,
   partition: FetcherPartition,
@@ -223,7 +223,7 @@ function backOffEndUs(state: BrokerState, scope: BrokerScope): number {
   return scope.context.nowUs + msToUs(state.config.replicaFetchBackoffMs);
 }
 
-/** Handles what is addressed to a fetcher; inputs of one that ended are dropped. */
+/** Handles a fetcher's timer or network input. Inputs for a stopped fetcher are dropped. */
 export function onFetcherInput(state: BrokerState, input: FetcherInput, scope: BrokerScope): BrokerState {
   const { owner } = input;
   const fetcher = getFetcher(state, owner);
@@ -245,7 +245,7 @@ export function onFetcherInput(state: BrokerState, input: FetcherInput, scope: B
   return runFetcher(next, owner, scope);
 }
 
-/** The request found no answer: all partitions sit out a back-off, and the session is made anew. */
+/** Handles a request that got no response by delaying all partitions and resetting the session. */
 function onFailed(state: BrokerState, owner: string, scope: BrokerScope): BrokerState {
   const fetcher = getFetcher(state, owner);
   if (fetcher === null || fetcher.request === null) return state;

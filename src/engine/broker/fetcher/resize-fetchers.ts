@@ -3,7 +3,10 @@ import type { BrokerScope } from '../contract/contract.ts';
 import { allFetchers } from './fetcher-state.ts';
 import { addToFetcher, removeFromFetchers, settleFetchers } from './replica-fetcher.ts';
 
-/** Another `num.replica.fetchers`: every partition goes to the thread that is now its own (AbstractFetcherManager.resizeThreadPool). */
+/**
+ * Redistributes partitions over the fetchers after `num.replica.fetchers` changes
+ * (AbstractFetcherManager.resizeThreadPool).
+ */
 export function resizeFetchers(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
   for (const { source, partitions } of allFetchers(state)) {

@@ -14,7 +14,10 @@ import {
 } from '../test-cluster.ts';
 import { offsets, produce, thePartition, type TestBroker } from '../test-support.ts';
 
-/** The lessons that gave Kafka its leader epochs, played offset by offset under the rules of their times (KIP-101, KIP-279, KIP-320). */
+/**
+ * These tests replay the scenarios that motivated leader epochs under each historical truncation rule (KIP-101,
+ * KIP-279, KIP-320).
+ */
 const LAG = { 'replica.lag.time.max.ms': '10000' };
 const BEFORE_EPOCHS: FeatureSwitches = { truncation: 'highWatermark', fencesLeaderEpochs: false };
 
@@ -32,7 +35,10 @@ function truncations(broker: TestBroker): readonly unknown[] {
     .map((event) => [event.from, event.to, event.reason]);
 }
 
-/** m1 and m2 are acknowledged with acks=all by leader 3; followers 1 and 2 have both, and know of m1 only that it is committed. */
+/**
+ * Leader 3 acknowledges m1 and m2 with acks=all. Followers 1 and 2 have both records, but their high watermark covers
+ * only m1.
+ */
 function twoRecordsBehindOneHighWatermark(features: FeatureSwitches): TestCluster {
   const cluster = newTestCluster([1, 2, 3], LAG, { features });
   elect(cluster, 3, [1, 2, 3]);
@@ -50,7 +56,10 @@ function twoRecordsBehindOneHighWatermark(features: FeatureSwitches): TestCluste
 }
 
 describe('an acknowledged record and two clean elections (KIP-101, scenario 1)', () => {
-  /** 3 dies and 1 is elected; 2 hears of it first and finds no leader; 1 dies before 2 asks again; 2 is elected out of the ISR. */
+  /**
+   * Broker 3 dies and broker 1 is elected. Broker 2 learns this first and finds no leader. Broker 1 dies before broker
+   * 2 retries, and broker 2 is elected from the ISR.
+   */
   function play(features: FeatureSwitches): TestCluster {
     const cluster = twoRecordsBehindOneHighWatermark(features);
     takeDown(cluster, 3);
@@ -60,7 +69,7 @@ describe('an acknowledged record and two clean elections (KIP-101, scenario 1)',
     return cluster;
   }
 
-  test('cut to its high watermark, the follower in the ISR has lost it, and so has the cluster when it leads', () => {
+  test('loses the record when an in-sync follower truncates to its high watermark and becomes leader', () => {
     const cluster = play(BEFORE_EPOCHS);
     expect(logs(cluster, 1, 2)).toEqual([['m1/0', 'm2/0'], ['m1/0']]);
     expect(truncations(brokerOf(cluster, 2))).toEqual([[2, 1, 'highWatermark']]);
@@ -73,12 +82,12 @@ describe('an acknowledged record and two clean elections (KIP-101, scenario 1)',
     run(cluster, 3000);
     expect(logs(cluster, 1, 2, 3)).toEqual([['m1/0'], ['m1/0'], ['m1/0']]);
     expect(truncations(brokerOf(cluster, 1))).toEqual([[2, 1, 'highWatermark']]);
-    // 3 knew that m2 was committed: it keeps it, and is told that the leader has no offset 2.
+    // Broker 3 knew that m2 was committed, so it keeps it until the leader reports that offset 2 is out of range.
     expect(truncations(brokerOf(cluster, 3))).toEqual([[2, 1, 'outOfRange']]);
   });
 
   test.each<TruncationRule>(['epochEnd', 'commonEpoch', 'fetch'])(
-    'by epochs (%s) it keeps the record, and leads with it',
+    'keeps the record when truncating by epoch (%s)',
     (truncation) => {
       const cluster = play({ truncation });
       expect(logs(cluster, 1, 2)).toEqual([
@@ -95,7 +104,10 @@ describe('an acknowledged record and two clean elections (KIP-101, scenario 1)',
 });
 
 describe('two fast unclean elections (KIP-279)', () => {
-  /** 1 ends with a c d e g h in epochs 0 2 2 2 4 4, 2 with a b f in epochs 0 1 3; then 2 follows 1. */
+  /**
+   * Broker 1 ends up with a c d e g h in epochs 0 2 2 2 4 4, and broker 2 with a b f in epochs 0 1 3. Then broker 2
+   * follows broker 1.
+   */
   function play(features: FeatureSwitches): TestCluster {
     const cluster = newTestCluster([1, 2], LAG, { features });
     elect(cluster, 1, [1, 2]);
@@ -123,7 +135,7 @@ describe('two fast unclean elections (KIP-279)', () => {
   }
 
   test.each<FeatureSwitches>([BEFORE_EPOCHS, { truncation: 'epochEnd' }])(
-    'with %j their logs differ for good, and epochs go back',
+    'leaves the logs diverged with decreasing epochs under %j',
     (features) => {
       const cluster = play(features);
       expect(values(brokerOf(cluster, 2))).toEqual(['a/0', 'b/1', 'f/3', 'e/2', 'g/4', 'h/4']);
@@ -132,7 +144,7 @@ describe('two fast unclean elections (KIP-279)', () => {
   );
 
   test.each<FeatureSwitches>([{ truncation: 'commonEpoch' }, { fencesLeaderEpochs: false }, {}])(
-    'with %j they compare until both know the epoch',
+    'truncates until it reaches a common epoch under %j',
     (features) => {
       const cluster = play(features);
       expect(values(brokerOf(cluster, 2))).toEqual(values(brokerOf(cluster, 1)));
@@ -149,8 +161,11 @@ describe('two fast unclean elections (KIP-279)', () => {
   );
 });
 
-describe('a leader that has not heard that it leads again (KIP-320)', () => {
-  /** m1 is committed; 2 leads for a while and writes m2; then 1 is to lead again, knows of neither election, and is asked about epoch 1. */
+describe('a leader that is unaware of its re-election (KIP-320)', () => {
+  /**
+   * After m1 is committed, broker 2 becomes leader and writes m2. Broker 1 is then re-elected, is unaware of both
+   * elections, and receives a request about epoch 1.
+   */
   function play(features: FeatureSwitches): TestCluster {
     const cluster = newTestCluster([1, 2, 3], LAG, { features });
     elect(cluster, 1, [1, 2, 3]);
@@ -164,12 +179,12 @@ describe('a leader that has not heard that it leads again (KIP-320)', () => {
     return cluster;
   }
 
-  test('without fencing its answer counts: a follower in the ISR drops a committed record', () => {
+  test('makes an in-sync follower drop a committed record when there is no fencing', () => {
     expect(truncations(brokerOf(play({ fencesLeaderEpochs: false }), 2))).toEqual([[2, 0, 'highWatermark']]);
   });
 
   test.each<FeatureSwitches>([{ truncation: 'commonEpoch' }, {}])(
-    'with %j it refuses, and the follower cuts what nobody has when it knows',
+    'rejects the request under %j, so the follower later truncates only the unreplicated record',
     (features) => {
       const cluster = play(features);
       expect(truncations(brokerOf(cluster, 2))).toEqual([]);

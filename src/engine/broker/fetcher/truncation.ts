@@ -13,16 +13,18 @@ import type { FetcherPartition } from '../state/replica-fetcher-state.ts';
 
 export type TruncationReason = 'divergingEpoch' | 'highWatermark' | 'outOfRange';
 
-/** OffsetTruncationState. Where a cut is not complete, the epochs are compared again behind it. */
+/**
+ * A truncation target (OffsetTruncationState). If it is not complete, the epochs are compared again after truncating.
+ */
 export interface Truncation {
   readonly to: Offset;
   readonly isComplete: boolean;
 }
 
 /**
- * Where a follower cuts its log when the leader says that their logs part at (epoch, end): the least of that end, its own end of the
- * epoch and its log's end. If its largest epoch up to that one is smaller, it cuts to the end of the smaller one, and its next fetch
- * compares again (AbstractFetcherThread.getOffsetTruncationState, KIP-279).
+ * Returns the truncation offset for a diverging epoch: the minimum of the leader's end offset, the follower's end
+ * offset for that epoch and its log end offset. If the follower only has an earlier epoch, it truncates to the end of
+ * that epoch and compares again (AbstractFetcherThread.getOffsetTruncationState, KIP-279).
  */
 export function truncationOf(partition: Partition, fetchState: FetcherPartition, diverging: EpochEnd): Truncation {
   const { log } = partition;
@@ -35,7 +37,7 @@ export function truncationOf(partition: Partition, fetchState: FetcherPartition,
   return cut(Math.min(own.endOffset, diverging.endOffset));
 }
 
-/** Cuts the log and notes the new recovery points, as they may have gone back (LogManager.truncateTo). */
+/** Truncates the log and checkpoints the recovery points, which may have decreased (LogManager.truncateTo). */
 export function truncateReplica(
   state: BrokerState,
   key: string,
@@ -52,7 +54,7 @@ export function truncateReplica(
   return settle(truncateCleanerCheckpoint(next, key, cut.to, scope), key, scope);
 }
 
-/** Wipes the log: nothing in it is of use, as the leader's log starts later. */
+/** Discards the entire log and restarts it at the leader's log start offset. */
 export function restartReplica(state: BrokerState, key: string, startAt: Offset, scope: BrokerScope): BrokerState {
   const partition = requirePartition(state, key);
   const stopped = abortCleaning(state, key, scope);
@@ -90,7 +92,7 @@ function traceTruncation(
   });
 }
 
-/** Fetching goes on from `fetchOffset` with the epochs that the log has now. */
+/** Returns a fetch state that resumes at `fetchOffset` with the log's current latest epoch. */
 export function fetchingFrom(state: BrokerState, fetchState: FetcherPartition, fetchOffset: Offset): FetcherPartition {
   return {
     ...fetchState,

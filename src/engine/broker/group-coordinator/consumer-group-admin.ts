@@ -14,7 +14,7 @@ import { byTopicId, consumerGroupState, type AssignedKeys, type ConsumerGroup } 
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { preferredAssignor } from './target-assignment.ts';
 
-/** ConsumerGroupDescribe: what each member has, and what it shall have. */
+/** Handles ConsumerGroupDescribe, which reports each member's current and target assignment. */
 export function onConsumerGroupDescribe(
   state: BrokerState,
   requestId: number,

@@ -31,8 +31,8 @@ import {
 } from '../groups/consumer-group.ts';
 
 /**
- * What can happen to a group, each as one record of `__consumer_offsets`. Operations change a group by these alone, and whoever takes it over reads them again in
- * their order: so both have the same group (GroupMetadataManager.replay). `null` takes something away.
+ * A change to a group, stored as one `__consumer_offsets` record. Groups are modified only through these changes, so a
+ * new coordinator that replays them gets the same state (GroupMetadataManager.replay). `null` is a tombstone.
  */
 export type ConsumerGroupChange =
   | { readonly type: 'groupEpoch'; readonly epoch: number | null }
@@ -48,7 +48,7 @@ export type CurrentAssignment = Pick<
 >;
 
 const VALUE_VERSION = 0;
-/** By their numbers in records (MemberState.value). */
+/** The member states, indexed by their value in records (MemberState.value). */
 const STATES: readonly ConsumerMemberState[] = ['STABLE', 'UNREVOKED_PARTITIONS', 'UNRELEASED_PARTITIONS'];
 
 export function applyChange(group: Mutable<ConsumerGroup>, change: ConsumerGroupChange): void {
@@ -62,7 +62,7 @@ export function applyChange(group: Mutable<ConsumerGroup>, change: ConsumerGroup
     case 'member': {
       const known = mapGet(group.members, change.memberId);
       if (change.member === null) return removeConsumerMember(group, change.memberId);
-      // Its way to the assignment is told by records of its own.
+      // The current assignment has its own records, so it is preserved here.
       return putConsumerMember(group, { ...change.member, ...(known === undefined ? {} : currentOf(known)) });
     }
     case 'assignmentEpoch':
@@ -95,7 +95,7 @@ export function currentOf({
   return { memberEpoch, previousMemberEpoch, state, assigned, revoking };
 }
 
-/** Key and value of a change, with the key versions 3 to 8 that tell them apart (CoordinatorRecordHelpers). */
+/** Encodes a change as a record. Key versions 3 to 8 identify the kind of change (CoordinatorRecordHelpers). */
 export function recordOf(
   groupId: string,
   change: ConsumerGroupChange,
@@ -192,7 +192,7 @@ function currentValue({ memberEpoch, previousMemberEpoch, state, assigned, revok
   return encodeStored(consumerGroupCurrentMemberAssignmentValueCodec, value, VALUE_VERSION);
 }
 
-/** The change that a record tells of, and whose; null for records of other kinds. */
+/** Decodes a record into a group id and a change. Returns null for other record types. */
 export function readChange(
   key: Uint8Array,
   value: Uint8Array | null,

@@ -40,8 +40,8 @@ interface Heartbeat {
 }
 
 /**
- * ConsumerGroupHeartbeat (KIP-848), the one request of a member: it joins with epoch 0, says what it subscribes to and what it has, and hears what it shall have. Real
- * brokers of 3.9 serve it in KRaft clusters only; here a run may allow it.
+ * Handles ConsumerGroupHeartbeat (KIP-848). A member joins with epoch 0, reports its subscription and owned partitions,
+ * and receives its assignment. Kafka 3.9 serves this API only in KRaft clusters; here a run can enable it.
  */
 export function onConsumerGroupHeartbeat(
   state: BrokerState,
@@ -84,7 +84,7 @@ export function onConsumerGroupHeartbeat(
   return changeConsumerGroup(state, { group, requestId }, scope, operate);
 }
 
-/** GroupMetadataManager.throwIfConsumerGroupHeartbeatRequestIsInvalid. */
+/** Validates the request's fields (GroupMetadataManager.throwIfConsumerGroupHeartbeatRequestIsInvalid). */
 function requestProblem(
   body: ConsumerGroupHeartbeatRequest,
 ): { readonly error: ErrorName; readonly message: string } | null {
@@ -112,11 +112,11 @@ function requestProblem(
   };
 }
 
-/** What speaks against the member as its group knows it. */
+/** Validates the member against the group's state. */
 function groupProblem(state: BrokerState, body: ConsumerGroupHeartbeatRequest): ErrorName | null {
   const { groupId, memberId, memberEpoch, instanceId } = body;
   const classic = findGroup(state, groupId);
-  // `Simplified:` a group is of one kind as long as it has members; Kafka lets members of both kinds live in one group, to change over.
+  // `Simplified:` all members of a group use the same protocol; Kafka allows mixed groups during a migration.
   if (classic !== null && classic.members.size > 0) return 'GROUP_ID_NOT_FOUND';
   const group = findConsumerGroup(state, groupId);
   if (memberEpoch === 0) return joiningProblem(group, body, state.config.groups.consumerMaxSize);
@@ -143,12 +143,15 @@ function joiningProblem(
   return known === undefined ? null : epochProblem(known, body);
 }
 
-/** The member that an instance id belongs to. */
+/** Returns the member that holds an instance id. */
 function holderOf({ staticMembers, members }: ConsumerGroup, instanceId: string | null): ConsumerMember | undefined {
   return instanceId === null ? undefined : mapGet(members, mapGet(staticMembers, instanceId) ?? '');
 }
 
-/** An answer with a new epoch may have got lost: who has nothing but its own may come with the epoch before. */
+/**
+ * Validates the member epoch. Because a response can be lost, the previous epoch is accepted if the member owns only
+ * partitions assigned to it.
+ */
 function epochProblem(
   member: ConsumerMember,
   { memberEpoch, topicPartitions }: ConsumerGroupHeartbeatRequest,
@@ -162,8 +165,8 @@ function epochProblem(
 }
 
 /**
- * GroupMetadataManager.consumerGroupHeartbeat: the member is noted, the group epoch rises if that changes what is to be assigned, the target assignment follows, and the
- * member goes one step towards it.
+ * Updates the member, bumps the group epoch if subscriptions changed, recomputes the target assignment and reconciles
+ * the member by one step (GroupMetadataManager.consumerGroupHeartbeat).
  */
 function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Heartbeat): ConsumerGroupHeartbeatResponse {
   const { group, scope, state } = work;
@@ -213,7 +216,10 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
   };
 }
 
-/** The member as it was. A static one that comes back gets the place of the one that went for a moment, under its new id or, if it is the same process, its old one. */
+/**
+ * Returns the member's state before this heartbeat. A returning static member replaces the one that left temporarily,
+ * under a new id or, for the same process, its old id.
+ */
 function memberBefore(work: ConsumerGroupWork, memberId: string, instanceId: string | null): ConsumerMember {
   const { group, scope } = work;
   const away = holderOf(group, instanceId);
@@ -240,7 +246,10 @@ function isSameMember(a: ConsumerMember, b: ConsumerMember): boolean {
   );
 }
 
-/** GroupMetadataManager.maybeReconcile. While it has something to give up, it has its rebalance timeout for that. */
+/**
+ * Reconciles the member and starts its rebalance timeout if it must revoke partitions
+ * (GroupMetadataManager.maybeReconcile).
+ */
 function reconcile(work: ConsumerGroupWork, memberId: string, owned: AssignedKeys | null): ConsumerMember {
   const { group, scope, state } = work;
   const { groupId, assignmentEpoch, owners } = group;

@@ -13,7 +13,7 @@ import type { ConsumerGroup } from '../groups/consumer-group.ts';
 import { applyChange, recordOf, type ConsumerGroupChange } from './consumer-group-changes.ts';
 import type { ConsumerGroupWrite } from '../state/group-writes.ts';
 
-/** One operation on one group: the group as it becomes, and the changes that lead there. */
+/** The working state of one operation on a group: a mutable copy of the group and the changes applied so far. */
 export interface ConsumerGroupWork {
   readonly state: BrokerState;
   readonly group: Mutable<ConsumerGroup>;
@@ -31,8 +31,8 @@ export function change(work: ConsumerGroupWork, made: ConsumerGroupChange): void
 }
 
 /**
- * Runs an operation. Its changes count at once, as for whoever comes next; the answer goes out when they are committed to the log (CoordinatorRuntime). Without
- * changes it goes out now.
+ * Runs an operation on a group. Its changes are visible immediately, but the response waits until they are committed
+ * (CoordinatorRuntime). Without changes, it responds at once.
  */
 export function changeConsumerGroup(
   state: BrokerState,
@@ -87,7 +87,7 @@ export function withConsumerGroups(
   return next;
 }
 
-/** The changes are committed, or are not going to be. What never came into the log is taken back. */
+/** Sends the response after a write completes, and rolls back changes that never reached the log. */
 export function onConsumerGroupWritten(
   state: BrokerState,
   { groupId, answer, before }: ConsumerGroupWrite,
@@ -102,7 +102,7 @@ export function onConsumerGroupWritten(
   return before === null ? forgetConsumerGroup(state, groupId) : putConsumerGroup(state, before);
 }
 
-/** GroupCoordinatorService.handleOperationException. */
+/** Translates a write error for the client (GroupCoordinatorService.handleOperationException). */
 function writeError(error: ErrorName): ErrorName {
   return toldOfAppend(error, { REQUEST_TIMED_OUT: 'COORDINATOR_NOT_AVAILABLE' }) ?? 'UNKNOWN_SERVER_ERROR';
 }

@@ -18,7 +18,7 @@ import { consumerGroupState } from '../groups/consumer-group.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { assignOnServer, type MemberToAssign } from './server-assignors.ts';
 
-/** Members of one group over the topic `orders` with this many partitions. */
+/** Drives the members of one group that is subscribed to `orders`. */
 class Members {
   readonly calls: Calls;
 
@@ -80,12 +80,12 @@ function committedOf(members: Members): readonly object[] {
   return members.calls.broker.traces.filter((event) => event.type === 'OffsetsCommitted');
 }
 
-describe('groups of the next generation protocol', () => {
-  it('are refused unless the run allows them', () => {
+describe('consumer protocol groups (KIP-848)', () => {
+  it('rejects heartbeats unless the run enables the protocol', () => {
     expect(errorName(new Members(4, { consumerGroupProtocol: false }).join('a').errorCode)).toBe('UNSUPPORTED_VERSION');
   });
 
-  it('the first member has everything at once', () => {
+  it('assigns all partitions to the first member immediately', () => {
     const members = new Members(4);
     const joined = members.join('a');
     expect(joined).toMatchObject({ errorCode: 0, memberId: 'a', memberEpoch: 1, heartbeatIntervalMs: 5000 });
@@ -94,7 +94,7 @@ describe('groups of the next generation protocol', () => {
     expect(members.state).toBe('Stable');
   });
 
-  it('what moves is given up first, and nobody stops for it', () => {
+  it('revokes a partition before reassigning it without stopping other members', () => {
     const members = new Members(4);
     const a = members.join('a');
     const b = members.join('b');
@@ -109,7 +109,7 @@ describe('groups of the next generation protocol', () => {
     expect(members.state).toBe('Stable');
   });
 
-  it('who leaves, is silent, or does not give up what it has to, is out', () => {
+  it('removes a member that leaves, times out or fails to revoke', () => {
     const members = new Members(4);
     const a = members.join('a');
     members.join('b');
@@ -129,7 +129,7 @@ describe('groups of the next generation protocol', () => {
     expect([c.errorCode, members.state]).toEqual([0, 'Empty']);
   });
 
-  it('a member of another epoch is fenced, unless only an answer got lost', () => {
+  it('fences a member with the wrong epoch unless it only missed a response', () => {
     const members = new Members(4);
     const a = members.join('a');
     expect(errorName(members.beat({ memberId: 'a', memberEpoch: 7 }).errorCode)).toBe('FENCED_MEMBER_EPOCH');
@@ -140,7 +140,7 @@ describe('groups of the next generation protocol', () => {
     expect(errorName(members.beat({ memberId: 'a', ...owning(a) }).errorCode)).toBe('FENCED_MEMBER_EPOCH');
   });
 
-  it('a static member that is back soon has its old partitions', () => {
+  it('gives a returning static member its old partitions', () => {
     const members = new Members(4);
     members.join('a', { instanceId: 'i' });
     expect(errorName(members.join('a2', { instanceId: 'i' }).errorCode)).toBe('UNRELEASED_INSTANCE_ID');
@@ -151,7 +151,7 @@ describe('groups of the next generation protocol', () => {
     );
   });
 
-  it('also when it is the same process, which has kept its member id', () => {
+  it('lets a static member return with the same member id', () => {
     const members = new Members(4);
     members.join('a', { instanceId: 'i' });
     expect(errorName(members.join('a', { instanceId: 'i' }).errorCode)).toBe('UNRELEASED_INSTANCE_ID');
@@ -161,7 +161,7 @@ describe('groups of the next generation protocol', () => {
     expect(members.beat({ memberId: 'a', memberEpoch: back.memberEpoch, instanceId: 'i' }).errorCode).toBe(0);
   });
 
-  it('members commit in their own epoch', () => {
+  it('requires the current member epoch for offset commits', () => {
     const members = new Members(4);
     members.join('a');
     expect(commitErrorOf(members.calls.commit(3, { memberId: 'a', generationId: 0 }))).toBe('STALE_MEMBER_EPOCH');
@@ -177,7 +177,7 @@ describe('groups of the next generation protocol', () => {
     ]);
   });
 
-  it('whose first answer got lost is there twice: the first one keeps its part until its session is over', () => {
+  it('keeps a duplicate member until its session expires when the first response is lost', () => {
     const members = new Members(4);
     members.join('');
     const second = members.join('');
@@ -194,7 +194,7 @@ describe('groups of the next generation protocol', () => {
     ]);
   });
 
-  it('a new coordinator has the same group from its records', () => {
+  it('rebuilds the same group from its records on a new coordinator', () => {
     const members = new Members(4);
     const a = members.join('a');
     members.join('b', { serverAssignor: 'range' });
@@ -207,7 +207,7 @@ describe('groups of the next generation protocol', () => {
     expect(members.beat({ memberId: 'a', memberEpoch: 1 }).errorCode).toBe(0);
   });
 
-  it('tells what each member has and what it shall have', () => {
+  it("describes each member's current and target assignment", () => {
     const members = new Members(2);
     const a = members.join('a');
     members.join('b');
@@ -235,7 +235,7 @@ describe('groups of the next generation protocol', () => {
   });
 });
 
-describe('assignors of the coordinator', () => {
+describe('server-side assignors', () => {
   const orders = { topic: 'orders', topicId: 'o', partitionCount: 5 };
   const payments = { topic: 'payments', topicId: 'p', partitionCount: 2 };
   const member = (
@@ -260,7 +260,7 @@ describe('assignors of the coordinator', () => {
     ]);
   });
 
-  it('uniform keeps what it can and evens out', () => {
+  it('uniform balances partitions while preserving existing assignments', () => {
     const all = ['o:0', 'o:1', 'o:2', 'o:3', 'o:4'];
     const alike = assignOnServer('uniform', {
       members: [member('a', ['orders'], all), member('b', ['orders'])],

@@ -8,7 +8,7 @@ import type { ConsumerGroup } from '../groups/consumer-group.ts';
 import { recordOf, type ConsumerGroupChange } from './consumer-group-changes.ts';
 import { forgetConsumerGroup } from './consumer-group-work.ts';
 
-/** ConsumerGroup.createGroupTombstoneRecords: a group without members leaves nothing behind. */
+/** Writes tombstones for all records of an empty group (ConsumerGroup.createGroupTombstoneRecords). */
 export function deleteConsumerGroup(state: BrokerState, group: ConsumerGroup, scope: BrokerScope): BrokerState {
   const { groupId, partition, targetAssignment } = group;
   const changes: ConsumerGroupChange[] = [

@@ -24,7 +24,7 @@ import { isConsumerGroup } from './subscriptions.ts';
 
 const CLASSIC = 'classic';
 
-/** ListGroups: groups that this broker coordinates, wherever they stand; filters are not particular about capitals. */
+/** Handles ListGroups for the groups that this broker coordinates. Filters are case-insensitive. */
 export function onListGroups(
   state: BrokerState,
   requestId: number,
@@ -49,7 +49,7 @@ export function onListGroups(
   return state;
 }
 
-/** Of a group of the next generation protocol the other list only has the offsets. */
+/** Lists each group once. A KIP-848 group also has a classic entry, but that only holds its offsets. */
 function listedGroups({
   groupCoordinator: { groups, consumerGroups },
 }: BrokerState): readonly ListGroupsResponseListedGroup[] {
@@ -70,7 +70,7 @@ function listedGroups({
   ];
 }
 
-/** DescribeGroups: members with what they own. A group that nobody knows is `Dead`, which is no error. */
+/** Handles DescribeGroups. An unknown group is reported as `Dead` without an error. */
 export function onDescribeGroups(
   state: BrokerState,
   requestId: number,
@@ -89,7 +89,7 @@ export function onDescribeGroups(
   return state;
 }
 
-/** Only a stable group has a protocol, and members with an assignment (GroupMetadata.summary). */
+/** Describes a group. The protocol and assignments are included only if it is stable (GroupMetadata.summary). */
 function describeGroup(group: Group): DescribeGroupsResponseDescribedGroup {
   const isStable = group.state === 'Stable';
   const members = membersOf(group).map((member) => ({
@@ -110,7 +110,7 @@ function describeGroup(group: Group): DescribeGroupsResponseDescribedGroup {
   });
 }
 
-/** DeleteGroups: only without members; the offsets go too. */
+/** Handles DeleteGroups, which deletes empty groups together with their offsets. */
 export function onDeleteGroups(
   state: BrokerState,
   requestId: number,
@@ -145,7 +145,10 @@ function deleteGroup(state: BrokerState, group: Group, scope: BrokerScope): Brok
   });
 }
 
-/** OffsetDelete: offsets of partitions that no member reads; of a group with members only a consumer group's coordinator can say which. */
+/**
+ * Handles OffsetDelete for partitions that no member subscribes to. A non-empty group must be a consumer group, because
+ * otherwise its subscriptions are unknown.
+ */
 export function onOffsetDelete(
   state: BrokerState,
   requestId: number,

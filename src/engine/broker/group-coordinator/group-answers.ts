@@ -14,17 +14,17 @@ import {
 import type { GroupWork } from './group-work.ts';
 
 const NO_GENERATION = -1;
-/** Before it the protocol's name could not be null. */
+/** In earlier versions the protocol name could not be null. */
 const FIRST_VERSION_WITHOUT_PROTOCOL = 7;
 
-/** A JoinGroup that did not make a member. */
+/** Responds to a JoinGroup request with an error. */
 export function refuseJoin(request: ParkedRequest, memberId: string, error: ErrorName, scope: BrokerScope): void {
   const protocolName = request.version < FIRST_VERSION_WITHOUT_PROTOCOL ? '' : null;
   const body = joinGroupResponse({ errorCode: errorCode(error), generationId: NO_GENERATION, protocolName, memberId });
   scope.effects.push({ type: 'respond', requestId: request.requestId, api: 'JoinGroup', body });
 }
 
-/** A JoinGroup that belongs to the present generation. The leader, and nobody else, is told who the others are. */
+/** Responds to a JoinGroup request with the current generation. Only the leader receives the member list. */
 export function acceptJoin(
   group: Group,
   join: {
@@ -77,7 +77,10 @@ export function answerSync(
   });
 }
 
-/** Ends the JoinGroup and the SyncGroup that a member waits with, if any (maybeInvokeJoinCallback, maybeInvokeSyncCallback). */
+/**
+ * Fails the member's pending JoinGroup and SyncGroup requests, if any (maybeInvokeJoinCallback,
+ * maybeInvokeSyncCallback).
+ */
 export function refuseParked(
   work: GroupWork,
   member: GroupMember,

@@ -108,7 +108,7 @@ function scheduleExpiry(state: BrokerState, scope: BrokerScope): void {
   scope.effects.push({ type: 'setTimer', owner: GROUP_COORDINATOR, name: EXPIRY, atUs });
 }
 
-/** Something that the coordinator wrote is committed, or is not going to be. */
+/** Handles the success or failure of one of the coordinator's writes. */
 export function onGroupWritten(
   state: BrokerState,
   write: GroupWrite,
@@ -122,7 +122,7 @@ export function onGroupWritten(
   const group = findGroup(state, write.groupId);
   if (group === null) return state;
   switch (write.type) {
-    // An empty generation that got lost harms nobody: its members are gone, and their sessions run out under the next coordinator.
+    // Losing an empty generation is harmless, because the old members' sessions expire under the next coordinator.
     case 'emptyGroup':
       return state;
     case 'assignment':
@@ -136,7 +136,10 @@ export function onGroupWritten(
   }
 }
 
-/** GroupCoordinator.onElection: groups as the partition's log has them. Their members have a session each to say something. */
+/**
+ * Loads the groups from a partition's log and gives each member one session timeout to send a heartbeat
+ * (GroupCoordinator.onElection).
+ */
 export function loadGroups(
   state: BrokerState,
   { key, partition }: CoordinatorPartition,
@@ -176,7 +179,9 @@ function onGroupLoaded(work: GroupWork): void {
     setGroupTimer(scope, { timer: 'session', groupId, memberId }, sessionTimeoutMs);
 }
 
-/** GroupCoordinator.onResignation: another broker answers for these groups from now on; whoever waits here is sent to it. */
+/**
+ * Unloads a partition's groups and fails their pending requests with NOT_COORDINATOR (GroupCoordinator.onResignation).
+ */
 export function unloadGroups(state: BrokerState, partition: PartitionId, scope: BrokerScope): BrokerState {
   let next = unloadConsumerGroups(state, partition, scope);
   for (const group of mapValues(state.groupCoordinator.groups))

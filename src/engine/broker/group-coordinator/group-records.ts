@@ -18,16 +18,16 @@ import {
 } from '../groups/group.ts';
 import { subscribedTopics } from './subscriptions.ts';
 
-/** Versions that Kafka 3.9 writes: the key's tells offsets (0, 1) and groups (2) apart. */
+/** The record versions that Kafka 3.9 writes. The key version distinguishes offsets (0, 1) from groups (2). */
 const OFFSET_KEY_VERSION = 1;
 const GROUP_KEY_VERSION = 2;
 const OFFSET_VALUE_VERSION = 3;
-/** The last one with a time of expiry of its own. */
+/** The last version that has an expiry timestamp. */
 const EXPIRING_OFFSET_VALUE_VERSION = 1;
 const GROUP_VALUE_VERSION = 3;
 const NO_TIMESTAMP = -1;
 
-/** What a key of `__consumer_offsets` names; null for a kind that Kafka 3.9's coordinator passes over. */
+/** A decoded `__consumer_offsets` key. Kinds that Kafka 3.9's coordinator skips decode to null. */
 export type GroupRecordKey =
   { readonly kind: 'offset'; readonly key: OffsetCommitKey } | { readonly kind: 'group'; readonly groupId: string };
 
@@ -84,7 +84,7 @@ export function readOffsetRecord({ topic, partition }: OffsetCommitKey, value: U
   };
 }
 
-/** The group as it stands, with these assignments (GroupMetadataManager.groupMetadataValue). */
+/** Encodes the group with the given assignments (GroupMetadataManager.groupMetadataValue). */
 export function groupRecord(group: Group, assignments: ReadonlyMap<string, Uint8Array>, nowMs: EpochMs): RecordToWrite {
   const members = membersOf(group).map((member) => ({
     memberId: member.memberId,
@@ -112,7 +112,7 @@ export function groupRecord(group: Group, assignments: ReadonlyMap<string, Uint8
   };
 }
 
-/** The group that a record tells of: stable with its members, or empty (GroupMetadata.loadGroup). */
+/** Decodes a group record into a stable group, or an empty one if it has no members (GroupMetadata.loadGroup). */
 export function readGroupRecord(
   of: { readonly groupId: string; readonly partition: number },
   bytes: Uint8Array,

@@ -13,7 +13,7 @@ import { copyGroup, type CommittedOffset, type Group } from '../groups/group.ts'
 import type { OffsetWrite } from '../state/group-writes.ts';
 import type { GroupTrace } from '../groups/trace.ts';
 
-/** One operation on one group: the group as it becomes, and the broker around it. */
+/** The working state of one operation on a group: a mutable copy of the group and the broker state. */
 export interface GroupWork {
   state: BrokerState;
   readonly group: Mutable<Group>;
@@ -24,7 +24,7 @@ export function findGroup(state: BrokerState, groupId: string): Group | null {
   return mapGet(state.groupCoordinator.groups, groupId) ?? null;
 }
 
-/** Changes a group (a new one too) and puts it in its place; a dead one is forgotten. */
+/** Applies a change to a new or existing group and stores it. A dead group is removed. */
 export function changeGroup(
   state: BrokerState,
   group: Group,
@@ -47,13 +47,15 @@ export function changeGroup(
   return next;
 }
 
-/** GroupCoordinator.validateGroupStatus: why this broker cannot speak for the group, null when it can. */
+/**
+ * Returns the reason why this broker cannot serve the group, or null if it can (GroupCoordinator.validateGroupStatus).
+ */
 export function groupError(state: BrokerState, groupId: string, mayBeEmpty = false): ErrorName | null {
   if (groupId === '' && !mayBeEmpty) return 'INVALID_GROUP_ID';
   return coordinatorError(state, GROUP_METADATA_TOPIC, partitionFor(groupId, GROUP_METADATA_TOPIC, state));
 }
 
-/** GroupMetadata.transitionTo; events of the chart are named after their target. */
+/** Changes the group's state (GroupMetadata.transitionTo). Events are named after their target state. */
 export function transitionTo(
   work: GroupWork,
   event: 'EMPTY' | 'PREPARING_REBALANCE' | 'COMPLETING_REBALANCE' | 'STABLE' | 'DEAD',
@@ -67,8 +69,9 @@ export function traceGroup(work: Pick<GroupWork, 'scope'>, event: GroupTrace): v
 }
 
 /**
- * `session`: a member says nothing. `rebalance`: members do not come back. `sync`: members do not ask for their assignment. Of the next generation protocol:
- * `consumerSession`, and `consumerRebalance`: a member does not give up what it has to.
+ * The group timeouts. `session` waits for a heartbeat, `rebalance` for members to rejoin and `sync` for their SyncGroup
+ * requests. Under KIP-848, `consumerSession` waits for a heartbeat and `consumerRebalance` for a member to revoke
+ * partitions.
  */
 export type GroupTimer = 'session' | 'rebalance' | 'sync' | 'consumerSession' | 'consumerRebalance';
 

@@ -7,7 +7,7 @@ import { findMember } from '../groups/group.ts';
 import { findGroup, groupError, setGroupTimer } from './group-work.ts';
 import { generationError } from './member-checks.ts';
 
-/** Heartbeat (GroupCoordinator.handleHeartbeat): the member's session begins anew, and it hears whether it has to join again. */
+/** Resets the member's session timer and reports whether it must rejoin (GroupCoordinator.handleHeartbeat). */
 export function onHeartbeat(
   state: BrokerState,
   requestId: number,
@@ -27,7 +27,7 @@ export function onHeartbeat(
 function heartbeat(state: BrokerState, body: HeartbeatRequest, scope: BrokerScope): ErrorName {
   const { groupId, memberId } = body;
   const error = groupError(state, groupId);
-  // While the group is being loaded nobody can say more than that somebody is there.
+  // The member cannot be validated while the group is loading, so the heartbeat succeeds.
   if (error !== null) return error === 'COORDINATOR_LOAD_IN_PROGRESS' ? 'NONE' : error;
   const group = findGroup(state, groupId);
   if (group === null) return 'UNKNOWN_MEMBER_ID';

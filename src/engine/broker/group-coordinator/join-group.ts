@@ -25,15 +25,21 @@ import { replaceStaticMember } from './static-members.ts';
 import type { RebalanceReason } from '../groups/trace.ts';
 
 export const UNKNOWN_MEMBER = '';
-/** KIP-394. */
+/** From this version on, a new member must join with an id issued by the coordinator (KIP-394). */
 const FIRST_VERSION_WITH_KNOWN_IDS = 4;
-/** A new member cannot be heard while its JoinGroup waits; after this long it has to ask again (NewMemberJoinTimeoutMs). */
+/**
+ * A new member cannot send heartbeats while its JoinGroup is pending, so it must retry after this timeout
+ * (NewMemberJoinTimeoutMs).
+ */
 const NEW_MEMBER_JOIN_TIMEOUT_MS = 5 * 60 * 1000;
 
-/** What ConsumerCoordinator says when it joins once more. */
+/** The reason that ConsumerCoordinator sends when it rejoins after revoking partitions. */
 const HAS_REVOKED = 'need to revoke partitions and re-join';
 
-/** JoinGroup (GroupCoordinator.handleJoinGroup): parked until the group's next generation begins, unless there is nothing to wait for. */
+/**
+ * Handles JoinGroup, delaying the response until the next generation if a rebalance is needed
+ * (GroupCoordinator.handleJoinGroup).
+ */
 export function onJoinGroup(
   state: BrokerState,
   {
@@ -83,7 +89,10 @@ export function onJoinGroup(
   });
 }
 
-/** GroupCoordinator.acceptJoiningMember: while a group is put together, those count who are there. */
+/**
+ * Returns whether the group size allows the member. During a rebalance, only members that have rejoined count
+ * (GroupCoordinator.acceptJoiningMember).
+ */
 function hasRoomFor({ group, state }: GroupWork, memberId: string): boolean {
   const { maxSize } = state.config.groups;
   const member = findMember(group, memberId);
@@ -93,7 +102,10 @@ function hasRoomFor({ group, state }: GroupWork, memberId: string): boolean {
   return member !== null || group.members.size < maxSize;
 }
 
-/** Without a member id: it gets one. A dynamic member has to come again with it, so that a lost answer leaves no member behind (KIP-394). */
+/**
+ * Issues an id to a new member. A dynamic member must rejoin with it, so that a lost response leaves no orphaned member
+ * (KIP-394).
+ */
 function joinAsNewMember(work: GroupWork, join: Join): void {
   const { group, scope } = work;
   if (!supportsProtocols(group, join.protocolType, join.protocols))
@@ -110,13 +122,13 @@ function joinAsNewMember(work: GroupWork, join: Join): void {
   } else addMember(work, { ...join, memberId });
 }
 
-/** As java.util.UUID prints it. */
+/** Returns a random UUID in the format of java.util.UUID. */
 function uuidText(scope: BrokerScope): string {
   const hex = randomUuid(() => scope.context.draw('member-id'));
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`;
 }
 
-/** addMemberAndRebalance. */
+/** Adds a member and triggers a rebalance (addMemberAndRebalance). */
 function addMember(work: GroupWork, join: Join): void {
   const { group, scope, state } = work;
   const { memberId, clientId } = join;
@@ -146,7 +158,10 @@ function newMember(join: Join): GroupMember {
   };
 }
 
-/** With a member id (doCurrentMemberJoinGroup): one that was handed out becomes a member, a member rejoins or hears again what the present generation is. */
+/**
+ * Handles a join with a member id (doCurrentMemberJoinGroup). A pending member is added, and an existing one rejoins or
+ * receives the current generation again.
+ */
 function joinAgain(work: GroupWork, join: Join): void {
   const { group, scope } = work;
   const { memberId, request, protocols } = join;
@@ -175,7 +190,7 @@ function joinAgain(work: GroupWork, join: Join): void {
   }
 }
 
-/** updateMemberAndRebalance. */
+/** Updates a member and triggers a rebalance (updateMemberAndRebalance). */
 function rejoin(work: GroupWork, member: GroupMember, join: Join, seen: RebalanceReason): void {
   const reason = join.reason === HAS_REVOKED ? 'partitionsRevoked' : seen;
   const { protocols, rebalanceTimeoutMs, sessionTimeoutMs, request } = join;

@@ -10,7 +10,10 @@ import { currentOf } from './consumer-group-changes.ts';
 import { change, changeConsumerGroup, findConsumerGroup, type ConsumerGroupWork } from './consumer-group-work.ts';
 import { bumpGroupEpoch, refreshTopics } from './target-assignment.ts';
 
-/** A heartbeat with epoch -1 leaves; a static member with -2 is back soon, and keeps its place until its session is over. */
+/**
+ * Handles a leaving member. Epoch -1 removes it, while epoch -2 keeps a static member's assignment until its session
+ * expires.
+ */
 export function leaveConsumerGroup(
   work: ConsumerGroupWork,
   { memberId, memberEpoch }: ConsumerGroupHeartbeatRequest,
@@ -34,14 +37,17 @@ export function leaveConsumerGroup(
   };
 }
 
-/** The three records of a member, in Kafka's order. */
+/** Writes tombstones for a member's three records, in Kafka's order. */
 export function removeMemberRecords(work: ConsumerGroupWork, memberId: string): void {
   change(work, { type: 'current', memberId, current: null });
   change(work, { type: 'target', memberId, target: null });
   change(work, { type: 'member', memberId, member: null });
 }
 
-/** GroupMetadataManager.consumerGroupFenceMember: its partitions are free, and the next heartbeat of any member makes a new assignment. */
+/**
+ * Removes a member and frees its partitions. The next heartbeat in the group computes a new assignment
+ * (GroupMetadataManager.consumerGroupFenceMember).
+ */
 function fenceMember(
   work: ConsumerGroupWork,
   memberId: string,
@@ -68,7 +74,7 @@ function fenceMember(
     });
 }
 
-/** A member was silent for the session timeout, or did not give up in time what it had to. */
+/** Fences a member whose session expired or that did not revoke its partitions in time. */
 export function onConsumerTimer(
   state: BrokerState,
   {

@@ -11,10 +11,13 @@ import { cancelGroupTimer, changeGroup, findGroup, groupError, traceGroup, type 
 import { memberError } from './member-checks.ts';
 import { maybePrepareRebalance, tryCompleteJoin } from './rebalance.ts';
 
-/** Before it a request named one member, and its error stood for the whole. */
+/** Earlier versions name a single member and report its error at the top level. */
 const FIRST_VERSION_WITH_MANY_MEMBERS = 3;
 
-/** LeaveGroup (GroupCoordinator.handleLeaveGroup): members go at once, static ones also by their instance id alone. */
+/**
+ * Removes members immediately. A static member can be named by its instance id alone
+ * (GroupCoordinator.handleLeaveGroup).
+ */
 export function onLeaveGroup(
   state: BrokerState,
   requestId: number,
@@ -68,13 +71,16 @@ function leave(work: GroupWork, leaving: LeaveGroupRequestMemberIdentity): Error
   return error ?? 'NONE';
 }
 
-/** An id that nobody joined with is not waited for any more. */
+/** Stops waiting for a member id that was issued but never used to join. */
 function removePendingMember(work: GroupWork, memberId: string): void {
   removeMembers(work.group, [memberId]);
   tryCompleteJoin(work);
 }
 
-/** removeMemberAndUpdateGroup: a JoinGroup that it waits with is refused, so that it asks again if it still lives. */
+/**
+ * Removes a member and fails its pending JoinGroup, so that it retries if it is still alive
+ * (removeMemberAndUpdateGroup).
+ */
 function removeMember(work: GroupWork, memberId: string, reason: 'left' | 'sessionExpired'): void {
   const { group, scope, state } = work;
   const { groupId } = group;
@@ -100,7 +106,10 @@ function removeMember(work: GroupWork, memberId: string, reason: 'left' | 'sessi
     });
 }
 
-/** GroupCoordinator.onExpireHeartbeat: nothing was heard of a member for its session timeout. Whoever waits for an answer of ours is not to blame. */
+/**
+ * Removes a member whose session timed out, unless it is an established member waiting for a response
+ * (GroupCoordinator.onExpireHeartbeat).
+ */
 export function onSessionTimer(work: GroupWork, memberId: string): void {
   const { group } = work;
   if (mapHas(group.pendingMembers, memberId)) return removePendingMember(work, memberId);

@@ -9,7 +9,7 @@ import { newConsumerGroup, type ConsumerGroup } from '../groups/consumer-group.t
 import { applyChange, readChange } from './consumer-group-changes.ts';
 import { withConsumerGroups } from './consumer-group-work.ts';
 
-/** Groups of the next generation protocol that a partition of `__consumer_offsets` keeps: their changes again, in order. */
+/** Rebuilds the KIP-848 groups in a `__consumer_offsets` partition by replaying their changes. */
 export function readConsumerGroups(
   batches: readonly Uint8Array[],
   at: { readonly partition: PartitionId; readonly codecs: Codecs },
@@ -27,7 +27,7 @@ export function readConsumerGroups(
       groups.set(told.groupId, group);
     }
   }
-  // Of a deleted group only tombstones are left.
+  // A deleted group has only tombstones, which reset its epoch.
   return [...groups.values()].filter((group) => group.groupEpoch > 0);
 }
 

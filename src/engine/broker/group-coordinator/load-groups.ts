@@ -22,19 +22,22 @@ import { partitionKey } from '../state/broker-state.ts';
 import { readGroupRecord, readOffsetRecord, readRecordKey } from './group-records.ts';
 import { copyGroup, newGroup, type Group, type StoredOffset } from '../groups/group.ts';
 
-/** What the records of a partition come to, as far as they have been read. */
+/** The state accumulated while reading a partition's records. */
 interface Loaded {
-  /** Groups with a record of their own, by id. */
+  /** The groups that have a metadata record, keyed by id. */
   groups: PersistentMap<Group>;
-  /** By group, then by `topic-partition`. */
+  /** The offsets, keyed by group and then by `topic-partition`. */
   offsets: PersistentMap<PersistentMap<StoredOffset>>;
-  /** Of transactions without a marker yet: by producer id, then as above. */
+  /** The offsets of transactions without a marker, keyed by producer id, group and `topic-partition`. */
   pending: PersistentMap<PersistentMap<PersistentMap<StoredOffset>>>;
 }
 
 type OffsetsByGroup = PersistentMap<PersistentMap<StoredOffset>>;
 
-/** GroupMetadataManager.doLoadGroupsAndOffsets: the groups that a partition of `__consumer_offsets` keeps, from its batches in order. */
+/**
+ * Rebuilds the groups from the batches of a `__consumer_offsets` partition
+ * (GroupMetadataManager.doLoadGroupsAndOffsets).
+ */
 export function readGroups(
   batches: readonly Uint8Array[],
   at: { readonly partition: PartitionId; readonly nowMs: EpochMs; readonly codecs: Codecs },
@@ -44,7 +47,7 @@ export function readGroups(
     if (isControlBatch(batch)) endTransaction(loaded, batch);
     else {
       const read = readRecords(batch, at.codecs);
-      // A batch that cannot be read ends the loading in Kafka, too: what was read before it counts.
+      // As in Kafka, an unreadable batch ends the load, and the earlier records are kept.
       if (!read.ok) break;
       const from = {
         baseOffset: read.records[0]?.offset ?? 0,
@@ -93,7 +96,7 @@ function withOffset(
   return mapSet(offsets, groupId, offset === null ? mapDelete(known, key) : mapSet(known, key, offset));
 }
 
-/** A marker: offsets of a committed transaction count, unless a later commit did before. */
+/** Applies a transaction marker. Committed offsets take effect unless a later commit has superseded them. */
 function endTransaction(loaded: Loaded, batch: Uint8Array): void {
   const producer = String(producerId(batch));
   const pending = mapGet(loaded.pending, producer);
@@ -111,7 +114,7 @@ function endTransaction(loaded: Loaded, batch: Uint8Array): void {
   loaded.pending = mapDelete(loaded.pending, producer);
 }
 
-/** Also groups that only keep offsets, and have no record of their own. */
+/** Returns all loaded groups, including those that have offsets but no metadata record. */
 function collectGroups(
   { groups, offsets, pending }: Loaded,
   at: { readonly partition: PartitionId; readonly nowMs: EpochMs },

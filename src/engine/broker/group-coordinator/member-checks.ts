@@ -2,13 +2,16 @@ import { mapGet, mapHas } from '../../kernel/persistent-map.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { Group, ParkedRequest, MemberProtocol } from '../groups/group.ts';
 
-/** Who a request says it comes from. */
+/** The member that a request claims to come from. */
 export interface MemberIdentity {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
 }
 
-/** GroupCoordinator.validateCurrentMember: a static member whose place somebody else has taken is fenced; null when all is well. */
+/**
+ * Returns an error if the member is unknown or is a static member that has been replaced, and null otherwise
+ * (GroupCoordinator.validateCurrentMember).
+ */
 export function memberError(group: Group, { memberId, groupInstanceId }: MemberIdentity): ErrorName | null {
   if (groupInstanceId !== null) {
     const current = mapGet(group.staticMembers, groupInstanceId);
@@ -18,7 +21,7 @@ export function memberError(group: Group, { memberId, groupInstanceId }: MemberI
   return mapHas(group.members, memberId) ? null : 'UNKNOWN_MEMBER_ID';
 }
 
-/** The same, and that it is of the present generation. */
+/** Validates the member and checks that it belongs to the current generation. */
 export function generationError(
   group: Group,
   from: MemberIdentity & { readonly generationId: number },
@@ -26,7 +29,7 @@ export function generationError(
   return memberError(group, from) ?? (from.generationId === group.generationId ? null : 'ILLEGAL_GENERATION');
 }
 
-/** A JoinGroup as the coordinator looks at it. */
+/** The fields of a JoinGroup request that the coordinator uses. */
 export interface Join {
   readonly request: ParkedRequest;
   readonly memberId: string;
@@ -37,6 +40,6 @@ export interface Join {
   readonly sessionTimeoutMs: number;
   readonly protocolType: string;
   readonly protocols: readonly MemberProtocol[];
-  /** Why it joins, in its own words (KIP-800). */
+  /** The client's reason for joining (KIP-800). */
   readonly reason: string | null;
 }

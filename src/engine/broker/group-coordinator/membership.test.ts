@@ -6,7 +6,7 @@ function newCalls(configs: Readonly<Record<string, string>> = {}): Calls {
 }
 
 describe('joining', () => {
-  it('a dynamic member is given its id first, and joins with it', () => {
+  it('requires a dynamic member to obtain an id before it joins', () => {
     const calls = newCalls();
     const first = calls.join({ clientId: 'shop' });
     expect(errorOf(first)).toBe('MEMBER_ID_REQUIRED');
@@ -20,7 +20,7 @@ describe('joining', () => {
     });
   });
 
-  it('an id that was handed out is no member yet, and is forgotten after the session timeout', () => {
+  it('does not treat an issued id as a member and expires it after the session timeout', () => {
     const calls = newCalls();
     const memberId = calls.join().answer?.memberId ?? '';
     expect(calls.heartbeat(memberId, 0)).toBe('UNKNOWN_MEMBER_ID');
@@ -28,7 +28,7 @@ describe('joining', () => {
     expect(errorOf(calls.join({ memberId }))).toBe('UNKNOWN_MEMBER_ID');
   });
 
-  it('refuses what Kafka refuses', () => {
+  it("rejects invalid joins with Kafka's errors", () => {
     const calls = newCalls({ 'group.max.size': '1' });
     expect(errorOf(calls.join({ groupId: '' }))).toBe('INVALID_GROUP_ID');
     expect(errorOf(calls.join({ sessionTimeoutMs: 5999 }))).toBe('INVALID_SESSION_TIMEOUT');
@@ -44,7 +44,7 @@ describe('joining', () => {
     expect(errorOf(open.join({ protocolType: 'connect' }))).toBe('INCONSISTENT_GROUP_PROTOCOL');
   });
 
-  it('one member waits three seconds; with a second one a second later both wait six', () => {
+  it('delays the first rebalance by three seconds, or six if a second member joins', () => {
     const alone = newCalls();
     const only = alone.joinWithId().call;
     alone.advance(2999);
@@ -68,7 +68,7 @@ describe('joining', () => {
     expect(second.call.answer).toMatchObject({ generationId: 1, leader: first.memberId, members: [] });
   });
 
-  it('the protocol is the one with the most votes among those that all support', () => {
+  it('selects the commonly supported protocol with the most votes', () => {
     const calls = newCalls();
     const protocols = (names: readonly string[]): { name: string; metadata: Uint8Array }[] =>
       names.map((name) => ({ name, metadata: subscription(['orders']) }));
@@ -83,7 +83,7 @@ describe('joining', () => {
 });
 
 describe('rebalance', () => {
-  /** Two members in generation 1, both with their assignment. */
+  /** Creates a group in generation 1 with two members that have their assignments. */
   function pair(): { readonly calls: Calls; readonly a: string; readonly b: string } {
     const calls = newCalls();
     const [a, b] = [calls.joinWithId({ clientId: 'a' }).memberId, calls.joinWithId({ clientId: 'b' }).memberId];
@@ -93,7 +93,7 @@ describe('rebalance', () => {
     return { calls, a, b };
   }
 
-  it('nobody has an assignment before the leader’s is written down', () => {
+  it("sends no assignment until the leader's assignment is stored", () => {
     const calls = newCalls();
     const [a, b] = [calls.joinWithId({ clientId: 'a' }).memberId, calls.joinWithId({ clientId: 'b' }).memberId];
     calls.advance(6000);
@@ -109,9 +109,9 @@ describe('rebalance', () => {
     });
   });
 
-  it('a cooperative member that has given something up joins again: that is the reason, not another subscription', () => {
+  it('reports revoked partitions as the reason when a cooperative member rejoins', () => {
     const { calls, a, b } = pair();
-    // What it owns stands in its subscription, which is why the coordinator sees a change.
+    // The subscription includes the owned partitions, so the coordinator sees it as changed.
     const changed = [{ name: 'range', metadata: subscription(['orders', 'more']) }];
     const reasonAfter = (memberId: string, fields: Parameters<Calls['join']>[0]): unknown => {
       calls.join({ memberId, protocols: changed, ...fields });
@@ -129,7 +129,7 @@ describe('rebalance', () => {
     expect(a).not.toBe(b);
   });
 
-  it('a third member makes the others join again, and waits for them', () => {
+  it('makes existing members rejoin when a third member joins', () => {
     const { calls, a, b } = pair();
     const { call: third } = calls.joinWithId({ clientId: 'c' });
     expect([calls.heartbeat(a), calls.heartbeat(b)]).toEqual(['REBALANCE_IN_PROGRESS', 'REBALANCE_IN_PROGRESS']);
@@ -140,7 +140,7 @@ describe('rebalance', () => {
     expect(third.answer).toMatchObject({ generationId: 2, leader: a });
   });
 
-  it('who does not come back in time is out, heartbeats or not; of those who do, one leads', () => {
+  it('removes a member that sends heartbeats but does not rejoin in time, and picks a new leader', () => {
     const { calls, a, b } = pair();
     const rejoined = calls.join({
       memberId: b,
@@ -155,14 +155,14 @@ describe('rebalance', () => {
     expect(calls.heartbeat(a)).toBe('UNKNOWN_MEMBER_ID');
   });
 
-  it('a member that repeats itself hears of the present generation; the leader, or another subscription, begins the next', () => {
+  it('returns the current generation on a repeated join but rebalances when the leader rejoins', () => {
     const { calls, a, b } = pair();
     expect(calls.join({ memberId: b }).answer).toMatchObject({ generationId: 1, leader: a, members: [] });
     expect(errorOf(calls.join({ memberId: a }))).toBe('parked');
     expect(theGroup(calls.broker).state).toBe('PreparingRebalance');
   });
 
-  it('who never asks for its assignment is out after the rebalance timeout', () => {
+  it('removes a member that sends no SyncGroup within the rebalance timeout', () => {
     const calls = newCalls();
     const [a, b] = [calls.joinWithId({ clientId: 'a' }).memberId, calls.joinWithId({ clientId: 'b' }).memberId];
     calls.advance(6000);
@@ -176,7 +176,7 @@ describe('rebalance', () => {
     expect(theGroup(calls.broker)).toMatchObject({ state: 'PreparingRebalance', members: { size: 1 } });
   });
 
-  it('a silent member is out after its session timeout, one that is heard stays', () => {
+  it('removes only the member that sends no heartbeat within its session timeout', () => {
     const { calls, a, b } = pair();
     calls.advance(9000);
     expect(calls.heartbeat(a)).toBe('NONE');
@@ -188,7 +188,7 @@ describe('rebalance', () => {
     );
   });
 
-  it('heartbeats and syncs of another generation are refused', () => {
+  it('rejects heartbeats and syncs from another generation', () => {
     const { calls, a } = pair();
     expect(calls.heartbeat(a, 0)).toBe('ILLEGAL_GENERATION');
     expect(errorOf(calls.sync(a, { generationId: 7 }))).toBe('ILLEGAL_GENERATION');
@@ -196,7 +196,7 @@ describe('rebalance', () => {
     expect(calls.heartbeat('nobody')).toBe('UNKNOWN_MEMBER_ID');
   });
 
-  it('who leaves goes at once, several at a time; the last one leaves an empty generation', () => {
+  it('removes several leaving members at once and ends with an empty generation', () => {
     const { calls, a, b } = pair();
     const members = [a, 'nobody', b].map((memberId) => ({ memberId, groupInstanceId: null, reason: null }));
     const left = calls.send('LeaveGroup', { groupId: BILLING, memberId: '', members });
@@ -214,7 +214,7 @@ describe('rebalance', () => {
 });
 
 describe('static members', () => {
-  it('one that comes back has a new id and its old assignment, and the group does not rebalance', () => {
+  it('gives a returning member a new id and its old assignment without a rebalance', () => {
     const calls = newCalls();
     const joined = calls.join({ groupInstanceId: 'i1' });
     calls.advance(3000);
@@ -229,7 +229,7 @@ describe('static members', () => {
     expect(theGroup(calls.broker)).toMatchObject({ state: 'Stable', generationId: 1 });
   });
 
-  it('one that is away keeps its place in a rebalance until its session runs out', () => {
+  it('keeps an absent member through a rebalance until its session expires', () => {
     const calls = newCalls();
     calls.join({ groupInstanceId: 'i1', sessionTimeoutMs: 600_000 });
     const { memberId } = calls.joinWithId({ clientId: 'b' });

@@ -21,14 +21,16 @@ import { forgetTxnOffsets, noteTxnOffsets } from './txn-offsets.ts';
 const NOT_GIVEN = -1;
 const NO_OFFSETS: PersistentMap<StoredOffset> = emptyMap();
 
-/** A commit as both APIs ask for it. `partitions` are those that there are. */
+/** The common form of OffsetCommit and TxnOffsetCommit. `partitions` contains only partitions that exist. */
 export interface Commit extends Omit<OffsetWrite, 'answers' | 'offsets'>, MemberIdentity {
   readonly producerEpoch: number;
   readonly partitions: readonly CommittedOffset[];
   readonly answers: readonly PartitionAnswer[];
 }
 
-/** OffsetCommit (GroupCoordinator.handleCommitOffsets): answered once the offsets are committed to the log. */
+/**
+ * Handles OffsetCommit and responds once the offsets are committed to the log (GroupCoordinator.handleCommitOffsets).
+ */
 export function onOffsetCommit(
   state: BrokerState,
   requestId: number,
@@ -53,7 +55,7 @@ export function onOffsetCommit(
   const error = groupError(state, groupId, true);
   if (error !== null) return refuseCommit(state, commit, error, scope);
   const known = findGroup(state, groupId);
-  // Without a generation it is somebody who keeps offsets here and does the rest alone.
+  // A client without a generation uses the group only to store offsets.
   const modern = findConsumerGroup(state, groupId);
   if (known === null && modern === null && generationId >= 0)
     return refuseCommit(state, commit, 'ILLEGAL_GENERATION', scope);
@@ -82,7 +84,7 @@ function offsetsOf(body: OffsetCommitRequest, nowMs: EpochMs): readonly Committe
   );
 }
 
-/** KafkaApis.handleOffsetCommitRequest: offsets of partitions that this broker has not heard of are not kept. */
+/** Rejects the offsets of partitions that are not in the metadata cache (KafkaApis.handleOffsetCommitRequest). */
 export function judgePartitions(
   { metadata }: BrokerState,
   asked: readonly CommittedOffset[],
@@ -97,7 +99,10 @@ export function judgePartitions(
   return { partitions: asked.filter(isKnown), answers };
 }
 
-/** GroupCoordinator.validateOffsetCommit, and what doCommitOffsets says while members wait for their assignment. */
+/**
+ * Validates a commit to a classic group (GroupCoordinator.validateOffsetCommit) and rejects it while members wait for
+ * their assignment (doCommitOffsets).
+ */
 function commitError(group: Group, commit: Commit): ErrorName | null {
   const { generationId, memberId, groupInstanceId } = commit;
   if (generationId < 0 && group.state === 'Empty') return null;
@@ -106,7 +111,7 @@ function commitError(group: Group, commit: Commit): ErrorName | null {
   return error ?? (group.state === 'CompletingRebalance' ? 'REBALANCE_IN_PROGRESS' : null);
 }
 
-/** ConsumerGroup.validateOffsetCommit: of a group of the next generation protocol members commit in their own epoch. */
+/** Checks that a member of a KIP-848 group commits with its current epoch (ConsumerGroup.validateOffsetCommit). */
 export function epochError(
   group: ConsumerGroup,
   { memberId, generationId }: Pick<Commit, 'memberId' | 'generationId'>,
@@ -117,7 +122,7 @@ export function epochError(
   return member.memberEpoch === generationId ? null : 'STALE_MEMBER_EPOCH';
 }
 
-/** GroupMetadataManager.storeOffsets. Offsets with a text that is too long are left out. */
+/** Appends the offsets to the log, skipping those whose metadata is too long (GroupMetadataManager.storeOffsets). */
 export function storeOffsets(work: GroupWork, commit: Commit): void {
   const { group, scope, state } = work;
   const { producerId, producerEpoch, groupId } = commit;
@@ -161,7 +166,7 @@ function refuseCommit(state: BrokerState, commit: Commit, error: ErrorName, scop
   return state;
 }
 
-/** Partitions without an error of their own get this one. */
+/** Responds to a commit, using `error` for the partitions that have no error of their own. */
 export function answerCommit(
   { api, requestId, answers }: Pick<OffsetWrite, 'api' | 'requestId' | 'answers'>,
   error: ErrorName,
@@ -177,8 +182,8 @@ export function answerCommit(
 }
 
 /**
- * The offsets stand in the log and are committed there, or are not going to be (GroupMetadataManager.createPutCacheCallback). Only now do they count. Of two
- * commits for a partition the one that stands later in the log wins.
+ * Handles a completed offsets write (GroupMetadataManager.createPutCacheCallback). Offsets take effect only on success,
+ * and of two commits for a partition the later one in the log wins.
  */
 export function onOffsetsWritten(
   state: BrokerState,
@@ -198,7 +203,10 @@ export function onOffsetsWritten(
   });
 }
 
-/** GroupMetadata.onOffsetCommitAppend, or failPendingOffsetWrite without a place in the log. A partition whose offsets were deleted meanwhile has none. */
+/**
+ * Applies a pending offset (GroupMetadata.onOffsetCommitAppend), or discards it if the write failed
+ * (failPendingOffsetWrite). It does nothing if the partition's offsets were deleted in the meantime.
+ */
 function settleOffset({ group }: GroupWork, offset: CommittedOffset, appendedBatchOffset: number | null): void {
   const key = partitionKey(offset.topic, offset.partition);
   const pending = mapGet(group.pendingOffsets, key);

@@ -15,7 +15,10 @@ import { findGroup, groupError } from './group-work.ts';
 const FIRST_VERSION_WITH_MANY_GROUPS = 8;
 const NO_OFFSET = -1;
 
-/** OffsetFetch (GroupMetadataManager.getOffsets): what groups have committed; -1 where there is nothing. Without topics all that there is. */
+/**
+ * Returns committed offsets, with -1 where there is none. A request without topics gets all of them
+ * (GroupMetadataManager.getOffsets).
+ */
 export function onOffsetFetch(
   state: BrokerState,
   requestId: number,
@@ -66,7 +69,10 @@ function topicsOf(group: Group): readonly { readonly name: string; readonly part
   return [...topics].map(([name, partitions]) => ({ name, partitionIndexes: partitions.sort((a, b) => a - b) }));
 }
 
-/** With `requireStable` a partition that a transaction, or another commit, is about to change has to be asked for again. */
+/**
+ * Builds one partition's response. With `requireStable`, the client must retry while a commit or transaction is pending
+ * for it.
+ */
 function offsetAnswer(
   group: Group | null,
   { topic, partition }: { readonly topic: string; readonly partition: number },

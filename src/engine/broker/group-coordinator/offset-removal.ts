@@ -13,7 +13,8 @@ import type { GroupTrace } from '../groups/trace.ts';
 type RemovalReason = Extract<GroupTrace, { type: 'OffsetsRemoved' }>['reason'];
 
 /**
- * GroupMetadataManager.cleanupGroupMetadata for one group: these offsets go, with tombstones in the log. A group without members and without offsets goes too.
+ * Removes offsets and writes their tombstones. A group left without members and offsets is deleted too
+ * (GroupMetadataManager.cleanupGroupMetadata).
  */
 export function removeOffsets(work: GroupWork, removed: readonly StoredOffset[], reason: RemovalReason): void {
   const { group, state } = work;
@@ -25,15 +26,15 @@ export function removeOffsets(work: GroupWork, removed: readonly StoredOffset[],
   if (removed.length > 0) traceGroup(work, { type: 'OffsetsRemoved', brokerId, groupId, reason, partitions: keys });
   if (group.state === 'Empty' && !hasOffsets(group)) transitionTo(work, 'DEAD');
   if (group.state === 'Dead') {
-    // One of the next generation protocol only had its offsets here.
+    // For a KIP-848 group this entry only held the offsets, so the group itself is not deleted.
     if (findConsumerGroup(state, groupId) === null) traceGroup(work, { type: 'GroupDeleted', brokerId, groupId });
-    // A group that never had members has no record of its own.
+    // A group that never had members has no metadata record.
     if (group.generationId > 0) tombstones.push(groupRecordKey(groupId));
   }
   appendTombstones(work, tombstones);
 }
 
-/** GroupMetadata.removeOffsets: also what is being written, or belongs to an open transaction. */
+/** Removes the offsets of partitions, including pending and transactional ones (GroupMetadata.removeOffsets). */
 export function forgetPartitions(work: GroupWork, keys: readonly string[], reason: RemovalReason): void {
   const { group } = work;
   const removed = mapValues(group.offsets).filter((offset) =>
@@ -47,7 +48,7 @@ export function forgetPartitions(work: GroupWork, keys: readonly string[], reaso
   removeOffsets(work, removed, reason);
 }
 
-/** GroupCoordinator.handleDeletedPartitions: nobody reads on in a topic that is gone. */
+/** Removes every group's offsets for deleted partitions (GroupCoordinator.handleDeletedPartitions). */
 export function forgetDeletedTopics(
   state: BrokerState,
   partitions: readonly { readonly topic: string; readonly partition: PartitionId }[],
@@ -57,7 +58,7 @@ export function forgetDeletedTopics(
   return forEachGroup(state, scope, (work) => forgetPartitions(work, keys, 'topicDeleted'));
 }
 
-/** The task `delete-expired-group-metadata`, every `offsets.retention.check.interval.ms`. */
+/** Runs the `delete-expired-group-metadata` task, which repeats every `offsets.retention.check.interval.ms`. */
 export function removeExpiredOffsets(state: BrokerState, scope: BrokerScope): BrokerState {
   return forEachGroup(state, scope, (work) => {
     const expired = expiredOffsets(work.group, {
@@ -85,8 +86,8 @@ function forEachGroup(state: BrokerState, scope: BrokerScope, change: (work: Gro
 }
 
 /**
- * GroupMetadata.removeExpiredOffsets. An empty group's count from when it became empty, those of a consumer without a group from their commit; a stable
- * group's only for topics that nobody is subscribed to any more.
+ * Returns the expired offsets (GroupMetadata.removeExpiredOffsets). Retention starts when a group becomes empty, or at
+ * the commit for a standalone consumer. In a stable group, only the offsets of unsubscribed topics expire.
  */
 export function expiredOffsets(
   group: Group,
@@ -101,7 +102,10 @@ export function expiredOffsets(
   });
 }
 
-/** From when on an offset is old, null for one that stays; null for a group that keeps all. */
+/**
+ * Returns a function that gives the start of an offset's retention period, or null if it does not expire. Returns null
+ * itself if none of the group's offsets expire.
+ */
 function keepsSince(group: Group): ((offset: StoredOffset) => EpochMs | null) | null {
   const { protocolType, state, stateSinceMs, subscribedTopics } = group;
   if (protocolType === null) return (offset) => offset.commitTimestampMs;

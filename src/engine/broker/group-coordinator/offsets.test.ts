@@ -29,14 +29,14 @@ function newCalls(configs: Readonly<Record<string, string>> = {}): Calls {
   return new Calls(newCoordinator(configs));
 }
 
-/** The lead of `__consumer_offsets-0` goes to broker 2 and comes back: everything is read from the log again. */
+/** Moves leadership of `__consumer_offsets-0` to broker 2 and back, which reloads the groups from the log. */
 function loseAndRegain(broker: TestBroker): void {
   tellCoordinatorPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
   tellCoordinatorPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 2, replicas: [1] });
 }
 
 describe('committed offsets', () => {
-  it('count once the log’s high watermark has passed them', () => {
+  it('makes an offset visible only once the high watermark has passed it', () => {
     const calls = new Calls(newCoordinator({}, [1, 2]));
     const commit = calls.commit(7);
     expect(commitErrorOf(commit)).toBe('parked');
@@ -46,7 +46,7 @@ describe('committed offsets', () => {
     expect(calls.committed(true)).toBe(-1);
   });
 
-  it('are kept for consumers without a group, and for members in their generation only', () => {
+  it('accepts commits from standalone consumers and from members of the current generation', () => {
     const calls = newCalls();
     expect(commitErrorOf(calls.commit(1, { memberId: 'm', generationId: 3 }))).toBe('ILLEGAL_GENERATION');
     expect(commitErrorOf(calls.commit(2))).toBe('NONE');
@@ -56,7 +56,7 @@ describe('committed offsets', () => {
     expect(commitErrorOf(calls.commit(3, { memberId, generationId: 0 }))).toBe('ILLEGAL_GENERATION');
     expect(commitErrorOf(calls.commit(3, { memberId, generationId: 1 }))).toBe('NONE');
     expect(calls.committed()).toBe(3);
-    // While the group is put together the old generation still commits; once the new one waits for its assignment nobody does.
+    // The old generation can commit while members rejoin, but no member can while the group waits for its assignment.
     calls.joinWithId({ clientId: 'b' });
     expect(commitErrorOf(calls.commit(4, { memberId, generationId: 1 }))).toBe('NONE');
     calls.join({ memberId });
@@ -64,14 +64,14 @@ describe('committed offsets', () => {
     expect(calls.committed()).toBe(4);
   });
 
-  it('are refused for topics that nobody knows and with too long a text', () => {
+  it('rejects unknown topics and oversized metadata', () => {
     const calls = newCalls({ 'offset.metadata.max.bytes': '3' });
     expect(commitErrorOf(calls.commit(1, { topic: 'nothing' }))).toBe('UNKNOWN_TOPIC_OR_PARTITION');
     expect(commitErrorOf(calls.commit(1, { metadata: 'four' }))).toBe('OFFSET_METADATA_TOO_LARGE');
     expect(calls.committed()).toBe(-1);
   });
 
-  it('of a transaction count with its marker, and are forgotten when it aborts', () => {
+  it('applies transactional offsets on commit and discards them on abort', () => {
     const calls = newCalls();
     const { broker } = calls;
     const commit = (producerId: number, committedOffset: number): void => {
@@ -98,7 +98,7 @@ describe('committed offsets', () => {
     expect(calls.committed(true)).toBe(10);
   });
 
-  it('go after their retention: from the commit without a group, from when it became empty with one', () => {
+  it('expires offsets from the commit time, or from when the group became empty', () => {
     const calls = newCalls({ 'offsets.retention.minutes': '20' });
     calls.commit(1);
     calls.advance(19 * 60_000);
@@ -117,7 +117,7 @@ describe('committed offsets', () => {
     expect(calls.committed()).toBe(-1);
   });
 
-  it('go with their topic', () => {
+  it('removes the offsets of a deleted topic', () => {
     const calls = newCalls();
     calls.commit(1);
     const deleted = updateMetadataRequestUpdateMetadataPartitionState({ leader: -2, partitionIndex: 0 });
@@ -135,8 +135,8 @@ describe('committed offsets', () => {
   });
 });
 
-describe('a new leader of the group’s partition', () => {
-  it('knows the group from the log, and the old one sends everybody away', () => {
+describe('coordinator failover', () => {
+  it('loads the group on the new coordinator and rejects requests on the old one', () => {
     const calls = newCalls();
     const memberId = calls.stableMember();
     calls.commit(5, { memberId, generationId: 1 });
@@ -162,7 +162,7 @@ describe('a new leader of the group’s partition', () => {
     expect(theGroup(calls.broker).state).toBe('Empty');
   });
 
-  it('whoever waits for a rebalance is sent to the new coordinator', () => {
+  it('fails pending joins with NOT_COORDINATOR', () => {
     const calls = newCalls();
     const { call } = calls.joinWithId();
     const effects = runInStep(calls.broker, (state) => state);
@@ -172,7 +172,7 @@ describe('a new leader of the group’s partition', () => {
     expect(errorOf(call)).toBe('NOT_COORDINATOR');
   });
 
-  it('finds offsets of open transactions, and deleted groups nowhere', () => {
+  it('loads the offsets of open transactions and skips deleted groups', () => {
     const calls = newCalls();
     const partitions = [{ partitionIndex: 0, committedOffset: 9, committedLeaderEpoch: -1, committedMetadata: null }];
     calls.send(
@@ -199,8 +199,8 @@ describe('a new leader of the group’s partition', () => {
   });
 });
 
-describe('administration of groups', () => {
-  it('lists, describes and deletes', () => {
+describe('group administration', () => {
+  it('lists, describes and deletes groups', () => {
     const calls = newCalls();
     const memberId = calls.stableMember('shop');
     calls.commit(1, { memberId, generationId: 1 });
@@ -238,11 +238,11 @@ describe('administration of groups', () => {
     expect(remove()).toEqual([0, 69]);
     expect(list()).toEqual([]);
     const { log } = requirePartition(calls.broker.state, `${GROUPS}-0`);
-    // Assignment, offset, the group without members, then one tombstone for the offset and one for the group.
+    // The batches hold the assignment, the offset, the empty group, and the tombstones for the offset and the group.
     expect(batchesBetween(log, 0, log.logEndOffset).map(recordCount)).toEqual([1, 1, 1, 2]);
   });
 
-  it('deletes offsets that no member reads', () => {
+  it('deletes only the offsets of topics that no member subscribes to', () => {
     const calls = newCalls();
     const memberId = calls.stableMember();
     calls.commit(1, { memberId, generationId: 1 });

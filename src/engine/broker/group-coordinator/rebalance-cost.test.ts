@@ -5,7 +5,7 @@ const FEW = 150;
 const TIMES = 8;
 const ROUNDS = 5;
 
-/** Processor time of the quickest of several rebalances. */
+/** Returns the CPU time of the fastest of several rebalances. */
 function leastMs(memberCount: number): number {
   const broker = groupOfMany(memberCount);
   rebalance(broker);
@@ -19,6 +19,6 @@ function leastMs(memberCount: number): number {
   return least;
 }
 
-test('eight times the members are about eleven times the work: n log n, and far from n squared, which would be sixty-four times', () => {
+test('rebalance cost grows less than quadratically with the number of members', () => {
   expect(leastMs(FEW * TIMES) / leastMs(FEW)).toBeLessThan(28);
 });

@@ -18,7 +18,7 @@ import { storeGroup } from './store-group.ts';
 import { subscribedTopics } from './subscriptions.ts';
 import type { RebalanceReason } from '../groups/trace.ts';
 
-/** Why, and because of whom. */
+/** The reason for a rebalance and the member that triggered it. */
 export interface RebalanceCause {
   readonly reason: RebalanceReason;
   readonly memberId: string;
@@ -30,8 +30,8 @@ export function maybePrepareRebalance(work: GroupWork, cause: RebalanceCause): v
 }
 
 /**
- * GroupCoordinator.prepareRebalance: from now on all members have to join again, and have as long as the most patient of them allows. Into an empty group
- * more may come, so it waits `group.initial.rebalance.delay.ms` first.
+ * Starts a rebalance in which all members must rejoin within the largest of their rebalance timeouts. An empty group
+ * first waits `group.initial.rebalance.delay.ms` for more members (GroupCoordinator.prepareRebalance).
  */
 export function prepareRebalance(work: GroupWork, { reason, memberId, clientId }: RebalanceCause): void {
   const { group, scope } = work;
@@ -55,21 +55,24 @@ export function prepareRebalance(work: GroupWork, { reason, memberId, clientId }
   setGroupTimer(scope, { timer: 'rebalance', groupId: group.groupId }, delayMs);
 }
 
-/** DelayedJoin: complete when all are back, or when the time is over. */
+/** Completes the join phase once all members have rejoined or the timeout expires (DelayedJoin). */
 function awaitJoins(work: GroupWork): void {
   const { group, scope } = work;
   if (hasAllMembersJoined(group)) completeJoin(work);
   else setGroupTimer(scope, { timer: 'rebalance', groupId: group.groupId }, rebalanceTimeoutMs(group));
 }
 
-/** After a join, or after one less to wait for. */
+/** Completes the join phase if no member is outstanding. Call it after a join or a removal. */
 export function tryCompleteJoin(work: GroupWork): void {
   const { group } = work;
   if (group.state === 'PreparingRebalance' && group.initialDelay === null && hasAllMembersJoined(group))
     completeJoin(work);
 }
 
-/** The time for joining is over. An empty group that somebody came to meanwhile waits once more, as long as the rebalance timeout allows (InitialDelayedJoin). */
+/**
+ * Ends the join phase. The initial delay is extended instead, up to the rebalance timeout, if a member joined during it
+ * (InitialDelayedJoin).
+ */
 export function onRebalanceTimer(work: GroupWork): void {
   const { group, scope } = work;
   const initial = group.initialDelay;
@@ -81,8 +84,8 @@ export function onRebalanceTimer(work: GroupWork): void {
 }
 
 /**
- * GroupCoordinator.onCompleteJoin: whoever did not come back is no member any more, except static members; then the next generation begins. As long as nobody
- * came back at all, everybody gets the same time again, until their sessions run out.
+ * Removes the dynamic members that did not rejoin and starts the next generation. If no member rejoined, the timeout
+ * restarts until their sessions expire (GroupCoordinator.onCompleteJoin).
  */
 function completeJoin(work: GroupWork): void {
   const { group, scope } = work;
@@ -111,7 +114,7 @@ function completeJoin(work: GroupWork): void {
   storeGroup(work, [], { type: 'emptyGroup', groupId: group.groupId });
 }
 
-/** Takes members out who did not keep a time; nobody waits for an answer to them. */
+/** Removes members that missed a deadline. They have no pending requests. */
 export function expelMembers(
   work: GroupWork,
   members: readonly GroupMember[],
@@ -136,7 +139,10 @@ export function expelMembers(
   }
 }
 
-/** GroupMetadata.maybeElectNewJoinedLeader: false when nobody is back. */
+/**
+ * Ensures that the leader has rejoined, electing another if needed. Returns false if no member has
+ * (GroupMetadata.maybeElectNewJoinedLeader).
+ */
 function electJoinedLeader({ group }: GroupWork): boolean {
   const leader = group.leaderId === null ? null : findMember(group, group.leaderId);
   if (leader !== null && leader.join !== null) return true;
@@ -146,7 +152,10 @@ function electJoinedLeader({ group }: GroupWork): boolean {
   return true;
 }
 
-/** All hear of the generation, the leader also of the others; then each has the rebalance timeout to ask for its assignment. */
+/**
+ * Sends the JoinGroup responses for a new generation. Each member must then send SyncGroup within the rebalance
+ * timeout.
+ */
 function beginGeneration(work: GroupWork): void {
   const { group, scope, state } = work;
   const { groupId, generationId } = group;
@@ -171,7 +180,7 @@ function beginGeneration(work: GroupWork): void {
   setGroupTimer(scope, { timer: 'sync', groupId }, rebalanceTimeoutMs(group));
 }
 
-/** The time for SyncGroup is over: whoever has not asked is no member any more (GroupCoordinator.onExpirePendingSync). */
+/** Removes the members that did not send SyncGroup in time (GroupCoordinator.onExpirePendingSync). */
 export function onSyncTimer(work: GroupWork): void {
   const { group } = work;
   if ((group.state !== 'CompletingRebalance' && group.state !== 'Stable') || group.pendingSyncCount === 0) return;
@@ -191,7 +200,7 @@ function clearPendingSyncs(work: GroupWork): void {
   cancelGroupTimer(scope, { timer: 'sync', groupId: group.groupId });
 }
 
-/** The member has asked for its assignment. */
+/** Records that the member has sent SyncGroup. */
 export function notePendingSync(work: GroupWork, member: GroupMember): GroupMember {
   const { group, scope } = work;
   if (!member.pendingSync) return member;
@@ -201,7 +210,7 @@ export function notePendingSync(work: GroupWork, member: GroupMember): GroupMemb
   return synced;
 }
 
-/** Who waits for an assignment gets it, and a new session with it. */
+/** Stores the assignments, responds to pending SyncGroup requests and resets those members' session timers. */
 export function propagateAssignment(work: GroupWork, assignments: ReadonlyMap<string, Uint8Array>): void {
   const { group, scope } = work;
   for (const member of membersOf(group)) {
@@ -214,7 +223,7 @@ export function propagateAssignment(work: GroupWork, assignments: ReadonlyMap<st
   }
 }
 
-/** There will be no assignment in this generation (resetAndPropagateAssignmentError). */
+/** Clears the assignments and fails pending SyncGroup requests (resetAndPropagateAssignmentError). */
 export function propagateError(work: GroupWork, error: ErrorName): void {
   const { group, scope } = work;
   for (const member of membersOf(group)) {

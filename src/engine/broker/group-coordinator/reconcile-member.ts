@@ -11,15 +11,15 @@ import {
 export interface ReconcileTarget {
   readonly assignmentEpoch: number;
   readonly target: AssignedKeys;
-  /** ConsumerGroup.owners: whom a partition belongs to at present. */
+  /** The current owner of each partition. */
   readonly owners: PersistentMap<string>;
-  /** What the member says that it has; null when it does not say. */
+  /** The partitions that the member reports as owned, or null if it sent none. */
   readonly owned: AssignedKeys | null;
 }
 
 /**
- * CurrentAssignmentBuilder: the next step of a member on its way to the target assignment. It gives up first; only when it says that it has done so does its epoch
- * rise, and it gets what is its own by now and nobody else still has.
+ * Moves a member one step towards the target assignment (CurrentAssignmentBuilder). Its epoch advances only after it
+ * confirms any revocation, and it then receives the target partitions that no other member holds.
  */
 export function reconcileMember(member: ConsumerMember, to: ReconcileTarget): ConsumerMember {
   if (isReconciled(member, to.assignmentEpoch)) return member;

@@ -1,9 +1,9 @@
 import { assignedKey, type AssignedKeys, type SubscribedTopic } from '../groups/consumer-group.ts';
 
-/** What an assignor goes by: members in order of their ids, with what they have now. */
+/** The input to an assignor, with members sorted by id. */
 export interface AssignmentRequest {
   readonly members: readonly MemberToAssign[];
-  /** Those that exist, by name. */
+  /** The subscribed topics that exist, sorted by name. */
   readonly topics: readonly SubscribedTopic[];
 }
 
@@ -11,14 +11,14 @@ export interface MemberToAssign {
   readonly memberId: string;
   readonly instanceId: string | null;
   readonly subscribedTopics: readonly string[];
-  /** The target before. */
+  /** The member's previous target assignment. */
   readonly assigned: AssignedKeys;
 }
 
-/** By member id. */
+/** The partitions assigned to each member id. */
 export type ServerAssignment = ReadonlyMap<string, AssignedKeys>;
 
-/** `group.consumer.assignors`: the first is the default. */
+/** The value of `group.consumer.assignors`. The first entry is the default. */
 export const SERVER_ASSIGNORS = ['uniform', 'range'] as const;
 export type ServerAssignor = (typeof SERVER_ASSIGNORS)[number];
 
@@ -38,7 +38,10 @@ function sameTopics(some: readonly string[], others: readonly string[]): boolean
   return some.length === others.length && some.every((topic) => others.includes(topic));
 }
 
-/** RangeAssignor: of each topic a range to each subscriber, static members first; the first ones get what does not divide. */
+/**
+ * Gives each subscriber a range of each topic, with static members first. The remainder goes to the first members
+ * (RangeAssignor).
+ */
 function assignRanges({ members, topics }: AssignmentRequest): ServerAssignment {
   const sorted = [...members].sort(staticFirst);
   const assignment = new Map<string, string[]>(sorted.map((member) => [member.memberId, []]));
@@ -59,7 +62,10 @@ function staticFirst(a: MemberToAssign, b: MemberToAssign): number {
   return a.memberId < b.memberId ? -1 : 1;
 }
 
-/** UniformHomogeneousAssignmentBuilder: everybody keeps what it has up to its share, and what is left goes to whoever has room. */
+/**
+ * Lets each member keep partitions up to its quota and gives the rest to members below their quota
+ * (UniformHomogeneousAssignmentBuilder).
+ */
 function assignUniformly({ members, topics }: AssignmentRequest): ServerAssignment {
   const wanted = topics.filter(({ topic }) => members[0]?.subscribedTopics.includes(topic) === true);
   const all = allKeys(wanted);
@@ -85,8 +91,10 @@ function assignUniformly({ members, topics }: AssignmentRequest): ServerAssignme
 }
 
 /**
- * Members with unlike subscriptions. `Simplified:` each partition stays where it is, or goes to the subscriber with the fewest, topics with few subscribers first, and
- * then moves as long as that evens two members out; Kafka's UniformHeterogeneousAssignmentBuilder may choose others of equal balance.
+ * Assigns partitions to members with different subscriptions. `Simplified:` each partition keeps its owner or goes to
+ * the least loaded subscriber, starting with the topics that have the fewest subscribers, and partitions then move
+ * while that improves the balance. Kafka's UniformHeterogeneousAssignmentBuilder may choose a different, equally
+ * balanced assignment.
  */
 function assignToUnlike({ members, topics }: AssignmentRequest): ServerAssignment {
   const assignment = new Map<string, string[]>(members.map(({ memberId }) => [memberId, []]));
@@ -109,7 +117,7 @@ function assignToUnlike({ members, topics }: AssignmentRequest): ServerAssignmen
   const leastOf = (subscribers: readonly MemberToAssign[]): MemberToAssign | undefined =>
     [...subscribers].sort((a, b) => sizeOf(a) - sizeOf(b))[0];
   for (const { key, subscribers } of open) assignment.get(leastOf(subscribers)?.memberId ?? '')?.push(key);
-  // Each move evens two members out, so there are fewer moves than partitions times members.
+  // Each move reduces the imbalance between two members, so there are fewer moves than partitions times members.
   for (let moved = true; moved;) {
     moved = false;
     for (const { topicId, partitionCount, subscribers } of byFewest) {

@@ -10,12 +10,12 @@ import { maybePrepareRebalance, prepareRebalance } from './rebalance.ts';
 import { storeGroup } from './store-group.ts';
 import type { Join } from './member-checks.ts';
 
-/** KIP-814: the answer tells a leader that it need not assign. */
+/** From this version on, the response can instruct the leader to skip the assignment (KIP-814). */
 const FIRST_VERSION_WITH_SKIPPING = 9;
 
 /**
- * GroupCoordinator.updateStaticMemberAndRebalance: a static member is back and does not remember its member id. It gets a new one, and whoever still uses the
- * old one is fenced. A stable group needs no rebalance for that, as long as it would choose the same protocol; the new id is written down first.
+ * Gives a restarted static member a new id and fences the old one (GroupCoordinator.updateStaticMemberAndRebalance). A
+ * stable group stores the new id and does not rebalance, unless the selected protocol would change.
  */
 export function replaceStaticMember(
   work: GroupWork,
@@ -45,7 +45,7 @@ export function replaceStaticMember(
   storeGroup(work, membersOf(group), { type: 'staticMember', groupId: group.groupId, replaced });
 }
 
-/** GroupMetadata.replaceStaticMember: everything but the id stays; who waits under the old one is fenced. */
+/** Changes a member's id and fences the requests pending under the old one (GroupMetadata.replaceStaticMember). */
 function renameMember(work: GroupWork, { from, to }: { readonly from: string; readonly to: string }): GroupMember {
   const { group, scope } = work;
   const { groupId } = group;
@@ -61,7 +61,7 @@ function renameMember(work: GroupWork, { from, to }: { readonly from: string; re
   return renamed;
 }
 
-/** Out of the counts, but the leader stays for whoever takes the place. */
+/** Removes a member without electing a new leader, so that its replacement can inherit the role. */
 function takeOut(group: Mutable<Group>, memberId: string): void {
   const member = findMember(group, memberId);
   if (member === null) return;
@@ -69,12 +69,14 @@ function takeOut(group: Mutable<Group>, memberId: string): void {
   group.members = mapDelete(group.members, memberId);
 }
 
-/** The new id is written down, or could not be: then all is as before, and the client tries again. */
+/**
+ * Completes the join once the new id is stored. If the write failed, it restores the old member and the client retries.
+ */
 export function onStaticMemberStored(work: GroupWork, replaced: ReplacedMember, error: ErrorName): void {
   const { group, scope } = work;
   const { request, newMemberId, oldMemberId, leaderId } = replaced;
   const member = findMember(group, newMemberId);
-  // A rebalance, or somebody who came under the same instance id, has answered meanwhile.
+  // A rebalance or another join with the same instance id has already completed the request.
   if (member === null || member.join?.requestId !== request.requestId) return;
   if (error !== 'NONE') {
     const { protocols, rebalanceTimeoutMs, sessionTimeoutMs } = replaced;

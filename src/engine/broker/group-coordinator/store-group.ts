@@ -7,7 +7,10 @@ import { groupRecord } from './group-records.ts';
 import type { GroupWork } from './group-work.ts';
 import type { Assignment, GroupWrite } from '../state/group-writes.ts';
 
-/** GroupMetadataManager.storeGroup: the group as it stands is written; `write` comes back when that is committed, or is not going to be. */
+/**
+ * Appends the group's metadata record. `write` is passed back when the append succeeds or fails
+ * (GroupMetadataManager.storeGroup).
+ */
 export function storeGroup(work: GroupWork, assignment: readonly Assignment[], write: GroupWrite): void {
   const assignments = new Map(assignment.map((each) => [each.memberId, each.assignment]));
   appendForGroup(work, [groupRecord(work.group, assignments, work.scope.context.nowMs)], write);
@@ -26,7 +29,7 @@ export function appendForGroup(
   work.state = appendAsCoordinator(state, { entries, timeoutMs, write: { coordinator: 'group', write } }, scope);
 }
 
-/** Keys without values, so that the cleaner forgets them. Whether followers get them does not matter: the next leader would write them again. */
+/** Appends tombstones for the keys without waiting for replication, because the next leader would write them again. */
 export function appendTombstones(work: GroupWork, keys: readonly Uint8Array[]): void {
   if (keys.length === 0) return;
   const { scope, state, group } = work;
@@ -35,7 +38,7 @@ export function appendTombstones(work: GroupWork, keys: readonly Uint8Array[]): 
   work.state = appendWithoutAcks(state, { topic: GROUP_METADATA_TOPIC, partition: group.partition, batch }, scope);
 }
 
-/** What a client is told when its group could not be written (the errors of GroupMetadataManager.storeGroup). */
+/** Translates the error of a group metadata write for the client (GroupMetadataManager.storeGroup). */
 export function storeGroupError(error: ErrorName): ErrorName {
   return toldOfAppend(error, GROUP_ERRORS) ?? error;
 }
@@ -47,7 +50,7 @@ const GROUP_ERRORS = {
   INVALID_FETCH_SIZE: 'UNKNOWN_SERVER_ERROR',
 } as const;
 
-/** The same for committed offsets (GroupMetadataManager.maybeConvertOffsetCommitError). */
+/** Translates the error of an offsets write for the client (GroupMetadataManager.maybeConvertOffsetCommitError). */
 export function storeOffsetsError(error: ErrorName): ErrorName {
   return toldOfAppend(error, OFFSETS_ERRORS) ?? error;
 }

@@ -5,14 +5,17 @@ import { partitionKey } from '../state/broker-state.ts';
 import { decodeStored } from '../coordinators/stored-record.ts';
 import { membersOf, protocolMetadata, type Group } from '../groups/group.ts';
 
-/** The protocol type of consumers (ConsumerProtocol.PROTOCOL_TYPE): the coordinator looks into their metadata, of others it knows nothing. */
+/** The only protocol type whose metadata the coordinator can parse (ConsumerProtocol.PROTOCOL_TYPE). */
 const CONSUMER = 'consumer';
 
 export function isConsumerGroup(group: Group): boolean {
   return group.protocolType === CONSUMER;
 }
 
-/** GroupMetadata.computeSubscribedTopics: topics of any member, sorted; null when the group does not say, or in no form that consumers have. */
+/**
+ * Returns the sorted union of the members' subscriptions, or null if it cannot be parsed or this is not a consumer
+ * group (GroupMetadata.computeSubscribedTopics).
+ */
 export function subscribedTopics(group: Group): readonly string[] | null {
   if (!isConsumerGroup(group)) return null;
   const topics = new Set<string>();
@@ -24,7 +27,9 @@ export function subscribedTopics(group: Group): readonly string[] | null {
   return [...topics].sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** `orders-0`, ... of a member's assignment; empty for bytes that are none of a consumer's. */
+/**
+ * Returns the partitions in an assignment, such as `orders-0`. The result is empty if it is not a consumer assignment.
+ */
 export function assignedPartitions(assignment: Uint8Array): readonly string[] {
   const decoded = assignment.length === 0 ? null : decodeOrNull(consumerProtocolAssignmentCodec, assignment);
   return decoded === null
@@ -34,7 +39,7 @@ export function assignedPartitions(assignment: Uint8Array): readonly string[] {
       );
 }
 
-/** Members may say what they like: bytes of another form are an answer too. */
+/** Returns null for undecodable bytes, because members may send arbitrary metadata. */
 function decodeOrNull<T>(codec: MessageCodec<T>, bytes: Uint8Array): T | null {
   try {
     return decodeStored(codec, bytes);

@@ -23,7 +23,9 @@ import { assignedPartitions } from './subscriptions.ts';
 
 const FIRST_VERSION_WITH_PROTOCOL = 5;
 
-/** SyncGroup (GroupCoordinator.handleSyncGroup): parked until the leader's assignment is written down. */
+/**
+ * Handles SyncGroup, delaying the response until the leader's assignment is stored (GroupCoordinator.handleSyncGroup).
+ */
 export function onSyncGroup(
   state: BrokerState,
   requestId: number,
@@ -45,7 +47,8 @@ function syncError(state: BrokerState, group: Group | null, body: SyncGroupReque
   if (version >= FIRST_VERSION_WITH_PROTOCOL && (protocolType === null || protocolName === null))
     return 'INCONSISTENT_GROUP_PROTOCOL';
   const error = groupError(state, groupId);
-  // What was under way here is lost: the member shall join again. Old clients do not know the other error.
+  // A reload loses the rebalance in progress, so the member must rejoin. Old clients also do not recognize the loading
+  // error here.
   if (error !== null) return error === 'COORDINATOR_LOAD_IN_PROGRESS' ? 'REBALANCE_IN_PROGRESS' : error;
   if (group === null) return 'UNKNOWN_MEMBER_ID';
   const stale = generationError(group, { memberId, groupInstanceId, generationId });
@@ -71,7 +74,7 @@ function sync(work: GroupWork, request: ParkedRequest, body: SyncGroupRequest): 
   }
   putMember(group, { ...member, sync: request });
   if (group.leaderId !== memberId) return;
-  // Whom the leader forgot gets nothing.
+  // A member that the leader omitted gets an empty assignment.
   const given = new Map(body.assignments.map((each) => [each.memberId, each.assignment]));
   const assignment = membersOf(group).map((each): Assignment => ({
     memberId: each.memberId,
@@ -80,7 +83,7 @@ function sync(work: GroupWork, request: ParkedRequest, body: SyncGroupRequest): 
   storeGroup(work, assignment, { type: 'assignment', groupId, generationId: group.generationId, memberId, assignment });
 }
 
-/** The assignment is written down, or could not be. If the group went on meanwhile, it counts for nothing. */
+/** Handles the result of storing an assignment. It is ignored if the group has moved on. */
 export function onAssignmentStored(
   work: GroupWork,
   write: Extract<GroupWrite, { type: 'assignment' }>,

@@ -5,7 +5,10 @@ import { change, type ConsumerGroupWork } from './consumer-group-work.ts';
 import { sameKeys } from './reconcile-member.ts';
 import { assignOnServer, isServerAssignor, SERVER_ASSIGNORS, type ServerAssignor } from './server-assignors.ts';
 
-/** ModernGroup.computeSubscriptionMetadata: subscribed topics as this broker's metadata cache has them. True: they are not as they were. */
+/**
+ * Refreshes the subscribed topics from the metadata cache and returns whether they changed
+ * (ModernGroup.computeSubscriptionMetadata).
+ */
 export function refreshTopics(work: ConsumerGroupWork): boolean {
   const { group, state } = work;
   const names = new Set(mapValues(group.members).flatMap((member) => member.subscribedTopics));
@@ -29,7 +32,7 @@ export function bumpGroupEpoch(work: ConsumerGroupWork): void {
   change(work, { type: 'groupEpoch', epoch: work.group.groupEpoch + 1 });
 }
 
-/** TargetAssignmentBuilder: the assignor says what each member shall have, and what is new of it is written down. */
+/** Runs the assignor and records the target assignments that changed (TargetAssignmentBuilder). */
 export function updateTarget(work: ConsumerGroupWork): void {
   const { group, scope, state } = work;
   const members = mapValues(group.members).map(({ memberId, instanceId, subscribedTopics }) => ({
@@ -63,7 +66,7 @@ export function updateTarget(work: ConsumerGroupWork): void {
   });
 }
 
-/** ConsumerGroup.computePreferredServerAssignor: the one that most members ask for, else the first there is. */
+/** Returns the assignor that most members prefer, or the default (ConsumerGroup.computePreferredServerAssignor). */
 export function preferredAssignor({ group }: Pick<ConsumerGroupWork, 'group'>): ServerAssignor {
   const votes = new Map<ServerAssignor, number>();
   for (const { serverAssignor } of mapValues(group.members))

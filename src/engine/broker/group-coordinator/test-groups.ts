@@ -20,7 +20,10 @@ import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter
 export const GROUPS = '__consumer_offsets';
 export const BILLING = 'billing';
 
-/** A broker that coordinates all groups, alone or with a follower 2 that has to fetch. `orders-0` exists. */
+/**
+ * Creates a broker that coordinates all groups and hosts `orders-0`. With a second replica, the test must send its
+ * fetches.
+ */
 export function newCoordinator(
   configs: Readonly<Record<string, string>> = {},
   replicas: readonly number[] = [1],
@@ -38,15 +41,15 @@ export function theGroup(broker: TestBroker, groupId = BILLING): Group {
   return group;
 }
 
-/** A request and, among all effects from now on, its answer. */
+/** A request and its response, which may arrive in a later step. */
 export interface Call<Api extends ApiName> {
   readonly id: number;
   readonly api: Api;
-  /** Null while it is parked. */
+  /** This is null while the request is pending. */
   answer: ResponseBodies[Api] | null;
 }
 
-/** What is parked, to be answered by later steps. */
+/** Sends group requests to a test broker and tracks their responses across steps. */
 export class Calls {
   readonly broker: TestBroker;
   private readonly open: Call<ApiName>[] = [];
@@ -75,7 +78,7 @@ export class Calls {
     this.settle(advance(this.broker, ms));
   }
 
-  /** Answers among these effects go to their calls; two answers to one request are a bug. */
+  /** Matches the responses among the effects to their calls. Throws if a request gets two responses. */
   settle(effects: readonly AdapterEffect[]): void {
     for (const call of this.open) {
       const answers = effects.filter((effect) => effect.type === 'respond' && effect.requestId === call.id);
@@ -101,7 +104,7 @@ export class Calls {
     return this.send('JoinGroup', asked, clientId, version);
   }
 
-  /** Both JoinGroups of a dynamic member; the second may be parked. */
+  /** Sends both JoinGroup requests of a dynamic member. The second may still be pending. */
   joinWithId(fields: Partial<JoinGroupRequest> & { readonly clientId?: string } = {}): {
     readonly memberId: string;
     readonly call: Call<'JoinGroup'>;
@@ -158,7 +161,7 @@ export class Calls {
     );
   }
 
-  /** The committed offset of `orders-0`, or the error. */
+  /** Returns the committed offset of `orders-0`, or the error name. */
   committed(requireStable = false): number | string {
     const groups = [
       { groupId: BILLING, memberId: null, memberEpoch: -1, topics: [{ name: 'orders', partitionIndexes: [0] }] },
@@ -169,7 +172,7 @@ export class Calls {
     return error === 'NONE' ? (partition?.committedOffset ?? -99) : error;
   }
 
-  /** A stable group of one member with `orders-0`. */
+  /** Creates a stable group whose only member owns `orders-0`, and returns the member id. */
   stableMember(clientId = 'c1'): string {
     const { memberId } = this.joinWithId({ clientId });
     this.advance(3000);
@@ -178,7 +181,7 @@ export class Calls {
   }
 }
 
-/** The error of an answer, `parked` without one. */
+/** Returns the response's error name, or `parked` if the request is still pending. */
 export function errorOf(call: Call<'JoinGroup' | 'SyncGroup' | 'Heartbeat' | 'LeaveGroup'>): string {
   return call.answer === null ? 'parked' : errorName(call.answer.errorCode);
 }
@@ -191,7 +194,7 @@ export function subscription(topics: readonly string[]): Uint8Array {
   return encodeStored(consumerProtocolSubscriptionCodec, consumerProtocolSubscription({ topics }), 3);
 }
 
-/** Partitions of `orders`. */
+/** Encodes an assignment of partitions of `orders`. */
 export function assignment(partitions: readonly number[]): Uint8Array {
   return encodeStored(
     consumerProtocolAssignmentCodec,

@@ -4,10 +4,10 @@ import { advance, request, type TestBroker } from '../test-support.ts';
 import { membersOf } from '../groups/group.ts';
 import { BILLING, newCoordinator, subscription, theGroup } from './test-groups.ts';
 
-/** Before it a member need not ask twice. */
+/** The last version in which a new member joins with a single request. */
 const JOIN_VERSION = 3;
 
-/** A stable group of so many members, for tests and benchmarks of what a rebalance costs. */
+/** Creates a stable group of the given size for rebalance tests and benchmarks. */
 export function groupOfMany(memberCount: number): TestBroker {
   const broker = newCoordinator({ 'group.initial.rebalance.delay.ms': '1' });
   for (let i = 0; i < memberCount; i++) join(broker, '', `c${i}`);
@@ -16,7 +16,7 @@ export function groupOfMany(memberCount: number): TestBroker {
   return broker;
 }
 
-/** All members join again, the leader assigns, everybody asks for the assignment. */
+/** Runs a full rebalance in which all members rejoin and sync. */
 export function rebalance(broker: TestBroker): void {
   const { leaderId, members } = theGroup(broker);
   const all = membersOf(theGroup(broker));

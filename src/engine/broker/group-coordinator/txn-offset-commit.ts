@@ -9,7 +9,10 @@ import { generationError } from './member-checks.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { answerCommit, epochError, judgePartitions, storeOffsets, type Commit } from './offset-commit.ts';
 
-/** TxnOffsetCommit (GroupCoordinator.handleTxnCommitOffsets): offsets that count with the transaction they belong to. */
+/**
+ * Handles TxnOffsetCommit. The offsets take effect when their transaction commits
+ * (GroupCoordinator.handleTxnCommitOffsets).
+ */
 export function onTxnOffsetCommit(
   state: BrokerState,
   requestId: number,
@@ -57,13 +60,16 @@ export function onTxnOffsetCommit(
   return changeGroup(state, group, scope, (work) => storeOffsets(work, commit));
 }
 
-/** A producer does not know of epochs: one that is too old is told as a generation (OffsetMetadataManager.validateTransactionalOffsetCommit). */
+/**
+ * Reports a stale member epoch as ILLEGAL_GENERATION, because producers do not know member epochs
+ * (OffsetMetadataManager.validateTransactionalOffsetCommit).
+ */
 function txnEpochError(...asked: Parameters<typeof epochError>): ErrorName | null {
   const error = epochError(...asked);
   return error === 'STALE_MEMBER_EPOCH' ? 'ILLEGAL_GENERATION' : error;
 }
 
-/** Old producers name neither member nor generation: then nobody is asked. */
+/** Validates the member. Old producers send no member id or generation, so they are not checked. */
 function txnCommitError(group: Group, commit: Commit): ErrorName | null {
   const { generationId, memberId, groupInstanceId } = commit;
   if (generationId < 0 && group.state === 'Empty') return null;

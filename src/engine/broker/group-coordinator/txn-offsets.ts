@@ -6,7 +6,10 @@ import type { BrokerScope } from '../contract/contract.ts';
 import { changeGroup, traceCommit, type GroupWork } from './group-work.ts';
 import type { OffsetWrite } from '../state/group-writes.ts';
 
-/** Offsets of a transaction stand in the log; they count when its marker does (GroupMetadata.onTxnOffsetCommitAppend). */
+/**
+ * Records the log position of transactional offsets, which stay pending until the marker
+ * (GroupMetadata.onTxnOffsetCommitAppend).
+ */
 export function noteTxnOffsets({ group }: GroupWork, write: OffsetWrite, appendedBatchOffset: number): void {
   const producer = String(write.producerId);
   let pending = mapGet(group.pendingTxnOffsets, producer);
@@ -19,7 +22,10 @@ export function noteTxnOffsets({ group }: GroupWork, write: OffsetWrite, appende
   group.pendingTxnOffsets = mapSet(group.pendingTxnOffsets, producer, pending);
 }
 
-/** They could not be written: the client sends them again (GroupMetadata.failPendingTxnOffsetCommit). */
+/**
+ * Discards transactional offsets whose write failed. The client resends them
+ * (GroupMetadata.failPendingTxnOffsetCommit).
+ */
 export function forgetTxnOffsets({ group }: GroupWork, write: OffsetWrite): void {
   const producer = String(write.producerId);
   let pending = mapGet(group.pendingTxnOffsets, producer);
@@ -32,8 +38,8 @@ export function forgetTxnOffsets({ group }: GroupWork, write: OffsetWrite): void
 }
 
 /**
- * GroupCoordinator.onTransactionCompleted: the marker of a producer's transaction is committed in these partitions of `__consumer_offsets`. The offsets that it
- * committed there count from now on, or are forgotten with it. To be called when WriteTxnMarkers is done there.
+ * Applies or discards a producer's pending offsets in the given `__consumer_offsets` partitions. Call it once
+ * WriteTxnMarkers has committed the marker there (GroupCoordinator.onTransactionCompleted).
  */
 export function onTransactionCompleted(
   state: BrokerState,
@@ -54,7 +60,10 @@ export function onTransactionCompleted(
   return next;
 }
 
-/** GroupMetadata.completePendingTxnOffsetCommit. */
+/**
+ * Applies a producer's pending offsets on commit and discards them on abort
+ * (GroupMetadata.completePendingTxnOffsetCommit).
+ */
 function completeTxnOffsets(work: GroupWork, producer: string, result: EndTxnResult): void {
   const { group } = work;
   const pending = mapGet(group.pendingTxnOffsets, producer);

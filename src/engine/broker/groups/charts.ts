@@ -3,8 +3,8 @@ import type { Chart } from '../../kernel/chart.ts';
 export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead';
 
 /**
- * GroupState's valid previous states, the other way round. A group begins empty; `PreparingRebalance` waits for joins, `CompletingRebalance` for the leader's
- * assignment. `Dead` ones are forgotten at once.
+ * The group state transitions, the inverse of GroupState's valid previous states. `PreparingRebalance` waits for joins
+ * and `CompletingRebalance` for the leader's assignment. A `Dead` group is removed immediately.
  */
 export const GROUP_CHART: Chart<GroupState> = {
   initial: 'Empty',

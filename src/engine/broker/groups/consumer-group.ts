@@ -4,8 +4,8 @@ import { emptyMap, mapDelete, mapGet, mapSet, mapValues, type PersistentMap } fr
 import type { PartitionId, Uuid } from '../../kernel/units.ts';
 
 /**
- * ConsumerGroup.ConsumerGroupState. `Assigning`: the target assignment is older than the group. `Reconciling`: some member has not come to it yet. Nobody has to stop
- * for any of them.
+ * The state of a KIP-848 group (ConsumerGroup.ConsumerGroupState). `Assigning` means that the target assignment is out
+ * of date, and `Reconciling` that some member has not reached it. Members keep consuming in every state.
  */
 export type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable';
 
@@ -20,8 +20,8 @@ export const CONSUMER_GROUP_CHART: Chart<ConsumerGroupState> = {
 };
 
 /**
- * MemberState: how far a member is on its way to the target assignment. It first gives up what it shall not have any more (`UNREVOKED_PARTITIONS`), then gets what
- * it shall have, as far as others have given that up (`UNRELEASED_PARTITIONS`).
+ * A member's progress towards the target assignment (MemberState). It first revokes the partitions that it loses
+ * (`UNREVOKED_PARTITIONS`), then waits for other members to release those that it gains (`UNRELEASED_PARTITIONS`).
  */
 export type ConsumerMemberState = 'STABLE' | 'UNREVOKED_PARTITIONS' | 'UNRELEASED_PARTITIONS';
 
@@ -55,23 +55,26 @@ export const CONSUMER_MEMBER_CHART: Chart<ConsumerMemberState> = {
 /** Partitions as `<topic id>:<partition>`, in order of topic and partition. */
 export type AssignedKeys = readonly string[];
 
-/** A group of the next generation protocol (KIP-848): the coordinator assigns, and each member comes to its part of the assignment by itself. */
+/**
+ * A group that uses the consumer protocol (KIP-848). The coordinator computes the assignment, and each member converges
+ * on it independently.
+ */
 export interface ConsumerGroup {
   readonly groupId: string;
-  /** Of `__consumer_offsets`. */
+  /** The partition of `__consumer_offsets` that stores the group. */
   readonly partition: PartitionId;
-  /** Rises with each change of members, subscriptions or topics. */
+  /** Increases whenever the members, subscriptions or topics change. */
   readonly groupEpoch: number;
-  /** The group epoch that `targetAssignment` was made for. */
+  /** The group epoch for which `targetAssignment` was computed. */
   readonly assignmentEpoch: number;
   readonly members: PersistentMap<ConsumerMember>;
   /** Member ids by `group.instance.id`. */
   readonly staticMembers: PersistentMap<string>;
-  /** Topics that members subscribe to and that exist, by name. */
+  /** The subscribed topics that exist, sorted by name. */
   readonly topics: readonly SubscribedTopic[];
-  /** By member id. */
+  /** The partitions assigned to each member id. */
   readonly targetAssignment: PersistentMap<AssignedKeys>;
-  /** Who has each partition, or has yet to give it up. */
+  /** Maps each partition to the member that owns it or has yet to revoke it. */
   readonly owners: PersistentMap<string>;
 }
 
@@ -81,7 +84,7 @@ export interface SubscribedTopic {
   readonly partitionCount: number;
 }
 
-/** ConsumerGroupMember. */
+/** A member of a KIP-848 group (ConsumerGroupMember). */
 export interface ConsumerMember {
   readonly memberId: string;
   readonly instanceId: string | null;
@@ -90,14 +93,14 @@ export interface ConsumerMember {
   readonly clientHost: string;
   readonly rebalanceTimeoutMs: number;
   readonly subscribedTopics: readonly string[];
-  /** The assignor that it would like; null for any. */
+  /** The preferred assignor, or null for no preference. */
   readonly serverAssignor: string | null;
   readonly state: ConsumerMemberState;
-  /** The epoch of the assignment that it has come to; -2 for a static member that is away for a moment. */
+  /** The assignment epoch that the member has reached, or -2 for a static member that left temporarily. */
   readonly memberEpoch: number;
   readonly previousMemberEpoch: number;
   readonly assigned: AssignedKeys;
-  /** What it has to give up before it goes on. */
+  /** The partitions that the member must revoke before it can advance. */
   readonly revoking: AssignedKeys;
 }
 
@@ -135,7 +138,7 @@ export function newConsumerMember(memberId: string): ConsumerMember {
   };
 }
 
-/** A member in its new form; who has which partition follows. */
+/** Stores a member and updates the partition owners. */
 export function putConsumerMember(group: Mutable<ConsumerGroup>, member: ConsumerMember): void {
   release(group, mapGet(group.members, member.memberId));
   for (const key of [...member.assigned, ...member.revoking]) group.owners = mapSet(group.owners, key, member.memberId);
@@ -163,7 +166,7 @@ export function isReconciled({ state, memberEpoch }: ConsumerMember, assignmentE
   return state === 'STABLE' && memberEpoch === assignmentEpoch;
 }
 
-/** ConsumerGroup.maybeUpdateGroupState: where the group stands follows from its epochs and members. */
+/** Derives the group's state from its epochs and members (ConsumerGroup.maybeUpdateGroupState). */
 export function consumerGroupState(group: ConsumerGroup): ConsumerGroupState {
   if (group.members.size === 0) return 'Empty';
   if (group.groupEpoch > group.assignmentEpoch) return 'Assigning';
@@ -181,7 +184,7 @@ export function readAssignedKey(key: string): { readonly topicId: Uuid; readonly
   return { topicId: key.slice(0, at), partition: Number(key.slice(at + 1)) };
 }
 
-/** As requests, answers and records have them: topic by topic. */
+/** Groups partitions by topic id, as requests, responses and records do. */
 export function byTopicId(
   keys: AssignedKeys,
 ): { readonly topicId: Uuid; readonly partitions: readonly PartitionId[] }[] {
@@ -201,7 +204,7 @@ export function keysOf(
   return topics.flatMap(({ topicId, partitions }) => partitions.map((partition) => assignedKey(topicId, partition)));
 }
 
-/** `orders-0`, ... where the group knows the topic's name. */
+/** Returns names such as `orders-0`, omitting topics that the group does not know. */
 export function namesOf(group: ConsumerGroup, keys: AssignedKeys): readonly string[] {
   return keys.flatMap((key) => {
     const { topicId, partition } = readAssignedKey(key);

@@ -1,13 +1,13 @@
 import type { ConfigTexts } from '../../configs/config-def.ts';
 import { numberConfig } from '../../configs/effective-configs.ts';
 
-/** GroupCoordinatorConfig, as far as the coordinator goes by it. */
+/** The supported subset of GroupCoordinatorConfig. */
 export interface GroupConfig {
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
   readonly maxSize: number;
   readonly initialRebalanceDelayMs: number;
-  /** Of the next generation protocol, where the coordinator says how often it wants to hear of members. */
+  /** These settings are for the consumer protocol (KIP-848), where the coordinator chooses the heartbeat timing. */
   readonly consumerSessionTimeoutMs: number;
   readonly consumerHeartbeatIntervalMs: number;
   readonly consumerMaxSize: number;

@@ -2,12 +2,12 @@ import { emptyMap, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { Group } from './group.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
 
-/** GroupMetadataManager's cache: groups that this broker coordinates, by id. */
+/** The groups that this broker coordinates, keyed by id (GroupMetadataManager's cache). */
 export interface GroupCoordinatorState {
   readonly groups: PersistentMap<Group>;
-  /** Those of the next generation protocol (KIP-848), by id. Their offsets are kept with `groups`. */
+  /** The groups that use the consumer protocol (KIP-848), keyed by id. Their offsets are stored in `groups`. */
   readonly consumerGroups: PersistentMap<ConsumerGroup>;
-  /** Offsets are looked through for old ones from the first group on. */
+  /** Whether the periodic offset expiry check has started, which happens on the first load. */
   readonly expiryScheduled: boolean;
 }
 

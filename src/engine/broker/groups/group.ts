@@ -14,53 +14,53 @@ import {
 import type { EpochMs, Offset, PartitionId } from '../../kernel/units.ts';
 import { GROUP_CHART, type GroupState } from './charts.ts';
 
-/** GroupMetadata: one group with its members and what it has committed. */
+/** A group with its members and committed offsets (GroupMetadata). */
 export interface Group {
   readonly groupId: string;
-  /** Of `__consumer_offsets`, where it is kept. */
+  /** The partition of `__consumer_offsets` that stores the group. */
   readonly partition: PartitionId;
   readonly state: GroupState;
-  /** When it came into this state; -1 for a group whose record does not say (Kafka before 2.1). */
+  /** The time of the last state change, or -1 if the group's record predates Kafka 2.1. */
   readonly stateSinceMs: EpochMs;
-  /** 0 before the first rebalance is complete. */
+  /** This is 0 until the first rebalance completes. */
   readonly generationId: number;
-  /** `consumer` for consumers; null as long as the group only keeps offsets. */
+  /** This is `consumer` for consumer groups, and null while the group only stores offsets. */
   readonly protocolType: string | null;
   /** The assignor that the members agreed upon. */
   readonly protocolName: string | null;
-  /** The member that assigns. */
+  /** The member that computes the assignment. */
   readonly leaderId: string | null;
   readonly members: PersistentMap<GroupMember>;
   /** Member ids by `group.instance.id` (KIP-345). */
   readonly staticMembers: PersistentMap<string>;
-  /** Ids that were handed out and not joined with yet (KIP-394). */
+  /** The member ids that were issued but have not been used to join yet (KIP-394). */
   readonly pendingMembers: PersistentMap<true>;
   /** How many members support each protocol. */
   readonly supportedProtocols: Readonly<Record<string, number>>;
   readonly awaitingJoinCount: number;
-  /** Members that have yet to ask for their assignment in this generation. */
+  /** The number of members that have not sent SyncGroup in this generation. */
   readonly pendingSyncCount: number;
-  /** While an empty group waits for its first members. */
+  /** Set while a previously empty group waits for its first members. */
   readonly initialDelay: InitialDelay | null;
-  /** Somebody came while an empty group waited: it waits once more. */
+  /** Whether a member joined during the initial delay, which extends the delay. */
   readonly newMemberAdded: boolean;
-  /** Topics that some member is subscribed to; null when nobody can say. */
+  /** The union of the members' subscriptions, or null if it is unknown. */
   readonly subscribedTopics: readonly string[] | null;
-  /** By `topic-partition`. */
+  /** The entries are keyed by `topic-partition`. */
   readonly offsets: PersistentMap<StoredOffset>;
-  /** Written, but not committed to the log yet, by `topic-partition`. */
+  /** The offsets that are appended but not yet replicated, keyed by `topic-partition`. */
   readonly pendingOffsets: PersistentMap<CommittedOffset>;
-  /** Of open transactions: by producer id, then by `topic-partition`. */
+  /** The offsets of open transactions, keyed by producer id and then by `topic-partition`. */
   readonly pendingTxnOffsets: PersistentMap<PersistentMap<StoredOffset>>;
 }
 
-/** InitialDelayedJoin: how long this wait lasts, and what is left of the rebalance timeout behind it. */
+/** The length of the current initial delay and the rebalance time that remains after it (InitialDelayedJoin). */
 export interface InitialDelay {
   readonly delayMs: number;
   readonly remainingMs: number;
 }
 
-/** MemberMetadata. */
+/** A member of a classic group (MemberMetadata). */
 export interface GroupMember {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
@@ -68,21 +68,21 @@ export interface GroupMember {
   readonly clientHost: string;
   readonly rebalanceTimeoutMs: number;
   readonly sessionTimeoutMs: number;
-  /** In order of preference. */
+  /** The supported protocols in order of preference. */
   readonly protocols: readonly MemberProtocol[];
   readonly assignment: Uint8Array;
-  /** Its JoinGroup, or SyncGroup, that waits for an answer. */
+  /** The member's JoinGroup and SyncGroup requests that are waiting for a response. */
   readonly join: ParkedRequest | null;
   readonly sync: ParkedRequest | null;
-  /** It has not asked for its assignment in this generation. */
+  /** Whether the member has yet to send SyncGroup in this generation. */
   readonly pendingSync: boolean;
-  /** It has not been told that it is a member yet. */
+  /** Whether the member has yet to receive its first JoinGroup response. */
   readonly isNew: boolean;
 }
 
 export interface MemberProtocol {
   readonly name: string;
-  /** For consumers the subscription. */
+  /** For a consumer, this is its subscription. */
   readonly metadata: Uint8Array;
 }
 
@@ -91,21 +91,24 @@ export interface ParkedRequest {
   readonly version: number;
 }
 
-/** OffsetAndMetadata of one partition. */
+/** The committed offset of one partition (OffsetAndMetadata). */
 export interface CommittedOffset {
   readonly topic: string;
   readonly partition: PartitionId;
-  /** The next one to read. */
+  /** The next offset to read. */
   readonly offset: Offset;
-  /** -1 when the client did not say. */
+  /** This is -1 if the client did not provide an epoch. */
   readonly leaderEpoch: number;
   readonly metadata: string;
   readonly commitTimestampMs: EpochMs;
-  /** Only of old clients that chose a time of their own; -1 without. */
+  /** The expiry time chosen by an old client, or -1. */
   readonly expireTimestampMs: EpochMs;
 }
 
-/** With the place of its record in `__consumer_offsets`, by which the later one is told; -1 while it is being written. */
+/**
+ * A committed offset with its position in `__consumer_offsets`, which decides which commit is newer. The position is -1
+ * during the write.
+ */
 export interface StoredOffset extends CommittedOffset {
   readonly appendedBatchOffset: Offset;
 }
@@ -137,7 +140,7 @@ export function newGroup(groupId: string, partition: PartitionId, nowMs: EpochMs
   };
 }
 
-/** A copy to change before anybody sees it. */
+/** Returns a shallow mutable copy. Modify it only before it is shared. */
 export function copyGroup(group: Group): Mutable<Group> {
   return {
     groupId: group.groupId,
@@ -171,7 +174,9 @@ export function membersOf(group: Group): readonly GroupMember[] {
   return mapValues(group.members);
 }
 
-/** Adds a member, or gives it its new form; counts and the list of static members follow (GroupMetadata.add, updateMember). */
+/**
+ * Adds or updates a member and maintains the counters and the static member index (GroupMetadata.add, updateMember).
+ */
 export function putMember(group: Mutable<Group>, member: GroupMember): void {
   const before = findMember(group, member.memberId);
   if (before === null) {
@@ -185,7 +190,7 @@ export function putMember(group: Mutable<Group>, member: GroupMember): void {
   group.members = mapSet(group.members, member.memberId, member);
 }
 
-/** GroupMetadata.remove, for several at once: when the leader is among them, the first who is left becomes leader. */
+/** Removes members (GroupMetadata.remove). If the leader is among them, the first remaining member becomes leader. */
 export function removeMembers(group: Mutable<Group>, memberIds: readonly string[]): void {
   for (const memberId of memberIds) {
     const member = findMember(group, memberId);
@@ -216,12 +221,12 @@ export function hasAllMembersJoined(group: Group): boolean {
   return group.members.size === group.awaitingJoinCount && group.pendingMembers.size === 0;
 }
 
-/** The longest that any member may take to come back. */
+/** Returns the largest rebalance timeout of any member. */
 export function rebalanceTimeoutMs(group: Group): number {
   return group.members.size === 0 ? 0 : -mapLeast(group.members, (member) => -member.rebalanceTimeoutMs);
 }
 
-/** Whether a member with these protocols fits in: some protocol must be everybody's. */
+/** Returns whether a joining member has a protocol in common with all current members. */
 export function supportsProtocols(group: Group, protocolType: string, protocols: readonly MemberProtocol[]): boolean {
   if (group.state === 'Empty') return protocolType !== '' && protocols.length > 0;
   return (
@@ -230,7 +235,10 @@ export function supportsProtocols(group: Group, protocolType: string, protocols:
   );
 }
 
-/** Each member votes for the first protocol on its list that all support; most votes win, in a tie the first that was voted for. */
+/**
+ * Selects the protocol by vote. Each member votes for its first protocol that all members support, and a tie goes to
+ * the one voted for first.
+ */
 export function selectProtocol(group: Group): string {
   const votes = new Map<string, number>();
   for (const member of membersOf(group)) {
@@ -243,7 +251,7 @@ export function selectProtocol(group: Group): string {
   return chosen;
 }
 
-/** What the member said beside a protocol; the group's, that is, when there is one. */
+/** Returns the metadata that the member sent for a protocol, or empty bytes if there is none. */
 export function protocolMetadata(member: GroupMember, protocolName: string | null): Uint8Array {
   return member.protocols.find(({ name }) => name === protocolName)?.metadata ?? NO_ASSIGNMENT;
 }

@@ -11,7 +11,7 @@ export type RebalanceReason =
   | 'memberRejoined'
   | 'leaderRejoined'
   | 'protocolsChanged'
-  /** A cooperative member has given up what others shall have, which can be handed out now (KIP-429). */
+  /** A cooperative member has revoked partitions, which can now be reassigned (KIP-429). */
   | 'partitionsRevoked'
   | 'memberLeft'
   | 'sessionExpired'
@@ -19,17 +19,20 @@ export type RebalanceReason =
   | 'assignmentNotStored'
   | 'overCapacity';
 
-/** Who owns what from now on. */
+/** A member and its newly assigned partitions. */
 export interface AssignedMember {
   readonly memberId: string;
   readonly clientId: string;
-  /** `orders-0`; empty for whoever got none. */
+  /** The partitions, such as `orders-0`. The list may be empty. */
   readonly partitions: readonly string[];
 }
 
-/** What happens to a group, as its coordinator sees it. */
+/** The trace events of the group coordinator. */
 export type GroupTrace =
-  /** All members have to join again. `memberId` and `clientId`: because of whom; a static member's id says nothing of its client. */
+  /**
+   * All members must rejoin. `memberId` and `clientId` identify the trigger; both are needed because a static member's
+   * id does not name its client.
+   */
   | (OnGroup & {
       readonly type: 'GroupRebalanceStarted';
       readonly generationId: number;
@@ -44,7 +47,7 @@ export type GroupTrace =
       readonly clientId: string;
       readonly reason: 'left' | 'sessionExpired' | 'joinExpired' | 'syncExpired' | 'revocationExpired';
     })
-  /** All are back: the leader is asked to assign. */
+  /** The join phase is complete, and the leader must compute the assignment. */
   | (OnGroup & {
       readonly type: 'GroupGenerationStarted';
       readonly generationId: number;
@@ -53,29 +56,29 @@ export type GroupTrace =
       readonly leaderClientId: string;
       readonly members: readonly string[];
     })
-  /** The leader's assignment is committed and told to everybody. */
+  /** The leader's assignment was committed and sent to the members. */
   | (OnGroup & {
       readonly type: 'GroupAssigned';
       readonly generationId: number;
       readonly assignment: readonly AssignedMember[];
     })
-  /** A new coordinator has the group as the log told it; `offsets` by `topic-partition`. */
+  /** A new coordinator loaded the group from the log. `offsets` is keyed by `topic-partition`. */
   | (OnGroup & {
       readonly type: 'GroupLoaded';
       readonly generationId: number;
       readonly memberCount: number;
       readonly offsets: Readonly<Record<string, Offset>>;
     })
-  /** The first member of a group of the next generation protocol (KIP-848) has come. */
+  /** The first member joined a group that uses the consumer protocol (KIP-848). */
   | (OnGroup & { readonly type: 'ConsumerGroupCreated' })
-  /** The coordinator itself has assigned anew; each member comes to it by itself. */
+  /** The coordinator computed a new target assignment, which each member reconciles independently. */
   | (OnGroup & {
       readonly type: 'GroupTargetAssigned';
       readonly groupEpoch: number;
       readonly assignor: string;
       readonly assignment: readonly AssignedMember[];
     })
-  /** A member has gone a step towards its target: it has `partitions` now, and has yet to give up `revoking`. */
+  /** A member moved towards its target. It owns `partitions` and must still revoke `revoking`. */
   | (OnGroup & {
       readonly type: 'GroupMemberReconciled';
       readonly memberId: string;
@@ -90,9 +93,9 @@ export type GroupTrace =
   | (OnGroup & { readonly type: 'GroupDeleted' })
   | (OnGroup & {
       readonly type: 'OffsetsCommitted';
-      /** Empty for a commit from outside the group, and for one that counts with its transaction. */
+      /** This is empty for a commit from outside the group and for a transactional commit. */
       readonly memberId: string;
-      /** Of a member of the next generation protocol its epoch; -1 without a member. */
+      /** The generation, or the member epoch under KIP-848. It is -1 without a member. */
       readonly generationId: number;
       readonly offsets: readonly { readonly topic: string; readonly partition: PartitionId; readonly offset: Offset }[];
     })

@@ -23,7 +23,7 @@ function text(files: FileTree, path: string): string | null {
   return bytes === null ? null : utf8Decode(bytes);
 }
 
-/** A leader of orders-0 with follower 2, and the files that its steps have written. */
+/** Creates a leader of orders-0 with follower 2 and tracks the files that it writes. */
 function leaderWithFiles(): { broker: TestBroker; files: FileTree; note: (effects: readonly AdapterEffect[]) => void } {
   const broker = newTestBroker(1);
   const disk = {
@@ -37,7 +37,7 @@ function leaderWithFiles(): { broker: TestBroker; files: FileTree; note: (effect
 }
 
 describe('checkpoints', () => {
-  test('the high watermark is written at once after the first LeaderAndIsr, and then every interval', () => {
+  test('writes the high watermark after the first LeaderAndIsr and then at every interval', () => {
     const disk = leaderWithFiles();
     expect(text(disk.files, 'replication-offset-checkpoint')).toBe('0\n1\norders 0 0\n');
     produce(disk.broker, 1);
@@ -68,8 +68,8 @@ describe('checkpoints', () => {
   });
 });
 
-describe('clean stop', () => {
-  test('high watermarks, then logs, then recovery points at their ends, and last the mark', () => {
+describe('clean shutdown', () => {
+  test('writes high watermarks, logs and recovery points before the clean-shutdown marker', () => {
     const disk = leaderWithFiles();
     produce(disk.broker, 1);
     disk.note(disk.broker.effects);

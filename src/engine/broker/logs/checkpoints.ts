@@ -12,12 +12,15 @@ import { copyBroker, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { prefixOfLog } from '../contract/log-dirs.ts';
 
-/** Every log of the broker, those of no hosted replica included, by `topic-partition`. */
+/** Returns all of the broker's logs, including those without a hosted replica. */
 export function allLogs(state: BrokerState): readonly LogState[] {
   return [...mapValues(state.partitions).map((partition) => partition.log), ...mapValues(state.idleLogs)];
 }
 
-/** `replication-offset-checkpoint`: the high watermark of every hosted replica (ReplicaManager.checkpointHighWatermarks). */
+/**
+ * Writes every hosted replica's high watermark to `replication-offset-checkpoint`
+ * (ReplicaManager.checkpointHighWatermarks).
+ */
 export function checkpointHighWatermarks(state: BrokerState, scope: BrokerScope): BrokerState {
   const logs = mapValues(state.partitions).map((partition) => partition.log);
   writeCheckpoints(state, { name: REPLICATION_OFFSET_CHECKPOINT, logs, entryOf: highWatermarkEntry }, scope);
@@ -30,7 +33,7 @@ export function checkpointHighWatermarks(state: BrokerState, scope: BrokerScope)
   });
 }
 
-/** `recovery-point-offset-checkpoint`: every log, also at 0. */
+/** Writes `recovery-point-offset-checkpoint` for all logs, including those at offset 0. */
 export function writeRecoveryPoints(state: BrokerState, scope: BrokerScope): void {
   writeCheckpoints(
     state,
@@ -39,7 +42,7 @@ export function writeRecoveryPoints(state: BrokerState, scope: BrokerScope): voi
   );
 }
 
-/** `log-start-offset-checkpoint`: only logs that start above their first segment. */
+/** Writes `log-start-offset-checkpoint` for the logs that start after their first segment's base offset. */
 export function writeLogStartOffsets(state: BrokerState, scope: BrokerScope): void {
   writeCheckpoints(state, { name: LOG_START_OFFSET_CHECKPOINT, logs: allLogs(state), entryOf: logStartEntry }, scope);
 }
@@ -50,7 +53,7 @@ interface Checkpoint {
   readonly entryOf: (log: LogState) => PartitionOffset | null;
 }
 
-/** A checkpoint in every serving log dir, of the logs that lie there. */
+/** Writes a checkpoint file in each online log dir for the logs stored there. */
 export function writeCheckpoints(
   state: BrokerState,
   { name, logs, entryOf }: Checkpoint,

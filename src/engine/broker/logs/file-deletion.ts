@@ -10,7 +10,7 @@ import { LOG_MANAGER } from '../contract/owners.ts';
 
 const TIMER_PREFIX = 'delete-files:';
 
-/** Wakes the broker when the log's next `.deleted` files are due (`file.delete.delay.ms`). */
+/** Sets a timer for the log's next `.deleted` files (`file.delete.delay.ms`). */
 export function armFileDeletion(log: LogState, scope: BrokerScope): void {
   const dueMs = nextDeletionMs(log);
   if (dueMs === null) return;
@@ -23,7 +23,7 @@ export function armFileDeletion(log: LogState, scope: BrokerScope): void {
   });
 }
 
-/** Key of the log whose files such a timer is about, or null for another timer. */
+/** Returns the log key of a file deletion timer, or null for any other timer. */
 export function keyOfDeletionTimer(name: string): string | null {
   return name.startsWith(TIMER_PREFIX) ? name.slice(TIMER_PREFIX.length) : null;
 }

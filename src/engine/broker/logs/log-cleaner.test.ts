@@ -21,7 +21,7 @@ import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter
 
 const CONFIGS = { 'cleanup.policy': 'compact', 'segment.bytes': '200', 'min.cleanable.dirty.ratio': '0.01' };
 
-/** A leader alone, whose log rolls every few records. */
+/** Creates a single leader whose log rolls every few records. */
 function compacting(configs: Readonly<Record<string, string>> = {}): TestBroker {
   const broker = newTestBroker(1, { 'log.cleaner.backoff.ms': '1000', 'log.retention.check.interval.ms': '100000' });
   makeLeader(broker, [1], {}, { ...CONFIGS, ...configs });
@@ -38,7 +38,7 @@ function put(broker: TestBroker, key: string, value: string): void {
   request(broker, 'Produce', { transactionalId: null, acks: 1, timeoutMs: 1000, topicData }, 'producer');
 }
 
-/** Answers flushes of the cleaner until it asks for none. */
+/** Completes the cleaner's flushes until it requests no more. */
 function flushed(broker: TestBroker, effects: readonly AdapterEffect[]): readonly AdapterEffect[] {
   const all = [...effects];
   for (let i = 0; i < all.length; i++) {
@@ -54,7 +54,7 @@ function flushed(broker: TestBroker, effects: readonly AdapterEffect[]): readonl
 const traced = (broker: TestBroker, type: string): number =>
   broker.traces.filter((event) => event.type === type).length;
 
-/** The last text written as `cleaner-offset-checkpoint`. */
+/** Returns the last contents written to `cleaner-offset-checkpoint`. */
 function checkpoint(effects: readonly AdapterEffect[]): string | null {
   let text: string | null = null;
   for (const effect of effects)
@@ -66,7 +66,7 @@ describe('the cleaner thread', () => {
   test.each([
     ['the count of headers of its first record', 1],
     ['its value', 3],
-  ])('leaves a log alone in which a batch has a wrong byte: %s', (_, fromEnd) => {
+  ])('skips a log with a corrupt byte in a batch: %s', (_, fromEnd) => {
     const broker = compacting();
     for (let i = 0; i < 12; i++) put(broker, 'a', `value-${i}`);
     const partition = thePartition(broker);
@@ -79,7 +79,7 @@ describe('the cleaner thread', () => {
     expect(segmentList(thePartition(broker).log).length).toBe(segmentList(partition.log).length);
   });
 
-  test('writes a checkpoint anew that is not within its log', () => {
+  test('resets a checkpoint that is outside its log', () => {
     const broker = compacting();
     put(broker, 'a', 'value');
     broker.state = {
@@ -89,7 +89,7 @@ describe('the cleaner thread', () => {
     expect(checkpoint(advance(broker, 1000))).toBe(`0\n1\n${TOPIC} 0 0\n`);
   });
 
-  test('cleans the log that is due, once its files are on the device, and writes down how far it is clean', () => {
+  test('swaps in cleaned segments after they are flushed and updates the checkpoint', () => {
     const broker = compacting();
     for (let i = 0; i < 12; i++) put(broker, i % 2 === 0 ? 'a' : 'b', `value-${i}`);
     const before = logSizeBytes(thePartition(broker).log);
@@ -107,12 +107,12 @@ describe('the cleaner thread', () => {
     });
     expect(checkpoint(done)).toBe(`0\n1\norders 0 ${active}\n`);
     expect(logSizeBytes(thePartition(broker).log)).toBeLessThan(before / 2);
-    // Nothing new: the thread sleeps.
+    // There are no new dirty records, so the cleaner sleeps.
     advance(broker, 5000);
     expect(traced(broker, 'LogCleaningStarted')).toBe(1);
   });
 
-  test('a truncation below the active segment ends the cleaning, takes its files away and lowers the checkpoint', () => {
+  test('aborts the cleaning, deletes its files and lowers the checkpoint on truncation below the active segment', () => {
     const broker = compacting();
     for (let i = 0; i < 12; i++) put(broker, 'a', `value-${i}`);
     flushed(broker, advance(broker, 1000));
@@ -137,13 +137,13 @@ describe('the cleaner thread', () => {
       true,
     );
     expect([mapGet(cut.cleaner.checkpoints, 'orders-0'), checkpoint(scope.effects)]).toEqual([2, '0\n1\norders 0 2\n']);
-    // A flush of the aborted cleaning that is answered late changes nothing.
+    // A late flush from the aborted cleaning has no effect.
     broker.state = cut;
     step(broker, { type: 'diskDone', owner: 'log-cleaner', operation: 2, path: '', error: null });
     expect(broker.state.cleaner).toBe(cut.cleaner);
   });
 
-  test('a topic that is compacted no longer is left as it is; a device that fails ends the cleaning', () => {
+  test('aborts the cleaning when compaction is disabled or the disk fails', () => {
     for (const [error, compact] of [
       [null, false],
       ['EIO', true],
@@ -161,7 +161,7 @@ describe('the cleaner thread', () => {
     }
   });
 
-  test('compact and delete: the cleaner thread lets old segments go, the retention task does not', () => {
+  test('deletes old segments of a compact,delete topic in the cleaner rather than the retention task', () => {
     const broker = compacting({
       'cleanup.policy': 'compact,delete',
       'retention.ms': '500',
@@ -201,7 +201,7 @@ describe('DeleteRecords', () => {
     return broker;
   }
 
-  test('the log starts later at once, the answer waits for the follower', () => {
+  test('advances the log start offset immediately and responds once the follower has too', () => {
     const broker = leader();
     deleteRecords(broker, 3);
     expect([answers(broker.effects), thePartition(broker).log.logStartOffset]).toEqual([[], 3]);
@@ -211,7 +211,7 @@ describe('DeleteRecords', () => {
     expect(answers(broker.effects)).toEqual([[0, 3]]);
   });
 
-  test('-1 stands for the high watermark; a follower that is silent makes it time out with how far it got', () => {
+  test('treats -1 as the high watermark and times out with the low watermark if a follower stops fetching', () => {
     const broker = leader();
     deleteRecords(broker, -1, 700);
     expect(thePartition(broker).log.logStartOffset).toBe(4);
@@ -223,13 +223,13 @@ describe('DeleteRecords', () => {
     ['beyond the high watermark', 5, {}, 1],
     ['before all offsets', -2, {}, 1],
     ['of a topic that is only compacted', 1, { 'cleanup.policy': 'compact' }, 44],
-  ])('%s is refused, and nothing changes', (_, offset, configs, error) => {
+  ])('rejects an offset %s and changes nothing', (_, offset, configs, error) => {
     const broker = leader(configs);
     deleteRecords(broker, offset);
     expect([answers(broker.effects), thePartition(broker).log.logStartOffset]).toEqual([[[error, -1]], 0]);
   });
 
-  test('an unknown topic and a replica that does not lead say so', () => {
+  test('returns errors for an unknown topic and for a replica that is not the leader', () => {
     const broker = leader();
     request(
       broker,

@@ -23,10 +23,10 @@ import type { LogCleanerState, OngoingCleaning } from '../state/cleaner-state.ts
 import { armFileDeletion } from './file-deletion.ts';
 import { retainLog } from './retain-log.ts';
 
-/** The one cleaner thread (`Simplified:` log.cleaner.threads is 1). */
+/** The name of the only cleaner thread (`Simplified:` log.cleaner.threads is 1). */
 const THREAD = 'kafka-log-cleaner-thread-0';
 
-/** LogCleaner.startup. */
+/** Schedules the cleaner's first run if it is enabled (LogCleaner.startup). */
 export function startLogCleaner(state: BrokerState, scope: BrokerScope): void {
   if (state.config.cleaner.enable) wakeAfter(state.config.cleaner.backoffMs, scope);
 }
@@ -41,8 +41,8 @@ function wakeAfter(waitMs: number, scope: BrokerScope): void {
 }
 
 /**
- * CleanerThread.doWork: the dirtiest log that is due is cleaned, then retention of compacted logs; without one the thread sleeps for
- * `log.cleaner.backoff.ms`.
+ * Starts cleaning the dirtiest eligible log. If there is none, it applies retention to compacted logs and sleeps for
+ * `log.cleaner.backoff.ms` (CleanerThread.doWork).
  */
 export function onCleanerTimer(state: BrokerState, scope: BrokerScope): BrokerState {
   if (state.cleaner.ongoing !== null) return state;
@@ -58,7 +58,7 @@ interface Filthy {
   readonly cleanable: Cleanable;
 }
 
-/** A checkpoint outside its log says where the log begins from now on (forceUpdateCheckpoint). */
+/** Resets any checkpoint that is outside its log to the log's start (forceUpdateCheckpoint). */
 function resetCheckpoints(state: BrokerState, scope: BrokerScope): BrokerState {
   let { checkpoints } = state.cleaner;
   for (const { key, log } of mapValues(state.partitions)) {
@@ -70,7 +70,7 @@ function resetCheckpoints(state: BrokerState, scope: BrokerScope): BrokerState {
   return checkpoints === state.cleaner.checkpoints ? state : checkpointCleaner(state, checkpoints, scope);
 }
 
-/** LogCleanerManager.grabFilthiestCompactedLog. */
+/** Returns the eligible log with the highest dirty ratio (LogCleanerManager.grabFilthiestCompactedLog). */
 function filthiestLog(state: BrokerState, scope: BrokerScope): Filthy | null {
   let filthiest: Filthy | null = null;
   for (const partition of mapValues(state.partitions)) {
@@ -98,7 +98,7 @@ function beginCleaning(state: BrokerState, { partition, cleanable }: Filthy, sco
   const read = [firstDirtyOffset, 0].flatMap((from) => segmentsBetween(log, from, firstUncleanableOffset));
   for (const { paths, sizeBytes } of read)
     scope.effects.push({ type: 'read', path: paths.log, position: 0, sizeBytes, by: 'read' });
-  // What the disk gives is not what was written: a cleaning would keep one or the other for good.
+  // The disk returns corrupt data, and cleaning would make either the corrupt or the original version permanent.
   if (read.some(({ paths }) => scope.context.flippedBits(paths.log) !== null))
     return markUncleanable(state, partition.key, scope);
   const plan = planCleaning(log, cleanable, state.config.cleaner, scope);
@@ -118,7 +118,7 @@ function beginCleaning(state: BrokerState, { partition, cleanable }: Filthy, sco
   return writeNextGroup(withCleaner(state, { nextNumber: number + 1 }), ongoing, scope);
 }
 
-/** Writes the `.cleaned` files of the next group and waits for the device, or is done. */
+/** Writes and flushes the `.cleaned` files of the next segment group, or finishes if none is left. */
 function writeNextGroup(state: BrokerState, ongoing: OngoingCleaning, scope: BrokerScope): BrokerState {
   const bases = ongoing.plan.groups[ongoing.groupsDone];
   if (bases === undefined) return endCleaning(state, ongoing, scope);
@@ -132,7 +132,10 @@ function writeNextGroup(state: BrokerState, ongoing: OngoingCleaning, scope: Bro
   return withCleaner(state, { ongoing: { ...ongoing, written, flushesLeft: paths.length } });
 }
 
-/** A batch in it cannot be opened: the partition is not cleaned any more in this life of the process (LogCleanerManager.markPartitionUncleanable). */
+/**
+ * Excludes a partition with an unreadable batch from cleaning until the process restarts
+ * (LogCleanerManager.markPartitionUncleanable).
+ */
 function markUncleanable(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   const uncleanable = [...state.cleaner.uncleanable, key];
   const { brokerId } = state.identity;
@@ -145,7 +148,7 @@ function markUncleanable(state: BrokerState, key: string, scope: BrokerScope): B
   return withCleaner(state, { uncleanable });
 }
 
-/** A `.cleaned` file is on the device. After the last one the group takes its place. A device that failed takes the log with it. */
+/** Handles a flushed `.cleaned` file and swaps in the group after the last one. A disk error aborts the cleaning. */
 export function onCleanerFlushed(
   state: BrokerState,
   done: { readonly operation: number; readonly error: DiskError | null },
@@ -157,7 +160,7 @@ export function onCleanerFlushed(
   const flushesLeft = ongoing.flushesLeft - 1;
   if (flushesLeft > 0) return withCleaner(state, { ongoing: { ...ongoing, flushesLeft } });
   const partition = requirePartition(state, ongoing.key);
-  // The policy was taken away meanwhile.
+  // Compaction was disabled in the meantime.
   if (!partition.log.config.compact) return abortCleaning(state, ongoing.key, scope);
   const log = replaceSegments(partition.log, ongoing.written, scope);
   armFileDeletion(log, scope);
@@ -169,7 +172,7 @@ export function onCleanerFlushed(
   );
 }
 
-/** LogCleanerManager.doneCleaning; the thread looks for the next log at once. */
+/** Finishes a cleaning and immediately looks for the next log (LogCleanerManager.doneCleaning). */
 function endCleaning(state: BrokerState, ongoing: OngoingCleaning, scope: BrokerScope): BrokerState {
   const partition = requirePartition(state, ongoing.key);
   const { plan, stats } = ongoing;
@@ -193,7 +196,10 @@ function endCleaning(state: BrokerState, ongoing: OngoingCleaning, scope: Broker
   return retainCompactedLogs(checkpointCleaner(withCleaner(state, { ongoing: null }), checkpoints, scope), scope);
 }
 
-/** LogCleanerManager.abortCleaning: the log is about to be cut, deleted, or is no longer compacted. Nothing for a log that is not being cleaned. */
+/**
+ * Aborts any cleaning of a log that is being truncated or deleted or is no longer compacted
+ * (LogCleanerManager.abortCleaning).
+ */
 export function abortCleaning(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   const { ongoing } = state.cleaner;
   if (ongoing?.key !== key) return state;
@@ -209,7 +215,9 @@ export function abortCleaning(state: BrokerState, key: string, scope: BrokerScop
   return withCleaner(state, { ongoing: null });
 }
 
-/** A log was cut to `offset`: what was clean beyond it is not any more (LogCleanerManager.maybeTruncateCheckpoint). */
+/**
+ * Lowers the cleaner checkpoint after the log was truncated to `offset` (LogCleanerManager.maybeTruncateCheckpoint).
+ */
 export function truncateCleanerCheckpoint(
   state: BrokerState,
   key: string,
@@ -222,7 +230,7 @@ export function truncateCleanerCheckpoint(
     : checkpointCleaner(state, mapSet(state.cleaner.checkpoints, key, offset), scope);
 }
 
-/** A log was deleted: the checkpoint must not name it. */
+/** Aborts the cleaning of a deleted log and removes it from the checkpoint. */
 export function forgetCleanedLog(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   const next = abortCleaning(state, key, scope);
   return mapGet(next.cleaner.checkpoints, key) === undefined
@@ -230,7 +238,7 @@ export function forgetCleanedLog(state: BrokerState, key: string, scope: BrokerS
     : checkpointCleaner(next, mapDelete(next.cleaner.checkpoints, key), scope);
 }
 
-/** Each serving log dir has the offsets of its own logs. */
+/** Writes the cleaner checkpoint of each online log dir. */
 function checkpointCleaner(state: BrokerState, checkpoints: PersistentMap<Offset>, scope: BrokerScope): BrokerState {
   const entryOf = (log: LogState): PartitionOffset | null => {
     const offset = mapGet(checkpoints, logName(log));
@@ -240,7 +248,9 @@ function checkpointCleaner(state: BrokerState, checkpoints: PersistentMap<Offset
   return withCleaner(state, { checkpoints });
 }
 
-/** A log dir failed: what is being cleaned there is left as it is, and its logs' checkpoints go (LogCleanerManager.handleLogDirFailure). */
+/**
+ * Abandons the cleaning in a failed log dir and drops its logs' checkpoints (LogCleanerManager.handleLogDirFailure).
+ */
 export function forgetLogsOfFailedDir(state: BrokerState, keys: readonly string[], scope: BrokerScope): BrokerState {
   let { checkpoints, ongoing } = state.cleaner;
   for (const key of keys) checkpoints = mapDelete(checkpoints, key);
@@ -251,7 +261,10 @@ export function forgetLogsOfFailedDir(state: BrokerState, keys: readonly string[
   return withCleaner(state, { checkpoints, ongoing });
 }
 
-/** LogCleaner.CleanerThread.cleanFilthiestLog's second half: segments of compacted logs that are past their time or below the log's start. */
+/**
+ * Deletes segments of compacted logs that have expired or are below the log start offset (the second half of
+ * LogCleaner.CleanerThread.cleanFilthiestLog).
+ */
 function retainCompactedLogs(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
   for (const partition of mapValues(state.partitions)) {

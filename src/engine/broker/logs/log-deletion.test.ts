@@ -31,7 +31,7 @@ class Site {
     this.files = writtenFiles(this.files, effects);
   }
 
-  /** Folders of the log dir, checkpoints left out. */
+  /** Returns the directories in the log dir. */
   folders(): readonly string[] {
     const folders = listPaths(this.files).flatMap((path) =>
       path.includes('/') ? [path.slice(0, path.indexOf('/'))] : [],
@@ -73,7 +73,7 @@ describe('a deleted log', () => {
     expect(site.folders()).toEqual([]);
   });
 
-  test('does not stand in the way of a new log of the same name, which stays', () => {
+  test('does not affect a new log with the same name', () => {
     const site = siteWithDeletedLog();
     makeLeader(site.broker, [1]);
     site.note(site.broker.effects);
@@ -82,7 +82,7 @@ describe('a deleted log', () => {
     expect(site.folders()).toEqual(['orders-0']);
   });
 
-  test('that a restart finds is not a log any more, and goes a delay after the start', () => {
+  test('is not loaded after a restart and is removed after the delay', () => {
     const restarted = new Site(siteWithDeletedLog().files);
     expect(restarted.broker.state.idleLogs.size).toBe(0);
     restarted.note(advance(restarted.broker, DELAY_MS - 1));

@@ -6,15 +6,18 @@ import { copyBroker, type BrokerState, type LogToDelete } from '../state/broker-
 import type { BrokerScope } from '../contract/contract.ts';
 import { LOG_MANAGER } from '../contract/owners.ts';
 
-/** KafkaScheduler's task that deletes them. */
+/** The name of the KafkaScheduler task that removes deleted logs. */
 export const DELETE_LOGS = 'kafka-delete-logs';
 
-/** LogManager.asyncDelete: the folder is renamed at once and deleted later. */
+/** Renames the log's directory now and schedules its removal (LogManager.asyncDelete). */
 export function deleteLogLater(state: BrokerState, log: LogState, scope: BrokerScope): BrokerState {
   return addLogsToDelete(state, [retireLog(log, scope)], scope);
 }
 
-/** Folders that a start finds wait once more (LogManager.addLogToBeDeleted). */
+/**
+ * Schedules directories for removal. Those found at startup wait for the full delay again
+ * (LogManager.addLogToBeDeleted).
+ */
 export function addLogsToDelete(state: BrokerState, dirs: readonly string[], scope: BrokerScope): BrokerState {
   if (dirs.length === 0) return state;
   const dueMs = scope.context.nowMs + state.config.logSegmentDeleteDelayMs;
@@ -24,7 +27,7 @@ export function addLogsToDelete(state: BrokerState, dirs: readonly string[], sco
   );
 }
 
-/** LogManager.deleteLogs. */
+/** Removes the directories whose delay has passed (LogManager.deleteLogs). */
 export function deleteDueLogs(state: BrokerState, scope: BrokerScope): BrokerState {
   const isDue = ({ dueMs }: LogToDelete): boolean => dueMs <= scope.context.nowMs;
   for (const { dir } of state.logsToDelete.filter(isDue)) scope.effects.push({ type: 'delete', path: dir });

@@ -32,41 +32,44 @@ import { nextLogDir, type LogDir, type LogDirs } from '../contract/log-dirs.ts';
 export interface LoadedLog {
   readonly log: LogState;
   readonly recovered: Recovered;
-  /** Whether the mark of a clean stop lay in its log dir. */
+  /** Whether its log dir had a clean-shutdown marker. */
   readonly cleanShutdown: boolean;
 }
 
-/** What the disk held at start, opened. */
+/** The logs and checkpoints loaded at startup. */
 export interface LoadedLogs {
   readonly logs: PersistentMap<LogState>;
   readonly logsById: PersistentMap<string>;
   readonly nextLogId: number;
-  /** Folders of deleted logs that were not gone yet. `Simplified:` Kafka loads even these; here nobody reads them any more. */
+  /**
+   * The directories of deleted logs that were not yet removed. `Simplified:` Kafka loads these too; here they are never
+   * read.
+   */
   readonly deletedDirs: readonly string[];
   readonly checkpointedHighWatermarks: PersistentMap<Offset>;
-  /** By folder. */
+  /** The cleaner checkpoints, keyed by directory name. */
   readonly cleanerCheckpoints: PersistentMap<Offset>;
   readonly logDirs: LogDirs;
-  /** Logs in order of their folders, with what recovery did to each. */
+  /** The recovery result of each log, in directory order. */
   readonly recoveries: readonly LoadedLog[];
-  /** Bytes that recovery read through. */
+  /** The number of bytes that recovery scanned. */
   readonly recoveredBytes: number;
 }
 
-/** A log dir that cannot be loaded (an IOException) ends the start only if it is the last one. */
+/** The result of loading. A log dir that fails to load (an IOException) aborts startup only if it is the last one. */
 export type LoadOutcome =
   | { readonly ok: true; readonly loaded: LoadedLogs }
   | { readonly ok: false; readonly message: string; readonly failedDir: LogDir | null };
 
 export interface LoadFacts {
   readonly logDirs: LogDirs;
-  /** Those of the serving log dirs whose last stop was clean. */
+  /** The online log dirs that were shut down cleanly. */
   readonly cleanDirs: readonly LogDir[];
   readonly brokerConfigs: ConfigTexts;
   readonly topicConfigs: TopicConfigs;
 }
 
-/** LogManager.loadLogs: opens every partition folder, recovering unless the stop was clean. */
+/** Opens every partition directory and recovers it unless the shutdown was clean (LogManager.loadLogs). */
 export function loadLogs(files: FileTree, facts: LoadFacts, scope: LogScope): LoadOutcome {
   const loading: Loading = {
     logs: emptyMap(),
@@ -86,7 +89,7 @@ export function loadLogs(files: FileTree, facts: LoadFacts, scope: LogScope): Lo
   return { ok: true, loaded: loading };
 }
 
-/** Loaded logs in the making. */
+/** A mutable `LoadedLogs` under construction. */
 type Loading = { -readonly [Field in keyof LoadedLogs]: LoadedLogs[Field] } & {
   readonly recoveries: LoadedLog[];
   readonly deletedDirs: string[];
@@ -98,7 +101,7 @@ interface DirToLoad {
   readonly facts: LoadFacts;
 }
 
-/** One log dir with its checkpoints; what keeps the broker from it, or null. */
+/** Loads one log dir with its checkpoints. Returns the failure, or null on success. */
 function loadDir(
   loading: Loading,
   { dir, files, facts }: DirToLoad,
@@ -154,7 +157,7 @@ function takeLog(loading: Loading, loaded: LoadedLog): void {
   loading.recoveredBytes += bytesRead(log, recovered);
 }
 
-/** LogManager.loadLog: one partition in two log dirs. */
+/** Returns Kafka's message for a partition found in two log dirs (LogManager.loadLog). */
 function duplicateLogs(key: string, dirs: readonly string[]): string {
   return `Duplicate log directories for ${key} are found in both ${dirs.join(' and ')}. It is likely because log directory failure happened while broker was replacing current replica with future replica.`;
 }
@@ -172,7 +175,10 @@ const OFFSET_CHECKPOINTS = [
   CLEANER_OFFSET_CHECKPOINT,
 ];
 
-/** A checkpoint that cannot be read takes its log dir offline (CheckpointFileWithFailureHandler.read). */
+/**
+ * Returns the error of an unreadable checkpoint, which takes its log dir offline
+ * (CheckpointFileWithFailureHandler.read).
+ */
 function checkpointProblem(files: FileTree, path: string): string | null {
   const read = readOffsetCheckpoint(files, path);
   return read.ok ? null : read.message;
@@ -186,7 +192,7 @@ function offsetsOf(files: FileTree, path: string): PersistentMap<Offset> {
   return offsets;
 }
 
-/** Folders of a log dir with at least one file, sorted. */
+/** Returns the sorted non-empty directories in a log dir. */
 function partitionDirs(files: FileTree, prefix: string): readonly string[] {
   const dirs: string[] = [];
   for (const path of listPaths(files, prefix)) {
@@ -206,9 +212,9 @@ function bytesRead(log: LogState, recovered: Recovered): number {
 }
 
 /**
- * The replica's log, as found at start or made now in the log dir with the fewest, with its checkpointed high watermark
- * (Partition.createLogIfNotExists). Null where Kafka throws KafkaStorageException: while a log dir is offline the log of a replica that is
- * not new may lie in it.
+ * Returns the replica's loaded log with its checkpointed high watermark, or creates one in the log dir with the fewest
+ * logs (Partition.createLogIfNotExists). Returns null where Kafka throws KafkaStorageException, when an existing
+ * replica's log may be in an offline log dir.
  */
 export function openLog(
   state: BrokerState,
@@ -235,7 +241,7 @@ export function openLog(
   return { state: next, log: updateHighWatermark(log, highWatermark) };
 }
 
-/** A flush of some log is done; its recovery point follows. */
+/** Advances a log's recovery point after a flush completes. */
 export function onLogFlushed(
   state: BrokerState,
   done: { readonly operation: number; readonly error: DiskError | null },

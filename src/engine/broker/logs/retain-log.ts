@@ -5,7 +5,7 @@ import type { BrokerScope } from '../contract/contract.ts';
 import { onReplica, type Partition } from '../partition/partition.ts';
 import { armFileDeletion } from './file-deletion.ts';
 
-/** Deletes the segments of a replica's log that are below its start, too many or too old, and tells which. */
+/** Deletes and traces the segments that are below the log start offset or exceed the retention size or time. */
 export function retainLog(partition: Partition, brokerId: BrokerId, scope: BrokerScope): LogState {
   const { log, deleted } = deleteOldSegments(partition.log, scope);
   if (deleted.length > 0) armFileDeletion(log, scope);

@@ -24,7 +24,7 @@ function put(broker: TestBroker, producerId: number, baseSequence: number): void
 const known = (broker: TestBroker): number[] =>
   thePartition(broker).log.producers.producers.map((producer) => producer.producerId);
 
-test('a producer that was silent for producer.id.expiration.ms is forgotten while the broker runs, at the next check', () => {
+test('expires a producer at the first check after it has been idle for producer.id.expiration.ms', () => {
   const broker = newTestBroker(1, {
     'producer.id.expiration.ms': '60000',
     'producer.id.expiration.check.interval.ms': '25000',

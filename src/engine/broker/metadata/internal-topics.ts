@@ -8,7 +8,7 @@ import {
 } from '../../protocol/generated/create-topics-request.ts';
 import { findTopic, type MetadataCache } from './metadata-cache.ts';
 
-/** Topics whose partitions' leaders coordinate something. */
+/** The internal topics whose partition leaders act as coordinators. */
 export const GROUP_METADATA_TOPIC = '__consumer_offsets';
 export const TRANSACTION_STATE_TOPIC = '__transaction_state';
 export type CoordinatorTopic = typeof GROUP_METADATA_TOPIC | typeof TRANSACTION_STATE_TOPIC;
@@ -18,8 +18,9 @@ export function isCoordinatorTopic(topic: string): topic is CoordinatorTopic {
 }
 
 /**
- * What such a topic is created with: AutoTopicCreationManager.creatableTopic, with GroupCoordinator.offsetsTopicConfigs or
- * TransactionStateManager.transactionTopicConfigs. `texts` are the broker's.
+ * Builds the creation request for a coordinator topic from the broker configs in `texts`
+ * (AutoTopicCreationManager.creatableTopic with GroupCoordinator.offsetsTopicConfigs or
+ * TransactionStateManager.transactionTopicConfigs).
  */
 export function internalTopic(name: CoordinatorTopic, texts: ConfigTexts): CreateTopicsRequestCreatableTopic {
   const number = (config: string): number => numberConfig('broker', config, texts);
@@ -50,8 +51,9 @@ export function internalTopic(name: CoordinatorTopic, texts: ConfigTexts): Creat
 }
 
 /**
- * The partition of a coordinator's topic that keeps a group or a transactional id: Java's hash of the id (GroupMetadataManager.partitionFor,
- * TransactionStateManager.partitionFor). `Simplified:` the count is the topic's as it is now; Kafka keeps to that of the broker's start.
+ * Returns the partition that stores a group or transactional id, based on its Java hash code
+ * (GroupMetadataManager.partitionFor, TransactionStateManager.partitionFor). `Simplified:` it uses the current
+ * partition count; Kafka uses the count at broker startup.
  */
 export function partitionFor(
   id: string,

@@ -5,15 +5,13 @@ import type { NodeAddress } from '../../network-client/contract.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import type { LiveBroker, PartitionMetadata, ClusterChange } from '../../metadata/metadata-delta.ts';
 
-/**
- * ZkMetadataCache: what this broker believes about the cluster, as the controller last told it by UpdateMetadata. It can lag the truth.
- */
+/** This broker's possibly stale view of the cluster, built from UpdateMetadata requests (ZkMetadataCache). */
 export interface MetadataCache {
   readonly topics: PersistentMap<TopicMetadata>;
   readonly topicNames: PersistentMap<string>;
   /** Live brokers, ascending by id. */
   readonly brokers: readonly LiveBroker[];
-  /** -1: none known. */
+  /** This is -1 if no controller is known. */
   readonly controllerId: BrokerId;
 }
 
@@ -21,7 +19,7 @@ export interface TopicMetadata {
   readonly topic: string;
   /** All zeros when unknown. */
   readonly topicId: Uuid;
-  /** By partition id; a hole when the controller has not spoken of it. */
+  /** The partitions, indexed by id. An entry is null until the controller sends it. */
   readonly partitions: PersistentArray<PartitionMetadata | null>;
   readonly partitionCount: number;
 }
@@ -87,7 +85,7 @@ export function hasAliveBroker(cache: MetadataCache, brokerId: BrokerId): boolea
   return findBroker(cache, brokerId) !== null;
 }
 
-/** Where a live broker is reached, or null. */
+/** Returns a live broker's address, or null. */
 export function nodeOf(cache: MetadataCache, brokerId: BrokerId): NodeAddress | null {
   const broker = findBroker(cache, brokerId);
   return broker === null ? null : { nodeId: broker.brokerId, host: broker.host, port: broker.port };
@@ -102,12 +100,12 @@ export function findPartition(cache: MetadataCache, topic: string, partition: Pa
   return known === undefined ? null : (arrayGet(known.partitions, partition) ?? null);
 }
 
-/** The name of a topic id, or null: the request came before the controller told this broker of the topic. */
+/** Returns the name for a topic id, or null if the broker has not received the topic's metadata. */
 export function topicNameOf(cache: MetadataCache, topicId: Uuid): string | null {
   return mapGet(cache.topicNames, topicId) ?? null;
 }
 
-/** Partitions that the controller has spoken of, ascending. */
+/** Returns the topic's known partitions in ascending order. */
 export function partitionsOf(topic: TopicMetadata): readonly PartitionMetadata[] {
   const known: PartitionMetadata[] = [];
   arrayForEach(topic.partitions, (partition) => {

@@ -31,7 +31,7 @@ function ask(broker: TestBroker, topics: readonly string[] | null): ResponseBodi
 }
 
 describe('metadata cache', () => {
-  test('what the controller says is what clients see', () => {
+  test("returns the controller's metadata to clients", () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1, 2], { leader: 2, leaderEpoch: 4, isr: [2], replicas: [1, 2], offlineReplicas: [] });
     const body = ask(broker, null);
@@ -53,7 +53,7 @@ describe('metadata cache', () => {
     ]);
   });
 
-  test('a leader that is not alive is LEADER_NOT_AVAILABLE, with its epoch', () => {
+  test('returns LEADER_NOT_AVAILABLE and the leader epoch when the leader is down', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1], { leader: 2, leaderEpoch: 4, isr: [2], replicas: [1, 2] });
     expect(ask(broker, [TOPIC]).topics[0]?.partitions[0]).toMatchObject({
@@ -63,7 +63,7 @@ describe('metadata cache', () => {
     });
   });
 
-  test('unknown topics, by name and by id', () => {
+  test('returns errors for unknown topic names and ids', () => {
     const broker = newTestBroker(1);
     expect(ask(broker, ['nowhere', 'two words']).topics.map((topic) => topic.errorCode)).toEqual([
       errorCode('UNKNOWN_TOPIC_OR_PARTITION'),
@@ -77,7 +77,7 @@ describe('metadata cache', () => {
     });
   });
 
-  test('an update without partitions changes brokers alone; leader -2 takes a topic out', () => {
+  test('keeps partitions on a broker-only update and removes them for leader -2', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1, 2], { leader: 1, leaderEpoch: 0, isr: [1], replicas: [1] });
     tellMetadata(broker, [1]);
@@ -89,14 +89,14 @@ describe('metadata cache', () => {
     expect(ask(broker, null).topics).toEqual([]);
   });
 
-  test('partitions may come in any order, and be missing in between', () => {
+  test('accepts partitions in any order and with gaps', () => {
     const broker = newTestBroker(1);
     for (const partitionIndex of [3, 1])
       tellMetadata(broker, [1], { partitionIndex, leader: 1, leaderEpoch: 0, isr: [1], replicas: [1] });
     expect(ask(broker, [TOPIC]).topics[0]?.partitions.map((each) => each.partitionIndex)).toEqual([1, 3]);
   });
 
-  test('an older controller is refused', () => {
+  test('rejects an update from an older controller', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1, 2]);
     const partitionStates = [updateMetadataRequestUpdateMetadataPartitionState({ leader: 1, replicas: [1] })];
@@ -115,7 +115,7 @@ describe('metadata cache', () => {
   });
 });
 
-describe('a topic that is not there', () => {
+describe('automatic topic creation', () => {
   const SETTINGS = { 'num.partitions': '3', 'default.replication.factor': '2' };
 
   function askFor(broker: TestBroker, ...names: readonly string[]): number {
@@ -135,7 +135,7 @@ describe('a topic that is not there', () => {
     return broker.effects.flatMap((effect) => (effect.type === 'createTopics' ? [effect] : []));
   }
 
-  test('is created, and the client is told when ZooKeeper has it', () => {
+  test('creates a missing topic and responds after the ZooKeeper write', () => {
     const broker = newTestBroker(1, SETTINGS);
     const id = askFor(broker, 'clicks', 'two words');
     expect(errorsIn(broker, id)).toBeUndefined();
@@ -146,20 +146,20 @@ describe('a topic that is not there', () => {
     expect(errorsIn(broker, id)).toEqual({ clicks: 'LEADER_NOT_AVAILABLE', 'two words': 'INVALID_TOPIC_EXCEPTION' });
   });
 
-  test('is not created twice at a time: who comes second is told that it is unknown', () => {
+  test('returns UNKNOWN_TOPIC_OR_PARTITION while the topic is already being created', () => {
     const broker = newTestBroker(1);
     const first = askFor(broker, 'clicks');
     const second = askFor(broker, 'clicks');
     expect(creationsIn(broker)).toEqual([]);
     expect(errorsIn(broker, second)).toEqual({ clicks: 'UNKNOWN_TOPIC_OR_PARTITION' });
-    // Another broker was faster.
+    // Another broker created the topic first.
     step(broker, { type: 'topicsCreated', creation: 1, results: [{ topic: 'clicks', error: 'TOPIC_ALREADY_EXISTS' }] });
     expect(errorsIn(broker, first)).toEqual({ clicks: 'LEADER_NOT_AVAILABLE' });
     askFor(broker, 'clicks');
     expect(creationsIn(broker)).toHaveLength(1);
   });
 
-  test('that cannot be created is told with the reason', () => {
+  test('returns the error of a failed creation', () => {
     const broker = newTestBroker(1);
     const id = askFor(broker, 'clicks');
     step(broker, {
@@ -170,7 +170,7 @@ describe('a topic that is not there', () => {
     expect(errorsIn(broker, id)).toEqual({ clicks: 'INVALID_REPLICATION_FACTOR' });
   });
 
-  test('stays unknown where the broker forbids it', () => {
+  test('does not create the topic when auto.create.topics.enable is false', () => {
     const broker = newTestBroker(1, { 'auto.create.topics.enable': 'false' });
     expect(errorsIn(broker, askFor(broker, 'clicks'))).toEqual({ clicks: 'UNKNOWN_TOPIC_OR_PARTITION' });
   });

@@ -1,7 +1,7 @@
 import { emptyMap, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { ConfigTexts } from '../../log/log-config.ts';
 
-/** Overrides of each topic as last read from `/config/topics/T`; a topic without that znode has none. */
+/** Each topic's overrides as last read from `/config/topics/T`. A topic without that znode has none. */
 export type TopicConfigs = PersistentMap<ConfigTexts>;
 
 const NO_OVERRIDES: ConfigTexts = {};

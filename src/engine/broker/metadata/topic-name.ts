@@ -1,8 +1,8 @@
-/** org.apache.kafka.common.internals.Topic: which names a topic may have. */
+/** The maximum length of a topic name (org.apache.kafka.common.internals.Topic). */
 const LONGEST_NAME = 249;
 const LEGAL = /^[a-zA-Z0-9._-]+$/;
 
-/** Why a name is not a topic's, in Kafka's words; null when it may be. */
+/** Returns Kafka's error message for an invalid topic name, or null if the name is valid. */
 export function topicNameProblem(name: string): string | null {
   const prefix = 'Topic name is invalid: ';
   if (name === '') return `${prefix}the empty string is not allowed`;
@@ -14,7 +14,7 @@ export function topicNameProblem(name: string): string | null {
   return null;
 }
 
-/** Metric names map '.' to '_': two topics that only differ there would collide. */
+/** Returns whether two topic names collide in metrics, where '.' becomes '_'. */
 export function collides(a: string, b: string): boolean {
   return a.replace(/\./g, '_') === b.replace(/\./g, '_');
 }

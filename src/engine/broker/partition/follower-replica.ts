@@ -2,28 +2,32 @@ import type { BrokerEpoch, BrokerId, EpochMs, Offset } from '../../kernel/units.
 import { NO_SESSION } from '../../protocol/fetch-metadata.ts';
 import { findSession, type FetchSessionCache } from '../fetch-sessions/session-cache.ts';
 
-/** Replica: what a leader knows of one follower, from the follower's fetches alone. */
+/** A leader's view of one follower, derived only from its fetches (Replica). */
 export interface FollowerReplica {
   readonly brokerId: BrokerId;
-  /** The offset it last asked for; -1 until it has fetched from this leader. */
+  /** The follower's last fetch offset, or -1 until it has fetched from this leader. */
   readonly logEndOffset: Offset;
   readonly logStartOffset: Offset;
   readonly lastFetchTimeMs: EpochMs;
-  /** The leader's end at that fetch. */
+  /** The leader's log end offset at the last fetch. */
   readonly lastFetchLeaderLogEndOffset: Offset;
-  /** The latest time at which it had everything that the leader had then. */
+  /** The last time at which the follower had all of the leader's records. */
   readonly lastCaughtUpTimeMs: EpochMs;
   readonly brokerEpoch: BrokerEpoch;
   /**
-   * The fetch session of which every fetch since those times found it where it was, at the leader's end; 0 without one. The session's last use
-   * is then the time of its last fetch and the time at which it was last caught up, and a fetch without news writes nothing here.
+   * The session in which the follower has stayed at the leader's log end since the times above, or 0. While it is set,
+   * the session's last use serves as both the last fetch time and the last caught-up time, so idle fetches write
+   * nothing here.
    */
   readonly fetchSessionId: number;
 }
 
 const UNKNOWN_OFFSET = -1;
 
-/** A follower of which nothing is known yet. One in the ISR counts as caught up at the moment of the election, another one as never. */
+/**
+ * Creates the state of a follower with unknown offsets. An ISR member counts as caught up at the election, and any
+ * other as never caught up.
+ */
 export function newFollowerReplica(brokerId: BrokerId, lastCaughtUpTimeMs: EpochMs): FollowerReplica {
   return {
     brokerId,
@@ -37,7 +41,7 @@ export function newFollowerReplica(brokerId: BrokerId, lastCaughtUpTimeMs: Epoch
   };
 }
 
-/** The same leader with a new epoch keeps what it knows of offsets (Replica.resetReplicaState). */
+/** Resets the fetch times for a new epoch of the same leader and keeps the offsets (Replica.resetReplicaState). */
 export function resetForNewEpoch(
   replica: FollowerReplica,
   epoch: { readonly nowMs: EpochMs; readonly inSync: boolean; readonly leaderEndOffset: Offset },
@@ -56,13 +60,13 @@ export function resetForNewEpoch(
   };
 }
 
-/** When it last had everything that the leader had then. */
+/** Returns the last time at which the follower was caught up, taking its session into account. */
 export function lastCaughtUpMs(replica: FollowerReplica, sessions: FetchSessionCache): EpochMs {
   if (replica.fetchSessionId === NO_SESSION) return replica.lastCaughtUpTimeMs;
   return Math.max(replica.lastCaughtUpTimeMs, findSession(sessions, replica.fetchSessionId)?.lastUsedMs ?? 0);
 }
 
-/** Takes the times over from the session: from now on it may say something else about this replica, or nothing any more. */
+/** Copies the fetch times from the session and detaches from it, before the session changes or closes. */
 export function settleFetchTimes(replica: FollowerReplica, sessions: FetchSessionCache): FollowerReplica {
   if (replica.fetchSessionId === NO_SESSION) return replica;
   const timeMs = lastCaughtUpMs(replica, sessions);
@@ -83,14 +87,17 @@ export interface FollowerFetch {
   readonly fetchOffset: Offset;
   readonly logStartOffset: Offset;
   readonly timeMs: EpochMs;
-  /** The leader's end when the fetch was read. */
+  /** The leader's log end offset when the fetch was read. */
   readonly leaderEndOffset: Offset;
   readonly brokerEpoch: BrokerEpoch;
-  /** 0 outside one. */
+  /** This is 0 for a sessionless fetch. */
   readonly fetchSessionId: number;
 }
 
-/** Replica.updateFetchStateOrThrow, of a replica with settled times. A fetch at the leader's end shows that it is caught up now; one at the end of its previous fetch, that it was then. */
+/**
+ * Updates a follower that is detached from its session (Replica.updateFetchStateOrThrow). A fetch at the leader's log
+ * end means that it is caught up now, and one at the log end of its previous fetch means that it was caught up then.
+ */
 export function updateFetchState(replica: FollowerReplica, fetch: FollowerFetch): FollowerReplica {
   let { lastCaughtUpTimeMs } = replica;
   if (fetch.fetchOffset >= fetch.leaderEndOffset) lastCaughtUpTimeMs = Math.max(lastCaughtUpTimeMs, fetch.timeMs);

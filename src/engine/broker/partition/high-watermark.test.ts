@@ -14,7 +14,7 @@ import {
 } from '../test-support.ts';
 
 describe('high watermark of a leader', () => {
-  test('moves with the slowest member of the ISR, which tells its end by its next fetch', () => {
+  test('advances when the slowest ISR member fetches past a record', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2, 3]);
     followerFetch(leader, 2, 0);
@@ -27,7 +27,7 @@ describe('high watermark of a leader', () => {
     expect(offsets(leader)).toEqual({ leo: 1, hw: 1 });
   });
 
-  test('stays put at a new leader until every ISR member has fetched once', () => {
+  test('does not advance on a new leader until every ISR member has fetched', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
@@ -36,14 +36,14 @@ describe('high watermark of a leader', () => {
     expect(offsets(leader).hw).toBe(1);
   });
 
-  test('follows the end at once when the leader is alone in the ISR', () => {
+  test('follows the log end immediately when the ISR contains only the leader', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] });
     produce(leader, 1);
     expect(offsets(leader)).toEqual({ leo: 1, hw: 1 });
   });
 
-  test('is frozen below the effective min ISR, whatever the acks', () => {
+  test('does not advance below the effective min ISR, regardless of acks', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] }, { 'min.insync.replicas': '2' });
     const id = produce(leader, 1);
@@ -51,7 +51,7 @@ describe('high watermark of a leader', () => {
     expect(offsets(leader)).toEqual({ leo: 1, hw: 0 });
   });
 
-  test('rose below min ISR before 3.7: consumers read what a single replica holds', () => {
+  test('advances below min ISR under the behaviour before 3.7', () => {
     const leader = newTestBroker(1, {}, { features: { holdsBelowMinIsr: false } });
     makeLeader(leader, [1, 2], { isr: [1] }, { 'min.insync.replicas': '2' });
     expect(produceNow(leader, 1)).toBe(0);
@@ -59,20 +59,20 @@ describe('high watermark of a leader', () => {
     expect(produceNow(leader, -1)).toBe(errorCode('NOT_ENOUGH_REPLICAS'));
   });
 
-  test('min.insync.replicas above the number of replicas let nothing through with acks=all before 3.7', () => {
+  test('rejects acks=all before 3.7 when min.insync.replicas exceeds the replica count', () => {
     const leader = newTestBroker(1, {}, { features: { holdsBelowMinIsr: false } });
     makeLeader(leader, [1], { isr: [1] }, { 'min.insync.replicas': '3' });
     expect(produceNow(leader, -1)).toBe(errorCode('NOT_ENOUGH_REPLICAS'));
   });
 
-  test('min.insync.replicas above the number of replicas counts as that number', () => {
+  test('caps min.insync.replicas at the replica count', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1], { isr: [1] }, { 'min.insync.replicas': '3' });
     produce(leader, -1);
     expect(offsets(leader)).toEqual({ leo: 1, hw: 1 });
   });
 
-  test('waits for a replica outside the ISR that is caught up, so that it can get in', () => {
+  test('waits for a caught-up replica outside the ISR so that it can join', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] });
     produce(leader, 1);
@@ -81,34 +81,35 @@ describe('high watermark of a leader', () => {
     expect(offsets(leader)).toEqual({ leo: 2, hw: 1 });
     advance(leader, 31_000);
     produce(leader, 1);
-    // The replica was let go by the ISR request still pending: the maximal ISR holds the high watermark.
+    // The replica has fallen behind, but the ISR expansion is still pending, so the maximal ISR holds back the high
+    // watermark.
     expect(offsets(leader).hw).toBe(1);
   });
 });
 
 describe('one round trip, step by step', () => {
-  test('the worked example: a follower learns the high watermark one fetch later', () => {
+  test('a follower learns the high watermark one fetch later', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
-    // 1: the follower parks Fetch(0).
+    // 1: The follower's Fetch(0) is delayed.
     const first = followerFetch(leader, 2, 0);
     expect(fetched(leader.effects, first)).toBeNull();
-    // 2: an append with acks=all completes the parked fetch; the answer carries high watermark 0.
+    // 2: An acks=all append completes the fetch, whose response has high watermark 0.
     const produced = produce(leader, -1);
     expect(fetched(leader.effects, first)).toMatchObject({ error: 0, records: 1, hw: 0 });
     expect(produceError(leader.effects, produced)).toBeNull();
     expect(offsets(leader)).toEqual({ leo: 1, hw: 0 });
-    // 4: Fetch(1) tells that the follower has it: high watermark 1, producer acknowledged, this fetch parks.
+    // 4: Fetch(1) advances the high watermark to 1 and acknowledges the producer, and is itself delayed.
     const second = followerFetch(leader, 2, 1);
     expect(offsets(leader)).toEqual({ leo: 1, hw: 1 });
     expect(produceError(leader.effects, produced)).toBe(0);
     expect(fetched(leader.effects, second)).toBeNull();
-    // 5: only the end of its wait brings the follower high watermark 1.
+    // 5: The follower receives high watermark 1 only when the wait expires.
     expect(fetched(advance(leader, 499), second)).toBeNull();
     expect(fetched(advance(leader, 1), second)).toMatchObject({ error: 0, records: 0, hw: 1 });
   });
 
-  test('with data at hand the answer goes at once and carries the high watermark from before the fetch', () => {
+  test('responds immediately with the previous high watermark when data is available', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
@@ -118,7 +119,7 @@ describe('one round trip, step by step', () => {
     expect(offsets(leader)).toEqual({ leo: 2, hw: 1 });
   });
 
-  test('a parked consumer is served when the high watermark moves', () => {
+  test('completes a delayed consumer fetch when the high watermark advances', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     followerFetch(leader, 2, 0);

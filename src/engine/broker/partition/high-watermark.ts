@@ -7,7 +7,7 @@ import { hasAliveBroker, type MetadataCache } from '../metadata/metadata-cache.t
 import { isCaughtUp } from './follower-replica.ts';
 import { isUnderMinIsr, maximalIsr, withLog, type LeaderRole, type Partition } from './partition.ts';
 
-/** What the rules of replication need besides the partition. */
+/** The broker state that the replication rules need. */
 export interface ReplicationFacts {
   readonly brokerId: BrokerId;
   readonly metadata: MetadataCache;
@@ -17,9 +17,9 @@ export interface ReplicationFacts {
 }
 
 /**
- * Raises a leader's high watermark to the least end among itself, the maximal ISR and those replicas outside it that are caught
- * up and alive (so that they can get in). Nothing happens below the effective min ISR (since 3.7). Returns the same partition if it stays
- * (Partition.maybeIncrementLeaderHW).
+ * Raises a leader's high watermark to the lowest log end offset of itself, the maximal ISR and the live caught-up
+ * replicas that may join it (Partition.maybeIncrementLeaderHW). Since 3.7 it does not advance below the effective min
+ * ISR. Returns the same object if nothing changes.
  */
 export function maybeIncrementLeaderHighWatermark(
   partition: Partition,
@@ -57,7 +57,10 @@ function leastReplicatedOffset(
   return least;
 }
 
-/** Sets the high watermark as far as the log goes; it may go back on a follower, which is no event. The same partition if it stays. */
+/**
+ * Sets the high watermark within the log's bounds. A follower's may decrease, which is not traced. Returns the same
+ * object if nothing changes.
+ */
 export function moveHighWatermark(
   partition: Partition,
   target: Offset,

@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { inSetOrder } from './isr-order.ts';
 
-/** What sets of scala-library 2.13.15 did: members in the order in which they were added, the set, two that were removed, what was left. */
+/**
+ * Recorded from scala-library 2.13.15: the insertion order, the resulting set, two removed members and the remaining
+ * set.
+ */
 const SETS = [
   {
     added: [8, 9, 4, 10, 5, 6, 0, 7, 3, 2],
@@ -32,14 +35,14 @@ const SETS = [
   },
 ];
 
-describe('the order of an ISR', () => {
-  test.each(SETS)('is that of a set of Scala: $set', ({ added, set, removed, left }) => {
+describe('ISR order', () => {
+  test.each(SETS)('matches a Scala Set: $set', ({ added, set, removed, left }) => {
     expect(inSetOrder(added)).toEqual(set);
     const rest = set.filter((member) => !removed.includes(member));
     expect(inSetOrder(rest, set.length)).toEqual(left);
   });
 
-  test('six brokers, as a recorded cluster named them', () => {
+  test('matches a recorded cluster of six brokers', () => {
     expect(inSetOrder([0, 1, 2, 3, 4, 5])).toEqual([0, 5, 1, 2, 3, 4]);
   });
 });

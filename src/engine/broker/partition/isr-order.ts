@@ -1,8 +1,8 @@
 import type { BrokerId } from '../../kernel/units.ts';
 
 /**
- * The order in which a leader names the ISR. Kafka holds it as an immutable Set of Scala, which has up to four members in the order in which
- * they came, and more in the order of their hashes: six brokers are 0, 5, 1, 2, 3, 4. A set that shrinks keeps its kind.
+ * Orders an ISR like the immutable Scala Set that Kafka uses. It keeps insertion order for up to four members and hash
+ * order for more, so six brokers are 0, 5, 1, 2, 3, 4. A hash set keeps hash order when it shrinks.
  */
 export function inSetOrder(replicas: readonly BrokerId[], shrunkFrom = 0): readonly BrokerId[] {
   if (Math.max(replicas.length, shrunkFrom) <= GREATEST_LISTED) return replicas;
@@ -21,7 +21,7 @@ interface Hashed {
   readonly hash: number;
 }
 
-/** A node of the trie (BitmapIndexedSetNode) names the members that are alone in their slot, then the slots with several. */
+/** A trie node (BitmapIndexedSetNode) yields its single-member slots first and then its child nodes. */
 function orderOfTrie(members: readonly Hashed[], shift: number): readonly BrokerId[] {
   const slots: Hashed[][] = [];
   for (const member of members) (slots[(member.hash >>> shift) & MASK] ??= []).push(member);
@@ -29,7 +29,7 @@ function orderOfTrie(members: readonly Hashed[], shift: number): readonly Broker
   return [...alone, ...slots.flatMap((slot) => (slot.length > 1 ? orderOfTrie(slot, shift + BITS) : []))];
 }
 
-/** scala.collection.Hashing.improve, which no two numbers share. */
+/** Implements scala.collection.Hashing.improve, which has no collisions. */
 function improvedHash(value: number): number {
   let hash = (value + ~(value << 9)) | 0;
   hash ^= hash >>> 14;

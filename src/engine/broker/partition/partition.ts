@@ -13,18 +13,18 @@ import { uuidToBase64 } from '../../log/partition-metadata.ts';
 import type { Features } from '../../protocol/features.ts';
 import type { FollowerReplica } from './follower-replica.ts';
 
-/** One replica that this broker hosts (kafka.cluster.Partition), with its log. */
+/** A replica hosted by this broker, with its log (kafka.cluster.Partition). */
 export interface Partition {
-  /** `orders-0`: key in the broker's table, watch key in the purgatory, folder of the log. */
+  /** The name, such as `orders-0`, used as the broker's map key, the purgatory watch key and the log directory. */
   readonly key: string;
   readonly topic: string;
   readonly partition: PartitionId;
   readonly log: LogState;
-  /** AR; the first is the preferred leader. */
+  /** The assigned replicas. The first is the preferred leader. */
   readonly replicas: readonly BrokerId[];
   readonly addingReplicas: readonly BrokerId[];
   readonly removingReplicas: readonly BrokerId[];
-  /** -1 until a LeaderAndIsr was accepted. */
+  /** This is -1 until a LeaderAndIsr request is accepted. */
   readonly leaderEpoch: LeaderEpoch;
   readonly partitionEpoch: PartitionEpoch;
   readonly controllerEpoch: ControllerEpoch;
@@ -35,22 +35,22 @@ export type PartitionRole = LeaderRole | FollowerRole | OfflineRole;
 
 export interface LeaderRole {
   readonly kind: 'leader';
-  /** As the controller last confirmed it. */
+  /** The ISR that the controller last confirmed. */
   readonly committedIsr: readonly BrokerId[];
-  /** The one change that is on its way to the controller. */
+  /** The ISR change in flight to the controller. */
   readonly pendingIsr: PendingIsr | null;
-  /** This log's end when the broker took the epoch: who has less may miss committed records of earlier epochs. */
+  /** The log end offset when this epoch began. A follower below it may lack committed records from earlier epochs. */
   readonly epochStartOffset: Offset;
-  /** The other replicas, in AR order. */
+  /** The other replicas, in assignment order. */
   readonly followers: readonly FollowerReplica[];
 }
 
-/** PendingExpandIsr, PendingShrinkIsr. `isr` is what was asked for. */
+/** A requested ISR change, where `isr` is the proposed ISR (PendingExpandIsr, PendingShrinkIsr). */
 export interface PendingIsr {
   readonly change: 'expand' | 'shrink';
   readonly replicas: readonly BrokerId[];
   readonly isr: readonly BrokerId[];
-  /** Leader and partition epoch at the request: an answer to another pair is out of date. */
+  /** The leader and partition epochs at the time of the request. A response for other epochs is stale. */
   readonly leaderEpoch: LeaderEpoch;
   readonly partitionEpoch: PartitionEpoch;
 }
@@ -60,7 +60,7 @@ export interface FollowerRole {
   readonly leader: BrokerId;
 }
 
-/** There is a log but no leader that this broker could follow: it learned of the replica while the leader was not alive. */
+/** The replica has a log but no leader to follow, because the leader was not alive when it was assigned. */
 export interface OfflineRole {
   readonly kind: 'offline';
 }
@@ -68,7 +68,7 @@ export interface OfflineRole {
 export const NO_LEADER = -1;
 const OFFLINE: OfflineRole = { kind: 'offline' };
 
-/** A replica just hosted; LeaderAndIsr gives it a role. */
+/** Creates a hosted replica, which has no role until LeaderAndIsr assigns one. */
 export function newPartition(log: LogState): Partition {
   return {
     key: logName(log),
@@ -85,7 +85,7 @@ export function newPartition(log: LogState): Partition {
   };
 }
 
-/** The leader as this replica believes, -1 for none. */
+/** Returns the leader known to this replica, or -1. */
 export function leaderOf(partition: Partition, localBrokerId: BrokerId): BrokerId {
   switch (partition.role.kind) {
     case 'leader':
@@ -97,12 +97,18 @@ export function leaderOf(partition: Partition, localBrokerId: BrokerId): BrokerI
   }
 }
 
-/** The committed ISR and whoever is on the way in; a pending shrink changes nothing until it is confirmed (KIP-497). */
+/**
+ * Returns the committed ISR plus any replica being added. A pending shrink has no effect until it is confirmed
+ * (KIP-497).
+ */
 export function maximalIsr(role: LeaderRole): readonly BrokerId[] {
   return role.pendingIsr !== null && role.pendingIsr.change === 'expand' ? role.pendingIsr.isr : role.committedIsr;
 }
 
-/** min.insync.replicas, but no more than there are replicas (since 3.7); those that a reassignment adds count (Partition.effectiveMinIsr). */
+/**
+ * Returns `min.insync.replicas`. Since 3.7 it is capped at the replica count, including replicas being added by a
+ * reassignment (Partition.effectiveMinIsr).
+ */
 export function effectiveMinIsr({ log, replicas }: Partition, { holdsBelowMinIsr }: Features): number {
   const { minInsyncReplicas } = log.config;
   return holdsBelowMinIsr ? Math.min(minInsyncReplicas, replicas.length) : minInsyncReplicas;
@@ -114,13 +120,16 @@ export function isUnderMinIsr(partition: Partition, role: LeaderRole, features: 
 
 export type EpochError = 'FENCED_LEADER_EPOCH' | 'UNKNOWN_LEADER_EPOCH';
 
-/** Partition.checkCurrentLeaderEpoch: what a request with this epoch is told, null if it fits or does not say (KIP-320). */
+/**
+ * Returns the error for a request's leader epoch, or null if it matches or is absent
+ * (Partition.checkCurrentLeaderEpoch, KIP-320).
+ */
 export function checkLeaderEpoch(partition: Partition, currentLeaderEpoch: LeaderEpoch): EpochError | null {
   if (currentLeaderEpoch === NO_EPOCH || currentLeaderEpoch === partition.leaderEpoch) return null;
   return currentLeaderEpoch < partition.leaderEpoch ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';
 }
 
-/** Partition.getLocalLog: the error of a request at this replica, null if the log may be used. */
+/** Returns the error for a request to this replica, or null if it may access the log (Partition.getLocalLog). */
 export function checkAccess(
   partition: Partition,
   access: { readonly currentLeaderEpoch: LeaderEpoch; readonly onlyLeader: boolean },
@@ -158,7 +167,7 @@ export function withRole(partition: Partition, role: PartitionRole): Partition {
   return next;
 }
 
-/** For what changes with every request. */
+/** Returns a shallow mutable copy for hot paths. */
 export function copyPartition(partition: Partition): Mutable<Partition> {
   return {
     key: partition.key,
@@ -175,12 +184,12 @@ export function copyPartition(partition: Partition): Mutable<Partition> {
   };
 }
 
-/** The id of the topic whose log this replica holds, as Kafka prints it; empty without one. */
+/** Returns the log's topic id in Kafka's text form, or an empty string if it has none. */
 export function topicIdText(partition: Partition): string {
   return partition.log.topicId === null ? '' : uuidToBase64(partition.log.topicId);
 }
 
-/** Everything that an event about this replica carries. */
+/** Returns the fields that identify this replica in a trace event. */
 export function onReplica(
   partition: Partition,
   brokerId: BrokerId,

@@ -16,7 +16,10 @@ import type { BrokerScope } from '../contract/contract.ts';
 import type { BatchProducer } from '../contract/trace.ts';
 import { onReplica, type Partition } from './partition.ts';
 
-/** One event a batch, as replicas append the same batches in other portions. `sent`: the one batch of a Produce request, as it came. */
+/**
+ * Traces one event per batch, because replicas group the same batches into different appends. `sent` is the original
+ * batch of a Produce request.
+ */
 export function traceAppend(
   partition: Partition,
   info: AppendInfo,

@@ -24,17 +24,23 @@ import {
 } from '../state/delayed-operations.ts';
 import { findOperation, replaceOperation, unpark, watchersOf } from '../state/purgatory.ts';
 
-/** After the high watermark of a partition moved: whoever waits for it (DelayedOperations.checkAndCompleteAll). */
+/**
+ * Completes the delayed operations on a partition after its high watermark moves
+ * (DelayedOperations.checkAndCompleteAll).
+ */
 export function completeAllOperations(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   return completeDeletions(completeProduces(completeFetches(state, key, scope), key, scope), key, scope);
 }
 
-/** After a replica stopped leading or went: produce first, as Kafka does (completeDelayedFetchOrProduceRequests). */
+/**
+ * Completes delayed produces and then fetches after a replica loses leadership or is removed
+ * (completeDelayedFetchOrProduceRequests).
+ */
 export function completeAfterRoleChange(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   return completeFetches(completeProduces(state, key, scope), key, scope);
 }
 
-/** Answers each parked fetch that watches this partition and may now be answered. */
+/** Completes the satisfiable delayed fetches that watch this partition. */
 export function completeFetches(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   let next = state;
   for (const requestId of watchersOf(state.delayedFetch, key)) {
@@ -45,15 +51,15 @@ export function completeFetches(state: BrokerState, key: string, scope: BrokerSc
   return next;
 }
 
-/** Takes a fetch out and answers it with what can be read now. The follower's state is not touched a second time. */
+/** Removes a delayed fetch and responds with the data available now, without updating the follower's state again. */
 export function completeFetch(state: BrokerState, operation: DelayedFetch, scope: BrokerScope): BrokerState {
   const next = withDelayedFetch(state, unpark(state.delayedFetch, operation, scope));
   return respondToFetch(next, operation, readAll(next, operation.partitions, operation.params, scope), scope);
 }
 
 /**
- * DelayedFetch.tryComplete after something happened to one partition. As long as nothing can be read there, what the others hold was judged
- * when it changed.
+ * Checks a delayed fetch after one partition changed (DelayedFetch.tryComplete). If that partition has no data, the
+ * others need no check, because they were checked when they changed.
  */
 function canCompleteFetch(
   state: BrokerState,
@@ -69,7 +75,7 @@ function canCompleteFetch(
   );
 }
 
-/** Whether a fetch would find enough in these partitions, or must be answered for another reason. */
+/** Returns whether the partitions have enough data for a fetch, or the fetch must complete for another reason. */
 export function canComplete(
   state: BrokerState,
   operation: DelayedFetch,
@@ -81,7 +87,7 @@ export function canComplete(
   return sizeBytes >= operation.params.minBytes;
 }
 
-/** Bytes that a fetch would find in one partition; infinite when it must be answered for another reason. */
+/** Returns the bytes available to a fetch in one partition, or Infinity if the fetch must complete regardless. */
 function availableInPartition(
   state: BrokerState,
   operation: DelayedFetch,
@@ -110,7 +116,7 @@ function availableInPartition(
   return olderSegment ? Infinity : Math.min(sizeBytes, fetch.partitionMaxBytes);
 }
 
-/** Answers each parked produce that watches this partition and has no acks left to wait for. */
+/** Completes the delayed produces on this partition that have no pending acks. */
 export function completeProduces(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   let next = state;
   for (const requestId of watchersOf(state.delayedProduce, key)) {
@@ -135,13 +141,13 @@ function checkProduce(state: BrokerState, operation: DelayedProduce, scope: Brok
   return completeProduce(state, checked, scope);
 }
 
-/** Takes a produce out and answers it; what is still pending says REQUEST_TIMED_OUT. */
+/** Removes a delayed produce and responds. Partitions that are still pending get REQUEST_TIMED_OUT. */
 export function completeProduce(state: BrokerState, operation: DelayedProduce, scope: BrokerScope): BrokerState {
   const next = withDelayedProduce(state, unpark(state.delayedProduce, operation, scope));
   return finishProduce(next, { requester: operation.requester, acks: -1, statuses: operation.partitions }, scope);
 }
 
-/** What acks=all makes of one partition now (DelayedProduce.tryComplete). */
+/** Updates one partition's status in an acks=all produce (DelayedProduce.tryComplete). */
 export function checkAcks(state: BrokerState, status: ProduceStatus): ProduceStatus {
   if (!status.acksPending) return status;
   const outcome = acksOutcome(state, status);
@@ -150,7 +156,7 @@ export function checkAcks(state: BrokerState, status: ProduceStatus): ProduceSta
     : { ...status, acksPending: false, response: { ...status.response, errorCode: errorCode(outcome) } };
 }
 
-/** Partition.checkEnoughReplicasReachOffset: null while it must wait. */
+/** Returns the result of an acks=all produce, or null while it must wait (Partition.checkEnoughReplicasReachOffset). */
 function acksOutcome(state: BrokerState, status: ProduceStatus): ErrorName | null {
   const partition = getPartition(state, status.key);
   if (partition === null) return notHostedError(state, status.topic, status.partition);

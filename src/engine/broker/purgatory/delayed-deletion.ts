@@ -12,7 +12,7 @@ import type { Partition } from '../partition/partition.ts';
 import type { DelayedDeleteRecords, DeleteRecordsStatus } from '../state/delayed-operations.ts';
 import { findOperation, replaceOperation, unpark, watchersOf } from '../state/purgatory.ts';
 
-/** DelayedDeleteRecords.tryComplete for one partition. */
+/** Updates one partition's status in a delayed DeleteRecords request (DelayedDeleteRecords.tryComplete). */
 export function checkLowWatermark(state: BrokerState, status: DeleteRecordsStatus): DeleteRecordsStatus {
   if (!status.pending) return status;
   const partition = getPartition(state, status.key);
@@ -25,7 +25,7 @@ export function checkLowWatermark(state: BrokerState, status: DeleteRecordsStatu
     : { ...status, pending: false, lowWatermark, error: 'NONE' };
 }
 
-/** Partition.lowWatermarkIfLeader: the least log start of the live replicas, or null for a follower. */
+/** Returns the lowest log start offset of the live replicas, or null on a follower (Partition.lowWatermarkIfLeader). */
 function lowWatermarkOf(state: BrokerState, { role, log }: Partition): Offset | null {
   if (role.kind !== 'leader') return null;
   let least = log.logStartOffset;
@@ -34,7 +34,7 @@ function lowWatermarkOf(state: BrokerState, { role, log }: Partition): Offset | 
   return least;
 }
 
-/** Answers each parked deletion that watches this partition and has no replica left to wait for. */
+/** Completes the delayed deletions on this partition that no longer wait for any replica. */
 export function completeDeletions(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   if (state.delayedDelete.operations.length === 0) return state;
   let next = state;
@@ -52,14 +52,14 @@ export function completeDeletions(state: BrokerState, key: string, scope: Broker
   return next;
 }
 
-/** Takes a deletion out and answers it; what is still pending says REQUEST_TIMED_OUT. */
+/** Removes a delayed deletion and responds. Partitions that are still pending get REQUEST_TIMED_OUT. */
 export function completeDeletion(state: BrokerState, operation: DelayedDeleteRecords, scope: BrokerScope): BrokerState {
   const next = changed(copyBroker(state), { delayedDelete: unpark(state.delayedDelete, operation, scope) });
   respondToDeletion(operation, scope);
   return next;
 }
 
-/** Ends a DeleteRecords request with what is known of each partition. */
+/** Responds to a DeleteRecords request with each partition's current status. */
 export function respondToDeletion({ requestId, partitions }: DelayedDeleteRecords, scope: BrokerScope): void {
   const names = [...new Set(partitions.map((status) => status.topic))];
   const topics = names.map((name) => ({

@@ -37,7 +37,7 @@ function stepDown(broker: TestBroker): void {
 
 type Trigger = readonly [string, (broker: TestBroker) => void, ErrorName];
 
-describe('a parked follower fetch is answered at once', () => {
+describe('a delayed follower fetch completes immediately', () => {
   const triggers: readonly Trigger[] = [
     ['records are appended', (broker) => produce(broker, 1), 'NONE'],
     ['the leader steps down', stepDown, 'FENCED_LEADER_EPOCH'],
@@ -52,7 +52,7 @@ describe('a parked follower fetch is answered at once', () => {
     expect(fetched(broker.effects, parked)?.error).toBe(errorCode(error));
   });
 
-  test('but waits its time when the leader leads on in a new epoch, and is fenced then', () => {
+  test('except on re-election of the leader, when it is fenced after its wait time', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     const parked = followerFetch(broker, 2, 0);
@@ -62,7 +62,7 @@ describe('a parked follower fetch is answered at once', () => {
   });
 });
 
-describe('a parked produce with acks=all is answered at once', () => {
+describe('a delayed acks=all produce completes immediately', () => {
   const triggers: readonly Trigger[] = [
     ['the last follower has the record', (broker) => followerFetch(broker, 2, 1), 'NONE'],
     ['the leader steps down', stepDown, 'NOT_LEADER_OR_FOLLOWER'],
@@ -84,8 +84,8 @@ describe('a parked produce with acks=all is answered at once', () => {
   });
 });
 
-describe('a parked consumer fetch', () => {
-  test('at a leader is answered when the high watermark moves, not when records are appended', () => {
+describe('a delayed consumer fetch', () => {
+  test('completes on a leader when the high watermark advances, not on append', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     followerFetch(broker, 2, 0, {}, 0);
@@ -96,7 +96,7 @@ describe('a parked consumer fetch', () => {
     expect(fetched(broker.effects, parked)).toMatchObject({ error: 0, records: 1 });
   });
 
-  test('at a follower is answered when the replica goes', () => {
+  test('completes on a follower when the replica is removed', () => {
     const broker = newTestBroker(1);
     makeFollower(broker, 2, [1, 2]);
     const parked = consumerFetch(broker, 0);

@@ -24,7 +24,7 @@ import {
 
 const BIG = 'x'.repeat(1000);
 
-/** Leader 1; follower 2 is in sync, follower 3 is not. Some 1,100 bytes a record. */
+/** Creates leader 1 with follower 2 in sync and follower 3 out of sync. Each record is about 1,100 bytes. */
 function throttlingLeader(replicas: string, rate = '100'): TestBroker {
   const broker = newTestBroker(1, { 'leader.replication.throttled.rate': rate });
   makeLeader(broker, [1, 2, 3], { isr: [1, 2] }, { 'leader.replication.throttled.replicas': replicas });
@@ -32,7 +32,7 @@ function throttlingLeader(replicas: string, rate = '100'): TestBroker {
   return broker;
 }
 
-/** Records that a follower gets from this offset. */
+/** Returns how many records a follower receives when it fetches from this offset. */
 function recordsFor(broker: TestBroker, replicaId: number, fetchOffset: number): number | undefined {
   const requestId = followerFetch(broker, replicaId, fetchOffset, { partitionMaxBytes: 1200 }, 0);
   return fetched(broker.effects, requestId)?.records;
@@ -44,7 +44,7 @@ describe('a leader with a quota', () => {
     (replicas) => {
       const broker = throttlingLeader(replicas);
       expect(recordsFor(broker, 3, 0)).toBe(1);
-      // 1,100 bytes in eleven seconds are 100 a second.
+      // 1,100 bytes in eleven seconds is 100 bytes per second.
       expect(recordsFor(broker, 3, 1)).toBe(0);
       expect(leaderRole(broker).followers[1]?.logEndOffset).toBe(1);
       advance(broker, 11_000);
@@ -52,7 +52,7 @@ describe('a leader with a quota', () => {
     },
   );
 
-  test('never holds back a replica in sync, although its records count', () => {
+  test('never throttles an in-sync replica but counts its bytes', () => {
     const broker = throttlingLeader('*');
     expect([0, 1, 2].map((offset) => recordsFor(broker, 2, offset))).toEqual([1, 1, 1]);
     expect(recordsFor(broker, 3, 0)).toBe(0);
@@ -63,12 +63,12 @@ describe('a leader with a quota', () => {
     ['names another broker', '0:2', '100'],
     ['is empty', '', '100'],
     ['is all, but there is no rate', '*', '9223372036854775807'],
-  ])('throttles nobody when the list %s', (_how, replicas, rate) => {
+  ])('throttles no replica when the list %s', (_how, replicas, rate) => {
     const broker = throttlingLeader(replicas, rate);
     expect([0, 1, 2].map((offset) => recordsFor(broker, 3, offset))).toEqual([1, 1, 1]);
   });
 
-  test('a throttled fetch waits its time, whatever is appended', () => {
+  test('keeps a throttled fetch waiting despite new appends', () => {
     const broker = throttlingLeader('*', '50');
     recordsFor(broker, 3, 0);
     const waiting = followerFetch(broker, 3, 1);
@@ -90,7 +90,7 @@ describe('a follower with a quota', () => {
     for (let i = 0; i < count; i++) act(cluster, 1, (broker) => produce(broker, 1, [BIG]));
   }
 
-  /** Follower 2 comes back with 20 records to copy. */
+  /** Brings back follower 2 with 20 records to replicate. */
   function catchingUp(replicas: string): TestCluster {
     const cluster = newTestCluster([1, 2], THROTTLED, {
       topicConfigs: { 'follower.replication.throttled.replicas': replicas },
@@ -105,7 +105,7 @@ describe('a follower with a quota', () => {
     return cluster;
   }
 
-  test('catches up at the rate of its quota, and then keeps up without it', () => {
+  test('catches up at the quota rate and is not throttled once in sync', () => {
     const cluster = catchingUp('0:2');
     run(cluster, 10_000, 50);
     const copied = values(brokerOf(cluster, 2)).length;
@@ -119,7 +119,7 @@ describe('a follower with a quota', () => {
     expect(thePartition(brokerOf(cluster, 2)).log.highWatermark).toBe(30);
   });
 
-  test('is not slowed down when the list does not name it', () => {
+  test('is not throttled when it is not in the list', () => {
     const cluster = catchingUp('0:1');
     run(cluster, 1500);
     expect(values(brokerOf(cluster, 2)).length).toBe(20);

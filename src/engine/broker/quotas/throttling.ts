@@ -18,20 +18,20 @@ import {
 
 export const NO_REPLICATION_RATES: ReplicationRates = { leader: NO_RATE, follower: NO_RATE };
 
-/** Without a quota nothing is counted on this side. */
+/** Returns whether this side has a quota. Without one, no bytes are counted. */
 export function hasQuota(state: BrokerState, side: ThrottledSide): boolean {
   return quotaOf(state.config, side) !== null;
 }
 
-/** What may be transferred a second, or null for any amount. */
+/** Returns the quota in bytes per second, or null if it is unlimited. */
 function quotaOf(config: BrokerConfig, side: ThrottledSide): number | null {
   const bytes = side === 'leader' ? config.leaderReplicationThrottledRate : config.followerReplicationThrottledRate;
   return bytes >= MAX_LONG ? null : bytes;
 }
 
 /**
- * Whether the topic names this broker's replica: `*`, or `0:1` for partition 0 on broker 1. `Simplified:` also from its creation on; Kafka reads
- * the list when the topic's configs change, and at a start.
+ * Returns whether the topic lists this replica, as `*` or as `0:1` for partition 0 on broker 1. `Simplified:` the list
+ * applies from topic creation; Kafka reads it only on a config change and at startup.
  */
 export function isThrottled({ log }: Partition, side: ThrottledSide, brokerId: BrokerId): boolean {
   const replicas =
@@ -53,7 +53,10 @@ function isExceeded(state: BrokerState, side: ThrottledSide, nowMs: EpochMs): bo
   return quota !== null && bytesPerSecond(purgeSamples(state.replicationRates[side], at), at) > quota;
 }
 
-/** Whether a follower gets no records for now (ReplicaManager.shouldLeaderThrottle). One in sync is never slowed down, so that it stays there. */
+/**
+ * Returns whether to withhold records from a follower (ReplicaManager.shouldLeaderThrottle). An in-sync follower is
+ * never throttled, so that it stays in the ISR.
+ */
 export function shouldLeaderThrottle(
   state: BrokerState,
   partition: Partition,
@@ -66,7 +69,9 @@ export function shouldLeaderThrottle(
   return isExceeded(state, 'leader', nowMs);
 }
 
-/** Whether a follower asks for no records for now (RemoteLeaderEndPoint.shouldFollowerThrottle). */
+/**
+ * Returns whether a follower should skip the partition in its next fetch (RemoteLeaderEndPoint.shouldFollowerThrottle).
+ */
 export function shouldFollowerThrottle(
   state: BrokerState,
   partition: Partition,
@@ -77,7 +82,7 @@ export function shouldFollowerThrottle(
   return isThrottled(partition, 'follower', state.identity.brokerId) && isExceeded(state, 'follower', nowMs);
 }
 
-/** What a follower does before it looks at its quota: samples that are out of date begin anew. */
+/** Resets obsolete samples before the quota is checked. */
 export function measureTransfers(state: BrokerState, side: ThrottledSide, scope: BrokerScope): BrokerState {
   if (!hasQuota(state, side)) return state;
   const known = state.replicationRates[side];
@@ -91,7 +96,7 @@ function withRate(rates: ReplicationRates, side: ThrottledSide, rate: Replicatio
   return side === 'leader' ? { leader: rate, follower: rates.follower } : { leader: rates.leader, follower: rate };
 }
 
-/** Counts what went to a follower, or came from a leader; nothing without a quota on this side. */
+/** Records the bytes sent to a follower or received from a leader, if this side has a quota. */
 export function recordTransfer(
   state: BrokerState,
   side: ThrottledSide,
@@ -101,7 +106,7 @@ export function recordTransfer(
   if (!hasQuota(state, side)) return state;
   const at = windowsOf(state, scope.context.nowMs);
   const known = state.replicationRates[side];
-  // A leader answers followers all the time, and Kafka records each answer, so its books are never new.
+  // Kafka's leader records every follower response, so it always has samples.
   const before = side === 'leader' && isStale(known, at) ? quietRate(at) : known;
   return changed(copyBroker(state), {
     replicationRates: withRate(state.replicationRates, side, recordBytes(before, bytes, at)),

@@ -11,9 +11,9 @@ import { copyPartition, leaderOf, onReplica, topicIdText, type Partition } from 
 import type { PartitionStateChange } from '../../metadata/metadata-delta.ts';
 
 /**
- * Partition.makeFollower and the rest of ReplicaManager.makeFollowers: whoever waits here is told, and copying starts from the new
- * leader, also when the leader is the old one under a new epoch. A leader that is not alive in the metadata cache (or -1) changes
- * nothing; the log is there, so that its high watermark is checkpointed.
+ * Makes the replica a follower, completes its delayed operations and starts fetching, even if only the leader epoch
+ * changed (Partition.makeFollower, ReplicaManager.makeFollowers). If the leader is -1 or not alive in the metadata
+ * cache, nothing changes, but the log exists so that its high watermark is checkpointed.
  */
 export function becomeFollower(
   state: BrokerState,
@@ -50,8 +50,8 @@ export function becomeFollower(
 }
 
 /**
- * Before KIP-101 a follower kept only what it knew to be committed, which is less than what is: its high watermark follows the leader's
- * one fetch later. The same leader in a new epoch changes nothing.
+ * Truncates to the high watermark on a leader change, as before KIP-101. This can drop committed records, because a
+ * follower's high watermark lags the leader's by one fetch.
  */
 function cutForNewLeader(state: BrokerState, before: Partition, leader: BrokerId, scope: BrokerScope): BrokerState {
   if (state.features.truncation !== 'highWatermark' || leaderOf(before, state.identity.brokerId) === leader)

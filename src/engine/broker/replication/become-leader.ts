@@ -18,9 +18,9 @@ import {
 import type { PartitionStateChange } from '../../metadata/metadata-delta.ts';
 
 /**
- * Partition.makeLeader. A leader never truncates. With a new epoch its log's end is noted as the epoch's start, and what it knew of
- * followers counts anew; then the high watermark may move, as the ISR may be this replica alone.
- * An older partition epoch than the known one changes nothing.
+ * Makes the replica the leader without truncating (Partition.makeLeader). It starts the new epoch at the log end,
+ * resets follower state and may advance the high watermark, because the ISR may contain only this replica. A stale
+ * partition epoch is ignored.
  */
 export function becomeLeader(
   state: BrokerState,
@@ -58,7 +58,10 @@ export function becomeLeader(
   return advanced === led ? next : completeAllOperations(next, partition.key, scope);
 }
 
-/** A leader that leads on keeps what it knows of the followers' ends; a new one knows nothing of them. */
+/**
+ * Builds the follower states. A re-elected leader keeps the known log end offsets, while a new leader starts without
+ * them.
+ */
 function followersOf(
   partition: Partition,
   told: PartitionStateChange,
@@ -78,7 +81,7 @@ function followersOf(
   return followers;
 }
 
-/** What LeaderAndIsr says of a partition, whoever leads it. */
+/** Extracts the LeaderAndIsr fields that apply to both leaders and followers. */
 export function assignmentOf(
   told: PartitionStateChange,
 ): Pick<

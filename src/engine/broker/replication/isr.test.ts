@@ -29,7 +29,7 @@ import {
   type TestBroker,
 } from '../test-support.ts';
 
-/** Lets the connection to the controller come up and returns the AlterPartition request that goes out on it. */
+/** Completes the connection to the controller and returns the AlterPartition request sent on it. */
 function openToController(broker: TestBroker): { to: OpenConnection; sent: RequestFrameOf<'AlterPartition'> } {
   const to = connects(broker.effects).find((each) => each.owner === 'alter-partition');
   if (to === undefined) throw new Error('a connection to the controller expected');
@@ -70,7 +70,7 @@ function isrAsked(sent: RequestFrameOf<'AlterPartition'>): readonly number[] {
   return sent.body.topics[0]?.partitions[0]?.newIsrWithEpochs.map((each) => each.brokerId) ?? [];
 }
 
-/** A leader whose follower 2 has fetched up to the end and then fell silent while records went on coming. */
+/** Creates a leader whose follower 2 caught up and then stopped fetching while more records arrived. */
 function leaderWithSilentFollower(configs: Readonly<Record<string, string>> = {}): TestBroker {
   const leader = newTestBroker(1, { 'replica.lag.time.max.ms': '10000', ...configs });
   makeLeader(leader, [1, 2]);
@@ -80,7 +80,7 @@ function leaderWithSilentFollower(configs: Readonly<Record<string, string>> = {}
 }
 
 describe('ISR shrink', () => {
-  test('a follower behind the end leaves between one and one and a half times replica.lag.time.max.ms', () => {
+  test('removes a lagging follower after 1 to 1.5 times replica.lag.time.max.ms', () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 10_000);
     expect(leaderRole(leader).pendingIsr).toBeNull();
@@ -89,7 +89,10 @@ describe('ISR shrink', () => {
     expect(leader.traces.filter((event) => event.type === 'IsrChangeRequested')).toHaveLength(1);
   });
 
-  /** Every second two records come, and the follower fetches from where this says. Returns the pending change after that time. */
+  /**
+   * Appends two records per second while the follower fetches from `offsetAt`. Returns the ISR change pending at the
+   * end.
+   */
   function follow(seconds: number, offsetAt: (second: number, leaderEnd: number) => number): string | undefined {
     const leader = newTestBroker(1, { 'replica.lag.time.max.ms': '10000' });
     makeLeader(leader, [1, 2]);
@@ -103,17 +106,17 @@ describe('ISR shrink', () => {
     return leaderRole(leader).pendingIsr?.change;
   }
 
-  test('a slow follower, which fetches all the time and falls behind, leaves as a silent one does', () => {
+  test('removes a follower that keeps fetching but falls behind', () => {
     expect(follow(9, (second) => second + 1)).toBeUndefined();
     expect(follow(16, (second) => second + 1)).toBe('shrink');
   });
 
-  test('one that is never at the end, but each time where the end was at its last fetch, keeps up', () => {
+  test('keeps a follower that always reaches the log end of its previous fetch', () => {
     expect(follow(60, (_, leaderEnd) => leaderEnd - 2)).toBeUndefined();
     expect(follow(60, (_, leaderEnd) => Math.max(0, leaderEnd - 3))).toBe('shrink');
   });
 
-  test('a silent follower that has everything is never removed by the leader', () => {
+  test('never removes an idle follower that has all records', () => {
     const leader = newTestBroker(1, { 'replica.lag.time.max.ms': '10000' });
     makeLeader(leader, [1, 2]);
     followerFetch(leader, 2, 0);
@@ -121,7 +124,7 @@ describe('ISR shrink', () => {
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1, 2], pendingIsr: null });
   });
 
-  test('while a shrink is pending the leaving replica still counts; once confirmed the high watermark goes on and acks=all is answered', () => {
+  test('advances the high watermark and completes acks=all only after the shrink is confirmed', () => {
     const leader = leaderWithSilentFollower();
     const parked = produce(leader, -1);
     advance(leader, 15_000);
@@ -139,7 +142,7 @@ describe('ISR shrink', () => {
     });
   });
 
-  test('below min.insync.replicas the confirmed shrink moves nothing, and acks=all times out with its record in the log', () => {
+  test('times out acks=all but keeps the record when the ISR shrinks below min.insync.replicas', () => {
     const leader = newTestBroker(1, { 'replica.lag.time.max.ms': '10000' });
     makeLeader(leader, [1, 2], {}, { 'min.insync.replicas': '2' });
     followerFetch(leader, 2, 0);
@@ -163,7 +166,7 @@ describe('ISR expansion', () => {
     return leader;
   }
 
-  test('a replica at the high watermark and the epoch start joins, last in the order', () => {
+  test('appends a replica that has reached the high watermark and the epoch start', () => {
     const leader = leaderAlone();
     followerFetch(leader, 3, 1);
     const { to, sent } = openToController(leader);
@@ -174,7 +177,7 @@ describe('ISR expansion', () => {
     expect(isrAsked(next)).toEqual([1, 3, 2]);
   });
 
-  test('from five members on the order is that of Kafka’s set, also when it shrinks again', () => {
+  test("uses Scala's set order from five members on, even after shrinking", () => {
     const leader = newTestBroker(0, { 'replica.lag.time.max.ms': '10000' });
     const replicas = [0, 1, 2, 3, 4, 5];
     makeLeader(leader, replicas, { isr: [0, 1, 2, 3, 4] });
@@ -188,18 +191,18 @@ describe('ISR expansion', () => {
     expect(isrAsked(alterPartitionIn(advance(leader, 15_000)))).toEqual([0, 1, 3, 4]);
   });
 
-  test('a replica below the high watermark stays out', () => {
+  test('does not add a replica below the high watermark', () => {
     const leader = leaderAlone();
     followerFetch(leader, 2, 0);
     expect(leaderRole(leader).pendingIsr).toBeNull();
   });
 
-  test('a replica below the start of the leader epoch stays out although the high watermark is lower', () => {
+  test('does not add a replica below the epoch start offset even if it has reached the high watermark', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2, 3], { isr: [1, 2] });
     produce(leader, 1);
     produce(leader, 1);
-    // The same broker leads again in epoch 1, its high watermark still 0: the epoch starts at 2.
+    // The broker is re-elected in epoch 1, which starts at offset 2 while the high watermark is still 0.
     tellLeader(leader, { leader: 1, replicas: [1, 2, 3], isr: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
     followerFetch(leader, 3, 1);
     expect(leaderRole(leader)).toMatchObject({ epochStartOffset: 2, pendingIsr: null });
@@ -207,7 +210,7 @@ describe('ISR expansion', () => {
     expect(leaderRole(leader).pendingIsr).toMatchObject({ change: 'expand', replicas: [3] });
   });
 
-  test('before KIP-320 such a replica joined: elected, it would lack what an earlier epoch had committed', () => {
+  test('adds a replica below the epoch start offset under the behaviour before KIP-320', () => {
     const leader = newTestBroker(1, {}, { features: { fencesLeaderEpochs: false } });
     makeLeader(leader, [1, 2, 3], { isr: [1, 2] });
     produce(leader, 1);
@@ -217,14 +220,14 @@ describe('ISR expansion', () => {
     expect(leaderRole(leader).pendingIsr).toMatchObject({ change: 'expand', replicas: [3] });
   });
 
-  test('a replica whose broker is not alive stays out', () => {
+  test('does not add a replica whose broker is not alive', () => {
     const leader = leaderAlone();
     tellMetadata(leader, [1, 3]);
     followerFetch(leader, 2, 1);
     expect(leaderRole(leader).pendingIsr).toBeNull();
   });
 
-  test('from the moment of the request the high watermark waits for the newcomer', () => {
+  test('holds the high watermark for a joining replica as soon as the change is requested', () => {
     const leader = leaderAlone();
     followerFetch(leader, 2, 1);
     produce(leader, 1);
@@ -234,7 +237,7 @@ describe('ISR expansion', () => {
 });
 
 describe('AlterPartition', () => {
-  test('one request is in flight; what comes meanwhile travels in the next', () => {
+  test('sends one request at a time and defers later changes', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2, 3], { isr: [1] });
     produce(leader, 1);
@@ -243,12 +246,12 @@ describe('AlterPartition', () => {
     followerFetch(leader, 3, 1);
     expect(sentRequests(leader.effects)).toEqual([]);
     confirm(leader, to, sent, { isr: [1, 2], leaderEpoch: 0, partitionEpoch: 1 });
-    // The third replica asks again with its next fetch.
+    // The next fetch of the third replica triggers its expansion again.
     followerFetch(leader, 3, 1);
     expect(isrAsked(alterPartitionIn(leader.effects))).toEqual([1, 2, 3]);
   });
 
-  test('a top-level error is tried again after 50 ms', () => {
+  test('retries a top-level error after 50 ms', () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -257,7 +260,7 @@ describe('AlterPartition', () => {
     expect(isrAsked(alterPartitionIn(advance(leader, 1)))).toEqual([1]);
   });
 
-  test('NOT_CONTROLLER and a lost connection send the same request to the controller of the moment', () => {
+  test('resends the request to the current controller after NOT_CONTROLLER or a lost connection', () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -267,7 +270,7 @@ describe('AlterPartition', () => {
     expect(leaderRole(leader).pendingIsr).not.toBeNull();
   });
 
-  test('NOT_CONTROLLER of one partition says so of the whole request: another connection, and no partition is told', () => {
+  test("treats a partition's NOT_CONTROLLER as an error of the entire request", () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -278,7 +281,7 @@ describe('AlterPartition', () => {
     expect(connects(advance(leader, 100))).toMatchObject([{ owner: 'alter-partition', host: 'b1' }]);
   });
 
-  test('INELIGIBLE_REPLICA goes back to the committed ISR', () => {
+  test('reverts to the committed ISR on INELIGIBLE_REPLICA', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] });
     followerFetch(leader, 2, 0);
@@ -295,7 +298,7 @@ describe('AlterPartition', () => {
     'INVALID_UPDATE_VERSION',
     'INVALID_REQUEST',
     'UNKNOWN_TOPIC_OR_PARTITION',
-  ])('%s stays pending until LeaderAndIsr brings news', (error) => {
+  ])('keeps the change pending on %s until the next LeaderAndIsr', (error) => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -306,7 +309,7 @@ describe('AlterPartition', () => {
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1], pendingIsr: null });
   });
 
-  test('any other error of the partition is tried again', () => {
+  test('retries any other partition error', () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -314,7 +317,7 @@ describe('AlterPartition', () => {
     expect(isrAsked(alterPartitionIn(leader.effects))).toEqual([1]);
   });
 
-  test('an answer to an earlier epoch is dropped', () => {
+  test('ignores a response for an earlier epoch', () => {
     const leader = leaderWithSilentFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
@@ -324,7 +327,7 @@ describe('AlterPartition', () => {
     expect(thePartition(leader)).toMatchObject({ leaderEpoch: 1, partitionEpoch: 1 });
   });
 
-  test('without a known controller it asks its metadata cache every 100 ms', () => {
+  test('checks the metadata cache every 100 ms while no controller is known', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] });
     leader.state = { ...leader.state, metadata: { ...leader.state.metadata, controllerId: -1 } };

@@ -21,7 +21,7 @@ import { maybeIncrementLeaderHighWatermark } from '../partition/high-watermark.t
 import { inSetOrder } from '../partition/isr-order.ts';
 import { copyPartition, onReplica, type LeaderRole, type Partition, type PendingIsr } from '../partition/partition.ts';
 
-/** Asks the controller to let a follower in, if nothing else is on its way and the follower qualifies (Partition.maybeExpandIsr). */
+/** Requests an ISR expansion if the follower qualifies and no change is pending (Partition.maybeExpandIsr). */
 export function maybeExpandIsr(
   state: BrokerState,
   partition: Partition,
@@ -35,8 +35,8 @@ export function maybeExpandIsr(
 }
 
 /**
- * Alive, and with everything below the high watermark and everything from before this leader's epoch: what is committed may
- * lie between a new leader's high watermark and its end. That was found with KIP-320, and not asked before.
+ * Returns whether a follower is alive and has reached both the high watermark and the start of the leader's epoch. The
+ * second check came with KIP-320, because committed records can lie above a new leader's high watermark.
  */
 function mayJoin(state: BrokerState, partition: Partition, role: LeaderRole, follower: FollowerReplica): boolean {
   if (role.pendingIsr !== null || role.committedIsr.includes(follower.brokerId)) return false;
@@ -45,7 +45,7 @@ function mayJoin(state: BrokerState, partition: Partition, role: LeaderRole, fol
   return hasAliveBroker(state.metadata, follower.brokerId);
 }
 
-/** One run of the task `isr-expiration` over all leaders (ReplicaManager.maybeShrinkIsr). */
+/** Runs the `isr-expiration` task for all leader replicas (ReplicaManager.maybeShrinkIsr). */
 export function shrinkIsrs(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
   for (const partition of mapValues(state.partitions)) {
@@ -62,7 +62,7 @@ export function shrinkIsrs(state: BrokerState, scope: BrokerScope): BrokerState 
   return next;
 }
 
-/** ISR members whose end is not the leader's and who were not caught up for replica.lag.time.max.ms. */
+/** Returns the ISR members that are behind the leader and have not been caught up for `replica.lag.time.max.ms`. */
 function outOfSyncReplicas(
   state: BrokerState,
   partition: Partition,
@@ -104,7 +104,7 @@ function requestIsrChange(
   );
 }
 
-/** Hands a pending change to the manager; if that has one of this partition already, the change is given up. */
+/** Submits a pending change, or abandons it if another one for the partition is already queued. */
 function submit(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   const partition = getPartition(state, key);
   if (partition === null || partition.role.kind !== 'leader' || partition.role.pendingIsr === null) return state;
@@ -161,7 +161,7 @@ export function controllerFacts(state: BrokerState): ControllerFacts {
   return { brokerId: identity.brokerId, brokerEpoch, controller: nodeOf(metadata, metadata.controllerId) };
 }
 
-/** Handles what is addressed to the AlterPartition manager: its answers change partitions. */
+/** Passes an input to the AlterPartition manager and applies the results to the partitions. */
 export function onAlterPartition(
   state: BrokerState,
   input: SystemInput<WireMessage, never>,
@@ -176,7 +176,9 @@ export function onAlterPartition(
   });
 }
 
-/** An answer counts only for the very change it was asked for; since then the partition may have a new epoch or another role. */
+/**
+ * Applies a result only if it matches the pending change, because the epoch or role may have changed since the request.
+ */
 function onAnswer(state: BrokerState, answer: AlterPartitionAnswer, scope: BrokerScope): BrokerState {
   const { item } = answer;
   const partition = getPartition(state, item.key);
@@ -192,7 +194,7 @@ function onAnswer(state: BrokerState, answer: AlterPartitionAnswer, scope: Broke
   return onConfirmed(state, partition, { role: partition.role, pendingIsr, confirmed: answer.state }, scope);
 }
 
-/** Partition.handleAlterPartitionError. */
+/** Handles a rejected ISR change (Partition.handleAlterPartitionError). */
 function onRefused(
   state: BrokerState,
   partition: Partition,
@@ -206,12 +208,12 @@ function onRefused(
   });
   const giveUp = (): BrokerState =>
     putPartition(state, changed(copyPartition(partition), { role: { ...role, pendingIsr: null } }));
-  // Whoever writes the ISR itself keeps the one it knows, and tries again and again ("skip updating ISR").
+  // A leader that writes its own ISR keeps the cached one and retries indefinitely ("skip updating ISR").
   if (state.features.isrWriter === 'leader') return giveUp();
   switch (error) {
     case 'INELIGIBLE_REPLICA':
     case 'OPERATION_NOT_ATTEMPTED':
-      // The controller says that it did not and will not apply the request.
+      // The controller did not apply the request and never will.
       return giveUp();
     case 'UNKNOWN_TOPIC_OR_PARTITION':
     case 'UNKNOWN_TOPIC_ID':
@@ -219,14 +221,17 @@ function onRefused(
     case 'INVALID_UPDATE_VERSION':
     case 'INVALID_REQUEST':
     case 'NEW_LEADER_ELECTED':
-      // This broker's view is out of date; it stays careful until LeaderAndIsr brings a new one.
+      // This broker's state is stale, so the change stays pending until the next LeaderAndIsr.
       return state;
     default:
       return submit(state, partition.key, scope);
   }
 }
 
-/** Partition.handleAlterPartitionUpdate: the controller's ISR is the committed one now, which may let the high watermark go on. */
+/**
+ * Commits the ISR that the controller confirmed, which may advance the high watermark
+ * (Partition.handleAlterPartitionUpdate).
+ */
 function onConfirmed(
   state: BrokerState,
   partition: Partition,

@@ -8,7 +8,7 @@ import { removeFromFetchers } from '../fetcher/replica-fetcher.ts';
 import { forgetLogsOfFailedDir } from '../logs/log-cleaner.ts';
 import { prefixOfLog, withoutDir, type LogDir } from '../contract/log-dirs.ts';
 
-/** What lies in a log dir, by `topic-partition`: replicas that are hosted, and logs that no LeaderAndIsr has named yet. */
+/** Returns the keys of the hosted replicas in a log dir, and of its logs that no LeaderAndIsr request has named yet. */
 export function logsInDir(
   state: BrokerState,
   dir: LogDir,
@@ -21,9 +21,9 @@ export function logsInDir(
 }
 
 /**
- * ReplicaManager.handleLogDirFailure and LogManager's half of it: the replicas in the dir are offline, nobody copies into them any more, its
- * logs and checkpoints are forgotten, and the controller is told by a znode. Nothing is written to any disk. Who waits for such a replica
- * waits until their time is up.
+ * Handles a failed log dir without writing to any disk (ReplicaManager.handleLogDirFailure and its LogManager
+ * counterpart). It marks the replicas offline, stops fetching them, drops their logs and checkpoints and notifies the
+ * controller through a znode. Delayed operations on those replicas wait until they time out.
  */
 export function takeLogDirOffline(state: BrokerState, dir: LogDir, scope: BrokerScope): BrokerState {
   const { hosted, idle } = logsInDir(state, dir);
@@ -49,7 +49,7 @@ export function takeLogDirOffline(state: BrokerState, dir: LogDir, scope: Broker
   return next;
 }
 
-/** A replica whose log cannot be opened, because it may lie in a log dir that failed (ReplicaManager.markPartitionOffline). */
+/** Marks a replica offline because its log may be in a failed log dir (ReplicaManager.markPartitionOffline). */
 export function markOffline(state: BrokerState, key: string): BrokerState {
   return changed(copyBroker(state), { offlinePartitions: [...state.offlinePartitions, key].sort(compareTexts) });
 }

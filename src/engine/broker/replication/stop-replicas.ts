@@ -68,7 +68,7 @@ function stopPartition(state: BrokerState, stop: StoppedReplica, scope: BrokerSc
   return changed(copyBroker(next), { logsById: mapDelete(next.logsById, String(log.logId)) });
 }
 
-/** The files must not name a log that is gone. */
+/** Rewrites the checkpoint files so that they omit the deleted logs. */
 function checkpointAfterDeletion(state: BrokerState, scope: BrokerScope): BrokerState {
   writeRecoveryPoints(state, scope);
   writeLogStartOffsets(state, scope);

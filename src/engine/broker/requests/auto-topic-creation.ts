@@ -13,7 +13,10 @@ import type { AutoTopicCreation, TopicErrors, CreationAsker, TopicCreation } fro
 
 export const NO_TOPIC_CREATION: AutoTopicCreation = { creations: [], nextNumber: 1 };
 
-/** With `num.partitions` and `default.replication.factor` of this broker; topics of coordinators have their own (AutoTopicCreationManager.creatableTopic). */
+/**
+ * Builds a creation request from this broker's `num.partitions` and `default.replication.factor`. Coordinator topics
+ * use their own settings (AutoTopicCreationManager.creatableTopic).
+ */
 export function creatableTopic(name: string, config: BrokerConfig): CreateTopicsRequestCreatableTopic {
   if (isCoordinatorTopic(name)) return internalTopic(name, config.texts);
   return createTopicsRequestCreatableTopic({
@@ -23,7 +26,10 @@ export function creatableTopic(name: string, config: BrokerConfig): CreateTopics
   });
 }
 
-/** Names that cannot be created now, with the reason: no topic's name, or somebody is at it already (filterCreatableTopics). */
+/**
+ * Returns an error for each topic whose name is invalid or whose creation is already in progress
+ * (filterCreatableTopics).
+ */
 export function uncreatable(state: BrokerState, names: readonly string[]): TopicErrors {
   const errors: Record<string, ErrorName> = {};
   for (const name of names) {
@@ -37,7 +43,10 @@ function isBeingCreated(state: BrokerState, name: string): boolean {
   return state.autoTopicCreation.creations.some((creation) => creation.topics.includes(name));
 }
 
-/** Begins to create topics, none of which is being created; whoever asks is answered when ZooKeeper has them or refused. */
+/**
+ * Starts creating topics that are not already being created. The requester gets its response once the ZooKeeper write
+ * succeeds or fails.
+ */
 export function createTopics(
   state: BrokerState,
   topics: readonly CreateTopicsRequestCreatableTopic[],
@@ -53,8 +62,8 @@ export function createTopics(
 }
 
 /**
- * For FindCoordinator: an internal topic that is not there is created, and `answer` (COORDINATOR_NOT_AVAILABLE) is given when ZooKeeper has it. While another
- * request is at it the answer goes out at once.
+ * Creates a missing internal topic for FindCoordinator and sends the prepared COORDINATOR_NOT_AVAILABLE response after
+ * the ZooKeeper write. If the creation is already in progress, it responds immediately.
  */
 export function createInternalTopic(
   state: BrokerState,
@@ -67,7 +76,7 @@ export function createInternalTopic(
   return state;
 }
 
-/** Takes out the creation of that number. */
+/** Removes and returns the creation with the given number. */
 export function endCreation(
   state: BrokerState,
   number: number,
@@ -80,8 +89,8 @@ export function endCreation(
 }
 
 /**
- * What a client is told after a creation. One that was written, by this broker or another, has no leader yet: its metadata will come by the controller
- * (createTopicsInZk). Any other refusal is told as it is.
+ * Maps a creation result to the error for the client. A topic that any broker has written has no leader until the
+ * controller sends its metadata (createTopicsInZk). Other errors pass through unchanged.
  */
 export function errorAfterCreation(error: ErrorName): ErrorName {
   return error === 'REQUEST_TIMED_OUT' || error === 'TOPIC_ALREADY_EXISTS' ? 'LEADER_NOT_AVAILABLE' : error;

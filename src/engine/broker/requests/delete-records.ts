@@ -20,12 +20,12 @@ import { onReplica, withLog, type Partition } from '../partition/partition.ts';
 import { INTERNAL_TOPICS } from './internal-topics.ts';
 
 const INVALID_LOW_WATERMARK = -1;
-/** In place of an offset: everything that is committed. */
+/** The special offset that deletes up to the high watermark. */
 const HIGH_WATERMARK = -1;
 
 /**
- * DeleteRecords (ReplicaManager.deleteRecords): the leader's log starts later at once; the answer waits until every live replica's does.
- * The files go when retention next looks.
+ * Advances the leader's log start offset and responds once all live replicas have followed
+ * (ReplicaManager.deleteRecords). The next retention check deletes the files.
  */
 export function onDeleteRecords(
   state: BrokerState,
@@ -123,7 +123,7 @@ function deleteFromPartition(
   return { state: putPartition(state, withLog(hosted, raised.log)), status };
 }
 
-/** What speaks against it, in Kafka's order (KafkaApis.handleDeleteRecordsRequest, Partition.deleteRecordsOnLeader). */
+/** Validates a deletion in Kafka's order (KafkaApis.handleDeleteRecordsRequest, Partition.deleteRecordsOnLeader). */
 function refusal(state: BrokerState, { topic, partition }: Wanted, hosted: Partition | null): ErrorName | null {
   if (findPartition(state.metadata, topic, partition) === null) return 'UNKNOWN_TOPIC_OR_PARTITION';
   if (INTERNAL_TOPICS.includes(topic)) return 'INVALID_TOPIC_EXCEPTION';

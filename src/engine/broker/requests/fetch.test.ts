@@ -20,8 +20,8 @@ import {
   TOPIC_ID,
 } from '../test-support.ts';
 
-describe('parked fetches', () => {
-  test('a fetch with nothing to read is parked for its wait and then answered empty', () => {
+describe('delayed fetches', () => {
+  test('delays a fetch without data for its wait time and then returns no records', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     const id = consumerFetch(leader, 0, {}, 300);
@@ -32,14 +32,14 @@ describe('parked fetches', () => {
     expect(leader.state.delayedFetch.operations).toEqual([]);
   });
 
-  test('without a wait it is answered at once', () => {
+  test('responds immediately when the wait time is zero', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     const id = consumerFetch(leader, 0, {}, 0);
     expect(fetched(leader.effects, id)).toMatchObject({ error: 0, records: 0 });
   });
 
-  test('minBytes: it waits until that much has come together', () => {
+  test('waits until minBytes are available', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     const id = consumerFetch(leader, 0, {}, 10_000, 150);
@@ -50,7 +50,7 @@ describe('parked fetches', () => {
     expect(fetched(leader.effects, id)).toMatchObject({ records: 3 });
   });
 
-  test('an append completes a parked follower, an advance of the high watermark does not', () => {
+  test("completes a follower's fetch on append but not when the high watermark advances", () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2, 3]);
     followerFetch(leader, 2, 0);
@@ -63,7 +63,7 @@ describe('parked fetches', () => {
     expect(fetched(leader.effects, two)).toMatchObject({ records: 1, hw: 1 });
   });
 
-  test('a parked follower is told at once when the leader steps down', () => {
+  test("completes a follower's fetch immediately when the leader steps down", () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const id = followerFetch(leader, 2, 0);
@@ -71,7 +71,7 @@ describe('parked fetches', () => {
     expect(fetched(leader.effects, id)).toMatchObject({ error: errorCode('FENCED_LEADER_EPOCH') });
   });
 
-  test('a consumer beyond the high watermark gets nothing at once', () => {
+  test('immediately returns no records to a consumer beyond the high watermark', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
@@ -79,7 +79,7 @@ describe('parked fetches', () => {
     expect(fetched(leader.effects, id)).toMatchObject({ error: 0, records: 0, hw: 0 });
   });
 
-  test('consumers see no further than the high watermark', () => {
+  test('returns records to consumers only up to the high watermark', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
@@ -91,7 +91,7 @@ describe('parked fetches', () => {
 });
 
 describe('fencing', () => {
-  test('an older epoch is FENCED_LEADER_EPOCH, a newer one UNKNOWN_LEADER_EPOCH', () => {
+  test('returns FENCED_LEADER_EPOCH for an older epoch and UNKNOWN_LEADER_EPOCH for a newer one', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { leaderEpoch: 3 });
     const older = followerFetch(leader, 2, 0, { currentLeaderEpoch: 2 });
@@ -100,7 +100,7 @@ describe('fencing', () => {
     expect(fetched(leader.effects, newer)).toMatchObject({ error: errorCode('UNKNOWN_LEADER_EPOCH') });
   });
 
-  test('a follower answers a follower NOT_LEADER_OR_FOLLOWER, but serves a consumer up to its own high watermark', () => {
+  test('a follower rejects other followers but serves consumers up to its own high watermark', () => {
     const follower = newTestBroker(1);
     makeFollower(follower, 2, [1, 2, 3]);
     const other = followerFetch(follower, 3, 0);
@@ -109,14 +109,14 @@ describe('fencing', () => {
     expect(fetched(follower.effects, consumer)).toMatchObject({ error: 0, records: 0, hw: 0 });
   });
 
-  test('a replica that is not assigned is UNKNOWN_LEADER_EPOCH although the epoch agrees', () => {
+  test('returns UNKNOWN_LEADER_EPOCH to an unassigned replica even if the epoch matches', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const id = followerFetch(leader, 7, 0);
     expect(fetched(leader.effects, id)).toMatchObject({ error: errorCode('UNKNOWN_LEADER_EPOCH') });
   });
 
-  test('an unknown topic id and an unknown partition', () => {
+  test('rejects an unknown topic id and an unknown partition', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     const partition = fetchRequestFetchPartition({ partition: 0, partitionMaxBytes: 1000 });
@@ -134,7 +134,7 @@ describe('fencing', () => {
     expect(fetched(leader.effects, unknownPartition)).toMatchObject({ error: errorCode('UNKNOWN_TOPIC_OR_PARTITION') });
   });
 
-  test('offsets outside the log are OFFSET_OUT_OF_RANGE', () => {
+  test('returns OFFSET_OUT_OF_RANGE for an offset outside the log', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     const id = consumerFetch(leader, 5);
@@ -143,7 +143,7 @@ describe('fencing', () => {
 });
 
 describe('diverging epochs', () => {
-  test('a follower whose log parts is told where, without data, and nothing of it is recorded', () => {
+  test("returns the diverging epoch without records and does not update the follower's state", () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
@@ -154,7 +154,7 @@ describe('diverging epochs', () => {
     expect(role.kind === 'leader' ? role.followers[0]?.logEndOffset : null).toBe(-1);
   });
 
-  test('an epoch that the leader cannot place is OFFSET_OUT_OF_RANGE', () => {
+  test('returns OFFSET_OUT_OF_RANGE for an epoch that the leader does not know', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const id = followerFetch(leader, 2, 0, { lastFetchedEpoch: 9 });
@@ -163,7 +163,7 @@ describe('diverging epochs', () => {
 });
 
 describe('limits', () => {
-  test('the first batch may exceed the limit, the second may not', () => {
+  test('lets only the first batch exceed the limit', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     produce(leader, 1, ['a']);
@@ -172,7 +172,7 @@ describe('limits', () => {
     expect(fetched(leader.effects, id)).toMatchObject({ records: 1 });
   });
 
-  test('fetch.max.bytes holds for followers, too', () => {
+  test('applies fetch.max.bytes to followers too', () => {
     const leader = newTestBroker(1, { 'fetch.max.bytes': '1024' });
     makeLeader(leader, [1, 2]);
     for (let i = 0; i < 3; i++) produce(leader, 1, ['x'.repeat(600)]);
@@ -180,7 +180,7 @@ describe('limits', () => {
     expect(fetched(leader.effects, id)).toMatchObject({ records: 1 });
   });
 
-  test('several partitions: what one partition cannot answer does not hold up the answer of another', () => {
+  test("returns one partition's records despite an error in another", () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     tellMetadata(leader, [1], { partitionIndex: 1, leader: 2, leaderEpoch: 0, isr: [2], replicas: [2] });

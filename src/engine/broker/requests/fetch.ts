@@ -42,8 +42,9 @@ const FIRST_VERSION_WITH_RACK = 11;
 const NOBODY_REFUSED: readonly RefusedPartition[] = [];
 
 /**
- * Fetch of a follower or consumer (KafkaApis.handleFetchRequest, ReplicaManager.fetchMessages). A follower's fetch is also its
- * report of how far it is: that may let it into the ISR and move the high watermark, but the answer carries the offsets from before.
+ * Handles a follower or consumer fetch (KafkaApis.handleFetchRequest, ReplicaManager.fetchMessages). A follower's fetch
+ * also reports its position, which may expand the ISR and advance the high watermark, but the response has the earlier
+ * offsets.
  */
 export function onFetch(
   state: BrokerState,
@@ -87,7 +88,7 @@ export function onFetch(
       partitions,
       refused,
     };
-    // Partitions without news hold nothing.
+    // Unchanged partitions have no data.
     const withNews = reading.found.map((each) => each.asked);
     if (!canComplete(next, operation, withNews, scope))
       return withDelayedFetch(next, park(next.delayedFetch, operation, scope));
@@ -119,7 +120,7 @@ function isolationOf(body: FetchRequest): FetchIsolation {
   return body.isolationLevel === 1 ? 'txnCommitted' : 'highWatermark';
 }
 
-/** The partitions that this broker has not heard of. */
+/** Returns the partitions that are not in the metadata cache. */
 function refusedPartitions(state: BrokerState, partitions: readonly FetchedPartition[]): readonly RefusedPartition[] {
   let refused: RefusedPartition[] | null = null;
   let topic: TopicMetadata | null = null;
@@ -135,7 +136,7 @@ function refusedPartitions(state: BrokerState, partitions: readonly FetchedParti
 
 interface Fetcher {
   readonly params: FetchParams;
-  /** 0 outside a session that goes on. */
+  /** This is 0 unless the fetch is incremental. */
   readonly sessionId: number;
 }
 
@@ -149,7 +150,7 @@ function refuse(
   return from.sessionId === 0 ? state : leaveSession(state, from.sessionId, asked.key);
 }
 
-/** Reads one partition, and notes where a follower is, unless both were done before and nothing has changed. */
+/** Reads one partition and records a follower's position, unless nothing has changed since the last fetch. */
 function fetchPartition(
   state: BrokerState,
   asked: FetchedPartition,
@@ -172,7 +173,7 @@ function fetchPartition(
   return from.sessionId === 0 ? state : leaveSession(state, from.sessionId, asked.key);
 }
 
-/** Whether the session speaks for this follower: it is in sync, and where it was. */
+/** Returns whether the follower is in sync, has not moved and is already tracked by this session. */
 function isNoted({ role }: Partition, { fetch }: FetchedPartition, { params, sessionId }: Fetcher): boolean {
   if (role.kind !== 'leader' || sessionId === 0) return false;
   const follower = findFollower(role, params.replicaId);
@@ -186,7 +187,10 @@ function isNoted({ role }: Partition, { fetch }: FetchedPartition, { params, ses
   );
 }
 
-/** Partition.updateFollowerFetchState: note where the follower is, perhaps ask for it to join the ISR, perhaps move the high watermark. */
+/**
+ * Records a follower's position, then expands the ISR and advances the high watermark if possible
+ * (Partition.updateFollowerFetchState).
+ */
 function recordFollowerFetch(
   state: BrokerState,
   asked: FetchedPartition,

@@ -29,7 +29,7 @@ interface Asker {
   readonly codecs: Codecs;
 }
 
-/** ListOffsets (KafkaApis.handleListOffsetRequestV1AndAbove). */
+/** Handles ListOffsets (KafkaApis.handleListOffsetRequestV1AndAbove). */
 export function onListOffsets(
   state: BrokerState,
   requestId: number,
@@ -55,7 +55,7 @@ export function onListOffsets(
   return state;
 }
 
-/** A consumer sees committed offsets, a follower the log's end. */
+/** Determines the requester's visibility: committed offsets for a consumer and the log end for a follower. */
 function askerOf(frame: RequestFrameOf<'ListOffsets'>, codecs: Codecs): Asker {
   const { replicaId, isolationLevel } = frame.body;
   const onlyLeader = replicaId !== DEBUGGING_REPLICA_ID;
@@ -82,8 +82,8 @@ function lookUp(
 }
 
 /**
- * Partition.fetchOffsetForTimestamp. While a new leader's high watermark is below the start of its epoch, a client is not told
- * where the partition ends: records that were committed before may still be above.
+ * Looks up an offset by timestamp (Partition.fetchOffsetForTimestamp). A new leader withholds the latest offset from
+ * clients until its high watermark reaches the epoch start, because committed records may still lie above it.
  */
 function fetchOffset(partition: Partition, timestampMs: number, { bound, codecs }: Asker): Lookup {
   const { log, role } = partition;

@@ -34,8 +34,8 @@ const NO_LEADER_ID = -1;
 const NO_ERRORS: TopicErrors = {};
 
 /**
- * Metadata: what this broker's cache says, errors of partitions included (KafkaApis.handleTopicMetadataRequest). Topics that are asked for by name and are
- * not there are created first where client and broker allow it.
+ * Responds from the metadata cache, including partition errors (KafkaApis.handleTopicMetadataRequest). Missing topics
+ * requested by name are created first if both client and broker allow it.
  */
 export function onMetadata(
   state: BrokerState,
@@ -53,7 +53,7 @@ export function onMetadata(
   return createTopics(state, topics, { type: 'metadata', requestId, frame, refused }, scope);
 }
 
-/** Topics that this request would have created. */
+/** Returns the topics that this request should auto-create. */
 function missingTopics(
   { config, metadata }: BrokerState,
   { topics, allowAutoTopicCreation }: MetadataRequest,
@@ -69,7 +69,7 @@ function missingTopics(
   return missing.length < 2 ? missing : [...new Set(missing)];
 }
 
-/** ZooKeeper has the topics, or they were refused: whoever waits for it is answered. */
+/** Responds to the request that was waiting for a topic creation to succeed or fail. */
 export function onTopicsCreated(
   state: BrokerState,
   { creation, results }: TopicsCreated,
@@ -87,7 +87,7 @@ export function onTopicsCreated(
   return answer(next, asker.requestId, { frame: asker.frame, errors }, scope);
 }
 
-/** `errors` are of topics that were to be created. */
+/** Sends the Metadata response. `errors` holds the results of auto-creation. */
 function answer(
   state: BrokerState,
   requestId: number,
@@ -126,7 +126,7 @@ function metadataBody(
   });
 }
 
-/** Whoever is told no epoch names none in its requests (before KIP-320). */
+/** Removes leader epochs from the response, so that clients omit them from their requests, as before KIP-320. */
 function withoutEpochs(topic: MetadataResponseMetadataResponseTopic): MetadataResponseMetadataResponseTopic {
   return { ...topic, partitions: topic.partitions.map((partition) => ({ ...partition, leaderEpoch: NO_EPOCH })) };
 }
@@ -175,7 +175,7 @@ function partitionAnswers(metadata: MetadataCache, topic: TopicMetadata): Metada
   return partitionsOf(topic).map((partition) => partitionAnswer(metadata, partition));
 }
 
-/** A leader that is not alive is no leader to a client. */
+/** Builds one partition's metadata. A leader that is not alive is reported as no leader. */
 function partitionAnswer(
   metadata: MetadataCache,
   partition: PartitionMetadata,

@@ -7,7 +7,10 @@ import { getPartition, notHostedError, partitionKey, type BrokerState } from '..
 import type { BrokerScope } from '../contract/contract.ts';
 import { checkAccess } from '../partition/partition.ts';
 
-/** OffsetForLeaderEpoch: where an epoch ends in the leader's log (ReplicaManager.lastOffsetForLeaderEpoch). Only the leader answers. */
+/**
+ * Returns the end offset of an epoch in the log. Only the leader serves this API
+ * (ReplicaManager.lastOffsetForLeaderEpoch).
+ */
 export function onOffsetForLeaderEpoch(
   state: BrokerState,
   requestId: number,

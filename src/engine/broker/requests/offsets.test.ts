@@ -46,7 +46,7 @@ function endOfEpoch(
 }
 
 describe('ListOffsets', () => {
-  test('latest is the high watermark to a consumer and the log end to a follower', () => {
+  test('returns the high watermark as latest to a consumer and the log end offset to a follower', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
@@ -57,7 +57,7 @@ describe('ListOffsets', () => {
     expect(listOffset(leader, -2)).toEqual({ error: 0, offset: 0, epoch: 0 });
   });
 
-  test('a new leader whose high watermark is below its epoch start is OFFSET_NOT_AVAILABLE to clients until it gets there', () => {
+  test("returns OFFSET_NOT_AVAILABLE until a new leader's high watermark reaches its epoch start", () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
@@ -70,7 +70,7 @@ describe('ListOffsets', () => {
     expect(listOffset(leader, -1)).toEqual({ error: 0, offset: 1, epoch: 1 });
   });
 
-  test('a time beyond the last record finds nothing, one before finds the first record at or after it', () => {
+  test('finds the first record at or after a timestamp, or nothing if there is none', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     produce(leader, 1);
@@ -78,7 +78,7 @@ describe('ListOffsets', () => {
     expect(listOffset(leader, 1_800_000_000_000)).toMatchObject({ error: 0, offset: -1 });
   });
 
-  test('epochs are fenced, and only the leader answers', () => {
+  test('rejects a wrong leader epoch and requests to a follower', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { leaderEpoch: 2 });
     expect(listOffset(leader, -1, { fields: { currentLeaderEpoch: 1 } }).error).toBe(errorCode('FENCED_LEADER_EPOCH'));
@@ -91,7 +91,7 @@ describe('ListOffsets', () => {
 });
 
 describe('OffsetForLeaderEpoch', () => {
-  test('the end of an epoch is the start of the next one, that of the latest the log end', () => {
+  test('returns the start of the next epoch, or the log end offset for the latest epoch', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     produce(leader, 1);
@@ -104,7 +104,7 @@ describe('OffsetForLeaderEpoch', () => {
     expect(endOfEpoch(leader, 0, 3).error).toBe(errorCode('FENCED_LEADER_EPOCH'));
   });
 
-  test('a follower does not answer', () => {
+  test('rejects a request to a follower', () => {
     const follower = newTestBroker(1);
     makeFollower(follower, 2, [1, 2]);
     expect(endOfEpoch(follower, 0).error).toBe(errorCode('NOT_LEADER_OR_FOLLOWER'));

@@ -20,7 +20,7 @@ import {
 } from '../test-support.ts';
 
 describe('Produce', () => {
-  test('acks=1 is answered when the leader has appended, with the offset', () => {
+  test('responds to acks=1 with the offset once the leader has appended', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1, ['a', 'b']);
@@ -32,7 +32,7 @@ describe('Produce', () => {
     });
   });
 
-  test('acks=0 has no answer; an error closes the connection', () => {
+  test('sends no response for acks=0 and closes the connection on an error', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     const fine = produce(leader, 0);
@@ -45,7 +45,7 @@ describe('Produce', () => {
     expect(leader.effects.some((effect) => effect.type === 'respond')).toBe(false);
   });
 
-  test('acks=all waits for the high watermark and is answered with its own offset', () => {
+  test('responds to acks=all with the offset once the high watermark passes it', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const id = produce(leader, -1);
@@ -57,13 +57,13 @@ describe('Produce', () => {
     });
   });
 
-  test('acks=all of a leader alone in the ISR is answered at once', () => {
+  test('responds to acks=all immediately when the ISR contains only the leader', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     expect(produceNow(leader, -1)).toBe(0);
   });
 
-  test('a time-out answers REQUEST_TIMED_OUT and leaves the record in the log', () => {
+  test('returns REQUEST_TIMED_OUT on timeout and leaves the record in the log', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const id = produce(leader, -1, ['m'], 5000);
@@ -72,7 +72,7 @@ describe('Produce', () => {
     expect(offsets(leader).leo).toBe(1);
   });
 
-  test('replicas that a reassignment adds count: acks=all waits for a second copy', () => {
+  test('counts replicas being added by a reassignment in the effective min ISR', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2, 3], { isr: [1], addingReplicas: [2, 3] }, { 'min.insync.replicas': '2' });
     expect(produceNow(leader, -1)).toBe(errorCode('NOT_ENOUGH_REPLICAS'));
@@ -80,7 +80,7 @@ describe('Produce', () => {
     expect(offsets(leader)).toEqual({ leo: 1, hw: 0 });
   });
 
-  test('with fewer in sync than min.insync.replicas acks=all is refused before anything is written', () => {
+  test('rejects acks=all without appending when the ISR is below min.insync.replicas', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2], { isr: [1] }, { 'min.insync.replicas': '2' });
     expect(produceNow(leader, -1)).toBe(errorCode('NOT_ENOUGH_REPLICAS'));
@@ -89,7 +89,7 @@ describe('Produce', () => {
     expect(offsets(leader)).toEqual({ leo: 1, hw: 0 });
   });
 
-  test('a follower answers NOT_LEADER_OR_FOLLOWER and names the leader', () => {
+  test('returns NOT_LEADER_OR_FOLLOWER and the current leader from a follower', () => {
     const follower = newTestBroker(1);
     makeFollower(follower, 2, [1, 2]);
     const id = produce(follower, 1);
@@ -106,19 +106,19 @@ describe('Produce', () => {
     });
   });
 
-  test('a partition that the metadata cache does not have is UNKNOWN_TOPIC_OR_PARTITION', () => {
+  test('returns UNKNOWN_TOPIC_OR_PARTITION for a partition that is not in the metadata cache', () => {
     const broker = newTestBroker(1);
     expect(produceNow(broker, 1)).toBe(errorCode('UNKNOWN_TOPIC_OR_PARTITION'));
   });
 
-  test('acks that Kafka does not know are INVALID_REQUIRED_ACKS, and nothing is written', () => {
+  test('returns INVALID_REQUIRED_ACKS for an invalid acks value and appends nothing', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     expect(produceNow(leader, 2)).toBe(errorCode('INVALID_REQUIRED_ACKS'));
     expect(offsets(leader).leo).toBe(0);
   });
 
-  test('a parked produce is told NOT_LEADER_OR_FOLLOWER when the leader steps down', () => {
+  test('fails a delayed produce with NOT_LEADER_OR_FOLLOWER when the leader steps down', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const id = produce(leader, -1);
@@ -126,7 +126,7 @@ describe('Produce', () => {
     expect(produceError(leader.effects, id)).toBe(errorCode('NOT_LEADER_OR_FOLLOWER'));
   });
 
-  test('one request for two topics: each partition has its own outcome, and the answer waits for the last', () => {
+  test("reports each partition's result once all partitions of the request are complete", () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const topicData = [
@@ -143,7 +143,7 @@ describe('Produce', () => {
     ]);
   });
 
-  test('a corrupt batch is refused without a reason or an offset of its own, and nothing is written', () => {
+  test('rejects a corrupt batch without a message or offset and appends nothing', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     const damaged = testBatch(['m']);

@@ -27,16 +27,16 @@ import { INTERNAL_TOPICS } from './internal-topics.ts';
 import { finishProduce, produceResult } from '../responses/produce-answer.ts';
 
 const ADMIN_CLIENT_ID = '__admin_client';
-/** Refusals of whole batches that Kafka answers without looking where the log starts (ReplicaManager.appendToLocalLog). */
+/** The batch-level errors for which Kafka does not report the log start offset (ReplicaManager.appendToLocalLog). */
 const BATCH_ERRORS: readonly string[] = ['CORRUPT_MESSAGE', 'MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE'];
 
-/** What happened to the logs, to be told to whoever is parked once the producer has been served (ActionQueue). */
+/** An append whose delayed operations are checked after the producer has been handled (ActionQueue). */
 interface Appended {
   readonly key: string;
   readonly highWatermarkMoved: boolean;
 }
 
-/** Produce (KafkaApis.handleProduceRequest). */
+/** Handles Produce (KafkaApis.handleProduceRequest). */
 export function onProduce(
   state: BrokerState,
   requestId: number,
@@ -51,13 +51,13 @@ export function onProduce(
   );
 }
 
-/** Records for some partitions, and who wants to hear of them. */
+/** The records to append and the requester that receives the result. */
 export interface RecordsToAppend {
   readonly requester: ProduceRequester;
   readonly acks: number;
   readonly timeoutMs: number;
   readonly topicData: readonly ProduceRequestTopicProduceData[];
-  /** Partitions that are refused whatever their records are. */
+  /** The partitions that are rejected regardless of their records. */
   readonly refused?: readonly RefusedRecords[];
 }
 
@@ -68,7 +68,10 @@ export interface RefusedRecords {
   readonly message: string | null;
 }
 
-/** ReplicaManager.appendRecords: append, then answer, park for acks=all, or keep silent. */
+/**
+ * Appends records and then responds, delays the response for acks=all, or sends none for acks=0
+ * (ReplicaManager.appendRecords).
+ */
 export function appendRecords(state: BrokerState, records: RecordsToAppend, scope: BrokerScope): BrokerState {
   const { acks, requester } = records;
   const statuses: ProduceStatus[] = [];
@@ -117,7 +120,7 @@ function answerOrPark(
   return withDelayedProduce(state, park(state.delayedProduce, operation, scope));
 }
 
-/** Requests have the positive numbers of their connections; what a coordinator waits for gets one below all that are taken. */
+/** Returns an unused negative id for a coordinator's delayed append. Client requests have positive ids. */
 function freeOperationId(state: BrokerState): number {
   let least = 0;
   for (const { requestId } of state.delayedProduce.operations) if (requestId < least) least = requestId;
@@ -160,7 +163,7 @@ function producePartition(state: BrokerState, produce: PartitionProduce, scope: 
   );
   const written = withLog(partition, result.log);
   if (result.error !== null) {
-    // A reason is given only beside the records that are to blame.
+    // An error message is included only with record-level errors.
     const refusal = {
       error: wireError(result.error),
       logStartOffset: BATCH_ERRORS.includes(result.error) ? -1 : result.log.logStartOffset,
@@ -175,7 +178,7 @@ function producePartition(state: BrokerState, produce: PartitionProduce, scope: 
   return { state: putPartition(state, advanced), status, appended: { key, highWatermarkMoved: advanced !== written } };
 }
 
-/** What speaks against the append before the records are looked at, in Kafka's order. */
+/** Runs the checks that precede record validation, in Kafka's order. */
 function produceError(state: BrokerState, produce: PartitionProduce, partition: Partition | null): ErrorName | null {
   const { topic, data, acks } = produce;
   if (findPartition(state.metadata, topic, data.index) === null) return 'UNKNOWN_TOPIC_OR_PARTITION';
@@ -191,12 +194,12 @@ function mayWriteInternalTopics(requester: ProduceRequester): boolean {
   return requester.kind === 'coordinator' || requester.clientId === ADMIN_CLIENT_ID;
 }
 
-/** Kafka tells the log's start with an error only where it got as far as the log. */
+/** Returns the log start offset for an error response. Kafka reports it only if the request reached the log. */
 function startAfter(error: ErrorName | null, partition: Partition | null): number {
   return error === 'NOT_ENOUGH_REPLICAS' && partition !== null ? partition.log.logStartOffset : -1;
 }
 
-/** Two errors of a follower's append cannot come from a leader's. */
+/** Converts an append error to a protocol error. The two follower-only errors cannot occur on a leader. */
 function wireError(error: AppendError): ErrorName {
   return error === 'UNEXPECTED_APPEND_OFFSET' || error === 'OFFSETS_OUT_OF_ORDER' ? 'UNKNOWN_SERVER_ERROR' : error;
 }

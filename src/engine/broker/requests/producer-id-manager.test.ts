@@ -24,7 +24,7 @@ function initProducerId(broker: TestBroker): ResponseBodies['InitProducerId'] {
 }
 
 describe('producer ids', () => {
-  test('the first producer is told to ask again while the broker gets a block; then ids come from it one by one', () => {
+  test('makes the first producer retry while it fetches a block, then issues ids in sequence', () => {
     const broker = newTestBroker(2);
     tellMetadata(broker, [1, 2]);
     expect(initProducerId(broker).errorCode).toBe(errorCode('COORDINATOR_LOAD_IN_PROGRESS'));

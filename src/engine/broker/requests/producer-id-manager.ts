@@ -20,7 +20,10 @@ export function newProducerIdManager(config: BrokerConfig, brokerId: BrokerId): 
   return { channel: newControllerChannel(PRODUCER_IDS, brokerId, config), current: null, next: null, retryAtMs: 0 };
 }
 
-/** ProducerIdManager.generateProducerId: a fresh id, or null while there is no block at hand; then one is asked for. */
+/**
+ * Returns a new producer id, or requests a block and returns null if none is available
+ * (ProducerIdManager.generateProducerId).
+ */
 export function generateProducerId(
   state: BrokerState,
   scope: BrokerScope,
@@ -67,7 +70,7 @@ function requestBlock(manager: ProducerIdManager, state: BrokerState, scope: Bro
   };
 }
 
-/** Handles what is addressed to the manager's owner. */
+/** Handles a timer or network input for the producer id manager. */
 export function onProducerIdInput(
   state: BrokerState,
   input: SystemInput<WireMessage, never>,

@@ -18,7 +18,7 @@ const API_VERSIONS: readonly ApiVersionsResponseApiVersion[] = SERVED.slice()
     maxVersion: LATEST_VERSIONS[api],
   }));
 
-/** ApiVersions: every API that this broker answers, with its versions. */
+/** Responds with the supported APIs and their versions. */
 export function onApiVersions(state: BrokerState, requestId: number, scope: BrokerScope): BrokerState {
   scope.effects.push({
     type: 'respond',
@@ -29,7 +29,7 @@ export function onApiVersions(state: BrokerState, requestId: number, scope: Brok
   return state;
 }
 
-/** DescribeCluster: brokers and controller as the metadata cache has them. */
+/** Responds with the brokers and the controller from the metadata cache. */
 export function onDescribeCluster(state: BrokerState, requestId: number, scope: BrokerScope): BrokerState {
   const { metadata, identity } = state;
   const brokers = metadata.brokers.map((broker) => ({

@@ -11,7 +11,10 @@ export interface LeaderIdAndEpoch {
 
 const NOBODY: LeaderIdAndEpoch = { leaderId: NO_LEADER, leaderEpoch: NO_EPOCH };
 
-/** Who leads, as a hosted replica believes, else as the metadata cache says (KafkaApis.getCurrentLeader). Clients that know no epochs are not told. */
+/**
+ * Returns the leader according to the hosted replica, or else the metadata cache (KafkaApis.getCurrentLeader). Without
+ * leader epoch fencing, no leader is reported.
+ */
 export function currentLeader(state: BrokerState, topic: string, partition: PartitionId): LeaderIdAndEpoch {
   if (!state.features.fencesLeaderEpochs) return NOBODY;
   const hosted = getPartition(state, partitionKey(topic, partition));
@@ -29,7 +32,7 @@ export interface NodeEndpoint {
 
 const NO_ENDPOINTS: readonly NodeEndpoint[] = [];
 
-/** Addresses of these brokers as far as they are alive, each once. */
+/** Returns the distinct endpoints of those brokers that are alive. */
 export function endpointsOf(state: BrokerState, brokerIds: readonly BrokerId[]): readonly NodeEndpoint[] {
   if (brokerIds.length === 0) return NO_ENDPOINTS;
   const endpoints: NodeEndpoint[] = [];

@@ -27,15 +27,15 @@ const NO_RECORDS: readonly Uint8Array[] = [];
 const NO_RESPONSES: readonly FetchResponseFetchableTopicResponse[] = [];
 const FIRST_VERSION_WITH_LEADERS = 16;
 
-/** Gathers what a fetch finds while its partitions are read one after another, each under what the limits leave. */
+/** Accumulates a fetch's results while its partitions are read in order within the remaining size limit. */
 export interface FetchReading {
   readonly params: FetchParams;
-  /** Partitions without news are not in it. */
+  /** The results, which omit unchanged partitions. */
   readonly found: FoundPartition[];
   limitBytes: number;
   minOneMessage: boolean;
   mustAnswer: boolean;
-  /** What the answer reads of the disk when it is sent. */
+  /** The disk reads that are performed when the response is sent. */
   readonly fileReads: ReadEffect[];
 }
 
@@ -59,7 +59,10 @@ export function bytesRead({ found }: FetchReading): number {
   return sizeBytes;
 }
 
-/** Reads one partition and books its bytes. The first one with records may exceed the limits, so that a fetcher gets on. */
+/**
+ * Reads one partition and deducts its bytes from the limit. The first partition with records may exceed the limit, so
+ * that the fetcher makes progress.
+ */
 export function readNext(
   state: BrokerState,
   asked: FetchedPartition,
@@ -80,8 +83,9 @@ export function readNext(
 }
 
 /**
- * The records as the disk has them: a leader hands on what it reads and looks at no CRC. It has to find its way by the headers, though:
- * it answers CORRUPT_MESSAGE behind one that is spoilt, up to the next entry of the index, and reads no further than to the next.
+ * Applies disk corruption to a read. A leader does not check CRCs, but it navigates by batch headers. It returns
+ * CORRUPT_MESSAGE for offsets between a corrupt header and the next index entry, and stops reading at the next corrupt
+ * header.
  */
 function asOnDisk(state: BrokerState, asked: FetchedPartition, read: PartitionRead, scope: BrokerScope): PartitionRead {
   const { fileRead } = read;
@@ -100,7 +104,7 @@ function asOnDisk(state: BrokerState, asked: FetchedPartition, read: PartitionRe
   return { ...read, records, sizeBytes, fileRead: { ...fileRead, sizeBytes } };
 }
 
-/** Reads everything anew, as a parked fetch does when its time has come: data and offsets of this moment. */
+/** Reads all partitions again with their current data and offsets, as a delayed fetch does on completion. */
 export function readAll(
   state: BrokerState,
   partitions: readonly FetchedPartition[],
@@ -115,7 +119,7 @@ export function readAll(
   return reading;
 }
 
-/** What the answer says of each partition that was read, and then of those that were refused before. */
+/** Builds the response entries for the partitions that were read, followed by the rejected ones. */
 export function answeredPartitions(
   state: BrokerState,
   found: readonly FoundPartition[],
@@ -153,7 +157,7 @@ function partitionAnswer(
   };
 }
 
-/** A fetcher that asked the wrong broker is told whom to ask (KIP-951). */
+/** Returns the current leader for a fetcher that contacted the wrong broker (KIP-951). */
 function leaderAfter(
   state: BrokerState,
   asked: FetchedPartition,
@@ -200,7 +204,7 @@ export function fetchResponseOf(
   };
 }
 
-/** The answer to a request whose session is not as it says: nothing is known of its partitions. */
+/** Builds the response for a fetch session error, which contains no partitions. */
 export function sessionErrorResponse(error: ErrorName): FetchResponse {
   return {
     throttleTimeMs: 0,
@@ -211,7 +215,7 @@ export function sessionErrorResponse(error: ErrorName): FetchResponse {
   };
 }
 
-/** Partitions share a topic's entry only while they follow one another (FetchResponse.toMessage). */
+/** Groups consecutive partitions of the same topic into one entry (FetchResponse.toMessage). */
 function groupByTopic(answers: readonly AnsweredPartition[]): readonly FetchResponseFetchableTopicResponse[] {
   if (answers.length === 0) return NO_RESPONSES;
   const topics: { topic: string; topicId: Uuid; partitions: FetchResponsePartitionData[] }[] = [];
@@ -223,7 +227,7 @@ function groupByTopic(answers: readonly AnsweredPartition[]): readonly FetchResp
   return topics;
 }
 
-/** The answer that comes next goes out by sendfile: it waits for what is not in the page cache. */
+/** Emits the reads for sendfile, so that the next response waits for data that is not in the page cache. */
 export function sendFiles(reading: FetchReading, scope: BrokerScope): void {
   for (const read of reading.fileReads) scope.effects.push(read);
 }

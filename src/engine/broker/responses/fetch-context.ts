@@ -43,7 +43,10 @@ export type OpenedFetch =
       readonly partitions: readonly FetchedPartition[];
     };
 
-/** FetchManager.newContext: what this request fetches, all in all, and how it is to be answered. */
+/**
+ * Resolves the full set of partitions that a request fetches, and the kind of response it gets
+ * (FetchManager.newContext).
+ */
 export function openFetch(state: BrokerState, frame: RequestFrameOf<'Fetch'>): OpenedFetch {
   const { body, version } = frame;
   const usesTopicIds = version >= FIRST_VERSION_WITH_TOPIC_IDS;
@@ -68,7 +71,7 @@ export function openFetch(state: BrokerState, frame: RequestFrameOf<'Fetch'>): O
   };
 }
 
-/** Any session that a full request names is closed. */
+/** Closes the session named by a full fetch request, if it exists. */
 function closeNamedSession(state: BrokerState, body: FetchRequest): BrokerState {
   const session = body.sessionId === NO_SESSION ? null : findSession(state.fetchSessions, body.sessionId);
   return session === null ? state : closeSession(state, session);
@@ -78,7 +81,7 @@ function withPartitions(session: FetchSession, partitions: readonly FetchedParti
   return partitions === session.partitions ? session : changed(copySession(session), { partitions });
 }
 
-/** The request was read: the session was used now, and expects the next epoch. */
+/** Updates the session's last-used time and advances its expected epoch. */
 export function touchSession(
   state: BrokerState,
   session: FetchSession,
@@ -109,7 +112,10 @@ function nameByTopic(
   return { topic, key: partitionKey(topic, partition) };
 }
 
-/** CachedPartition.maybeResolveUnknownName: meanwhile the controller may have told this broker of the topic. */
+/**
+ * Resolves topic ids that have reached the metadata cache since the last fetch
+ * (CachedPartition.maybeResolveUnknownName).
+ */
 function resolveNames(partitions: readonly FetchedPartition[], name: NamePartition): readonly FetchedPartition[] {
   if (!partitions.some((partition) => partition.key === '')) return partitions;
   return partitions.map((partition) =>
@@ -126,7 +132,7 @@ function leaveForgotten(state: BrokerState, session: FetchSession, left: readonl
   return next;
 }
 
-/** What the session says of the follower ceases to be about this partition: the follower's times are written down. */
+/** Detaches a partition from a follower's session and copies the session's fetch times into the follower state. */
 export function leaveSession(state: BrokerState, sessionId: number, key: string): BrokerState {
   const partition = getPartition(state, key);
   if (partition === null || partition.role.kind !== 'leader') return state;
@@ -144,7 +150,10 @@ export function closeSession(state: BrokerState, session: FetchSession): BrokerS
   return changed(copyBroker(next), { fetchSessions: removeSession(next.fetchSessions, session.sessionId) });
 }
 
-/** FetchSessionCacheShard.maybeCreateSession: the session's id, or 0 when no other may go for it. */
+/**
+ * Creates a session and returns its id, or 0 if the cache is full and nothing can be evicted
+ * (FetchSessionCacheShard.maybeCreateSession).
+ */
 export function createSession(
   state: BrokerState,
   wanted: NewSession,

@@ -23,7 +23,9 @@ import {
 
 const RACK_AWARE = { 'replica.selector.class': 'org.apache.kafka.common.replica.RackAwareReplicaSelector' };
 
-/** Leader 1 of [1, 2, 3] with one committed record; broker n is in rack `rn`, 3 in that of 2. */
+/**
+ * Creates leader 1 of [1, 2, 3] with one committed record. Broker n is in rack `rn`, except that broker 3 shares `r2`.
+ */
 function leader(
   configs: Readonly<Record<string, string>> = RACK_AWARE,
   isr: readonly number[] = [1, 2, 3],
@@ -64,8 +66,8 @@ function consume(broker: TestBroker, rackId: string, fetchOffset = 0): FetchResp
   return responseTo(broker.effects, requestId, 'Fetch')?.responses[0]?.partitions[0];
 }
 
-describe('which replica a consumer is sent to', () => {
-  test('the most caught-up replica in its rack, at once and without records', () => {
+describe('preferred read replica', () => {
+  test('immediately redirects a consumer to the most caught-up replica in its rack', () => {
     const broker = leader();
     followerFetch(broker, 2, 0, {}, 0);
     followerFetch(broker, 3, 1, {}, 0);
@@ -76,7 +78,7 @@ describe('which replica a consumer is sent to', () => {
       highWatermark: 0,
     });
     followerFetch(broker, 2, 1, {}, 0);
-    // Both are as far now, and were caught up at the same moment: the greater id.
+    // Both followers now have the same offset and caught-up time, so the higher id wins.
     expect(consume(broker, 'r2')).toMatchObject({ preferredReadReplica: 3, highWatermark: 1 });
   });
 
@@ -84,14 +86,14 @@ describe('which replica a consumer is sent to', () => {
     ['it is in the leader’s rack', 'r1'],
     ['nobody is in its rack', 'r9'],
     ['it has no rack', ''],
-  ])('it stays with the leader when %s', (_why, rackId) => {
+  ])('keeps the consumer on the leader when %s', (_why, rackId) => {
     const broker = leader();
     for (const follower of [2, 3]) followerFetch(broker, follower, 1, {}, 0);
     expect(consume(broker, rackId)).toMatchObject({ preferredReadReplica: -1, highWatermark: 1 });
     expect(consume(broker, rackId)?.records?.length).toBe(1);
   });
 
-  test('never a replica that is out of sync, or that has not got its offset', () => {
+  test('never selects a replica that is out of sync or lacks the fetch offset', () => {
     const outOfSync = leader(RACK_AWARE, [1]);
     expect(consume(outOfSync, 'r2')).toMatchObject({ preferredReadReplica: -1 });
     const behind = leader();
@@ -101,7 +103,7 @@ describe('which replica a consumer is sent to', () => {
     expect(consume(behind, 'r2')).toBeUndefined();
   });
 
-  test('without replica.selector.class everybody reads from the leader', () => {
+  test('keeps all consumers on the leader without replica.selector.class', () => {
     const broker = leader({});
     for (const follower of [2, 3]) followerFetch(broker, follower, 1, {}, 0);
     expect(consume(broker, 'r2')).toMatchObject({ preferredReadReplica: -1, highWatermark: 1 });
@@ -109,7 +111,7 @@ describe('which replica a consumer is sent to', () => {
 });
 
 describe('reading from a follower', () => {
-  test('a consumer waits there until the follower’s own high watermark moves', () => {
+  test("delays a consumer until the follower's own high watermark advances", () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);
@@ -133,7 +135,7 @@ describe('reading from a follower', () => {
     expect(follower.state.delayedFetch.operations).toEqual([]);
   });
 
-  test('an offset that the follower has not got yet is OFFSET_OUT_OF_RANGE', () => {
+  test('returns OFFSET_OUT_OF_RANGE for an offset that the follower does not have yet', () => {
     const cluster = newTestCluster([1, 2]);
     elect(cluster, 1, [1, 2]);
     run(cluster, 1500);

@@ -7,8 +7,8 @@ import type { Partition } from '../partition/partition.ts';
 export const NO_PREFERRED_REPLICA = -1;
 
 /**
- * Where a leader sends a consumer of this rack that is at this offset (ReplicaManager.findPreferredReadReplica, RackAwareReplicaSelector): to a
- * replica in sync in its own rack that has the offset, the most caught up one; -1 if it is to stay, as the leader is in that rack or nobody is.
+ * Returns the most caught-up in-sync replica in the consumer's rack that has the fetch offset. Returns -1 if there is
+ * none or the leader is in that rack (ReplicaManager.findPreferredReadReplica, RackAwareReplicaSelector).
  */
 export function findPreferredReadReplica(
   state: BrokerState,
@@ -32,7 +32,7 @@ export function findPreferredReadReplica(
   return best === null ? NO_PREFERRED_REPLICA : best.brokerId;
 }
 
-/** ReplicaView.comparator: by end, then by who was caught up later, then by id. */
+/** Compares replicas by log end offset, then last caught-up time, then id (ReplicaView.comparator). */
 function compareProgress(state: BrokerState, a: FollowerReplica, b: FollowerReplica): number {
   return (
     a.logEndOffset - b.logEndOffset ||

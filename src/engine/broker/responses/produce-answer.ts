@@ -19,7 +19,7 @@ export interface ProduceAnswer {
 export const NO_CURRENT_LEADER = produceResponseLeaderIdAndEpoch();
 const NO_OFFSET = -1;
 
-/** The answer for one partition: where the batch went, or why not. */
+/** Builds one partition's produce response, with defaults for the omitted fields. */
 export function produceResult(
   index: number,
   fields: Partial<ProduceResponsePartitionProduceResponse>,
@@ -36,7 +36,7 @@ export function produceResult(
   };
 }
 
-/** Ends an append: the producer is answered, the coordinator finds a note. */
+/** Completes an append by responding to the producer or queuing an event for the coordinator. */
 export function finishProduce(
   state: BrokerState,
   { requester, acks, statuses }: ProduceAnswer,
@@ -64,8 +64,8 @@ interface ClientAnswer {
 }
 
 /**
- * Ends a produce request: an answer, or with acks=0 nothing at all, or, if anything failed there, the end of the connection, as
- * that is all such a producer can notice.
+ * Responds to a produce request. With acks=0 it sends nothing, and closes the connection on an error because that is
+ * the only signal the producer can see.
  */
 function respondToProduce(state: BrokerState, answer: ClientAnswer, scope: BrokerScope): void {
   const failed = answer.statuses.filter((status) => status.response.errorCode !== 0);
@@ -109,7 +109,7 @@ function produceBody(state: BrokerState, statuses: readonly ProduceStatus[]): Pr
   };
 }
 
-/** A producer that asked the wrong broker is told whom to ask (KIP-951). */
+/** Adds the current leader for a producer that contacted the wrong broker (KIP-951). */
 function withLeader(
   state: BrokerState,
   status: ProduceStatus,

@@ -18,29 +18,29 @@ import { shouldLeaderThrottle } from '../quotas/throttling.ts';
 import { findPreferredReadReplica, NO_PREFERRED_REPLICA } from './preferred-read-replica.ts';
 import { checkAccess, findFollower, type Partition } from '../partition/partition.ts';
 
-/** What one partition of a fetch gives. Offsets are those from before the fetch changed anything (LogReadInfo). */
+/** The result of reading one partition, with the offsets from before the fetch had any effect (LogReadInfo). */
 export interface PartitionRead {
   readonly error: ErrorName | null;
   readonly highWatermark: Offset;
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
   readonly lastStableOffset: Offset;
-  /** The fetcher's log differs from this one beyond this end; no records then. */
+  /** The point where the fetcher's log diverges from this one. If it is set, no records are returned. */
   readonly divergingEpoch: EpochEnd | null;
   readonly records: readonly Uint8Array[];
   readonly sizeBytes: number;
-  /** The consumer is to read from that broker, and gets nothing here; -1 for none. */
+  /** The broker that the consumer is redirected to instead of receiving records, or -1. */
   readonly preferredReadReplica: BrokerId;
-  /** For a read_committed reader of these records; null for others. */
+  /** The aborted transactions for a read_committed consumer, and otherwise null. */
   readonly abortedTransactions: readonly AbortedTxn[] | null;
-  /** What the answer's records cost the disk when they are sent; null without any. */
+  /** The disk read needed to send the records, or null if there are none. */
   readonly fileRead: ReadEffect | null;
 }
 
 export interface ReadLimits {
   readonly maxBytes: number;
   readonly minOneMessage: boolean;
-  /** For the quota of throttled followers. */
+  /** The current time, used for the replication quota. */
   readonly nowMs: EpochMs;
 }
 
@@ -49,7 +49,10 @@ const NO_RECORDS: readonly Uint8Array[] = [];
 type FoundRecords = Pick<ReadData, 'batches' | 'sizeBytes' | 'path' | 'position'>;
 const NOTHING: FoundRecords = { batches: NO_RECORDS, sizeBytes: 0, path: '', position: 0 };
 
-/** ReplicaManager.readFromLog for one partition: checks in Kafka's order, then reads whole batches. Changes nothing. */
+/**
+ * Validates one partition in Kafka's order and reads complete batches without changing state
+ * (ReplicaManager.readFromLog).
+ */
 export function readPartition(
   state: BrokerState,
   asked: FetchedPartition,
@@ -89,8 +92,8 @@ export function readPartition(
 }
 
 /**
- * Whether nothing is to be said about a partition that a session follows: no records, and offsets that the fetcher was told before. Most
- * partitions of most fetches are so, and cost no more than this look.
+ * Returns whether a session partition has no new records or offsets to report. This is the fast path for most
+ * partitions of most fetches.
  */
 export function hasNoNews(partition: Partition, asked: FetchedPartition, params: FetchParams): boolean {
   const { log } = partition;
@@ -100,7 +103,7 @@ export function hasNoNews(partition: Partition, asked: FetchedPartition, params:
     asked.logStartOffset === log.logStartOffset &&
     fetchOffset === upperBound(log, params.isolation) &&
     (lastFetchedEpoch === NO_FETCHED_EPOCH || lastFetchedEpoch === latestLeaderEpoch(log)) &&
-    // A leader looks each time for a replica that is closer.
+    // A leader checks for a closer replica on every fetch.
     (params.rackId === '' || partition.role.kind !== 'leader') &&
     fetchError(partition, asked, params) === null
   );
@@ -108,23 +111,26 @@ export function hasNoNews(partition: Partition, asked: FetchedPartition, params:
 
 function fetchError(partition: Partition, asked: FetchedPartition, params: FetchParams): ErrorName | null {
   const { fetch } = asked;
-  // The topic may have been deleted and made again.
+  // The topic may have been deleted and recreated.
   const logTopicId = partition.log.topicId;
   if (logTopicId !== null && asked.topicId !== ZERO_UUID && asked.topicId !== logTopicId)
     return 'INCONSISTENT_TOPIC_ID';
   const error = checkAccess(partition, { currentLeaderEpoch: fetch.currentLeaderEpoch, onlyLeader: params.onlyLeader });
   if (error !== null || !isFromFollower(params) || partition.role.kind !== 'leader') return error;
   if (findFollower(partition.role, params.replicaId) !== null) return null;
-  // The epoch agrees, yet the replica is not assigned: its news is ahead of ours.
+  // The epoch matches but the replica is not assigned, so its metadata is newer than this broker's.
   return fetch.currentLeaderEpoch === NO_FETCHED_EPOCH ? 'NOT_LEADER_OR_FOLLOWER' : 'UNKNOWN_LEADER_EPOCH';
 }
 
-/** Where the fetcher's log parts from this one: null if it does not, `unknown` if that cannot be told or its offset is below the start. */
+/**
+ * Returns where the fetcher's log diverges from this one, or null if it does not. Returns `unknown` if that cannot be
+ * determined or the offset is below the log start.
+ */
 export function compareEpochs(
   log: LogState,
   fetch: { readonly lastFetchedEpoch: LeaderEpoch; readonly fetchOffset: Offset },
 ): EpochEnd | 'unknown' | null {
-  // The usual case, told without making an answer: the fetcher has the latest epoch and stands within the log.
+  // Fast path without allocation: the fetcher has the latest epoch and its offset is within the log.
   const { fetchOffset } = fetch;
   if (
     fetch.lastFetchedEpoch >= 0 &&
@@ -138,7 +144,7 @@ export function compareEpochs(
   return end.leaderEpoch < fetch.lastFetchedEpoch || end.endOffset < fetch.fetchOffset ? end : null;
 }
 
-/** Nothing at or above it is returned. */
+/** Returns the exclusive upper bound of a read at this isolation level. */
 export function upperBound(log: LogState, isolation: FetchIsolation): Offset {
   switch (isolation) {
     case 'logEnd':

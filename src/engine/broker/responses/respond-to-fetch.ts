@@ -26,7 +26,7 @@ import {
 const FIRST_VERSION_WITH_TOPIC_IDS = 13;
 const LENGTH_PREFIX_BYTES = 4;
 
-/** Ends a fetch with what was read. A session remembers what its fetcher has been told (FetchContext.updateAndGenerateResponseData). */
+/** Responds to a fetch and records in its session what was sent (FetchContext.updateAndGenerateResponseData). */
 export function respondToFetch(
   state: BrokerState,
   fetch: Pick<DelayedFetch, 'requestId' | 'params' | 'context' | 'refused'>,
@@ -53,7 +53,10 @@ export function respondToFetch(
   return countThrottled(next, answers, params, scope);
 }
 
-/** What a follower is sent counts by the size of an answer with its throttled partitions alone (KafkaApis.sizeOfThrottledPartitions). */
+/**
+ * Charges the leader quota with the size of a response that has only the throttled partitions
+ * (KafkaApis.sizeOfThrottledPartitions).
+ */
 function countThrottled(
   state: BrokerState,
   answers: readonly AnsweredPartition[],
@@ -79,7 +82,10 @@ interface SessionAnswer {
   readonly reading: FetchReading;
 }
 
-/** Only partitions with news are told. The session may have been pushed out of the cache meanwhile; the fetcher learns that next time. */
+/**
+ * Responds with only the changed partitions. If the session was evicted in the meantime, the fetcher finds out on its
+ * next request.
+ */
 function respondInSession(
   state: BrokerState,
   requestId: number,
@@ -109,7 +115,7 @@ function respondInSession(
   return next;
 }
 
-/** CachedPartition.maybeUpdateResponseData. */
+/** Returns whether a partition belongs in an incremental response (CachedPartition.maybeUpdateResponseData). */
 function isNews({ asked, read }: FoundPartition): boolean {
   return (
     read.sizeBytes > 0 ||
@@ -132,7 +138,10 @@ function toldOf({ key, topic, topicId, fetch }: FetchedPartition, data: FetchRes
   };
 }
 
-/** Who got records stands at the end from now on. News come in the order of the session, but for those of refused partitions. */
+/**
+ * Updates a session's partitions and moves those that returned records to the end. The updates are in session order,
+ * except for rejected partitions.
+ */
 function withNews(
   partitions: readonly FetchedPartition[],
   news: readonly AnsweredPartition[],
@@ -155,7 +164,7 @@ function withNews(
   return told;
 }
 
-/** After an error everything is told anew. */
+/** Clears the cached offsets after an error, so that the next response includes them. */
 function withoutOffsets({ key, topic, topicId, fetch }: FetchedPartition): FetchedPartition {
   return { key, topic, topicId, fetch, highWatermark: -1, logStartOffset: -1 };
 }

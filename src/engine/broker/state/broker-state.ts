@@ -26,46 +26,49 @@ import type { TransactionCoordinator } from './transaction-coordinator-state.ts'
 import type { ReplicationRates } from './replication-quota.ts';
 import type { ProducerIdManager } from './producer-id-state.ts';
 
-/** ReplicaManager, LogManager, metadata cache and purgatories of one broker. Plain data; a picture reads it as it is. */
+/**
+ * The ReplicaManager, LogManager, metadata cache and purgatories of one broker, as plain data that projections read
+ * directly.
+ */
 export interface BrokerState {
   readonly identity: BrokerIdentity;
   readonly config: BrokerConfig;
   readonly features: Features;
-  /** czxid of the registration, -1 before the first. */
+  /** The czxid of the broker's registration, or -1 before it first registers. */
   readonly brokerEpoch: BrokerEpoch;
-  /** Of the last control request accepted; older ones are refused. */
+  /** The controller epoch of the last accepted control request. Requests with an older epoch are rejected. */
   readonly controllerEpoch: ControllerEpoch;
-  /** Controlled shutdown has begun: no fetcher is started any more. */
+  /** Whether controlled shutdown has begun, after which no fetchers are started. */
   readonly shuttingDown: boolean;
-  /** The logs are closed: nothing is served or written any more. */
+  /** Whether the logs are closed, after which nothing is served or written. */
   readonly stopped: boolean;
   readonly metadata: MetadataCache;
-  /** Hosted replicas by `topic-partition`. */
+  /** The hosted replicas, keyed by `topic-partition`. */
   readonly partitions: PersistentMap<Partition>;
-  /** Replicas whose log lies in a log dir that failed, by `topic-partition`, sorted (HostedPartition.Offline). */
+  /** The sorted `topic-partition` keys of replicas in a failed log dir (HostedPartition.Offline). */
   readonly offlinePartitions: readonly string[];
   readonly logDirs: LogDirs;
-  /** Logs found on the disk that no LeaderAndIsr has named yet, by `topic-partition`. */
+  /** The logs found on disk that no LeaderAndIsr request has named yet, keyed by `topic-partition`. */
   readonly idleLogs: PersistentMap<LogState>;
-  /** Folders of deleted logs whose files are still there, in order of time. */
+  /** The directories of deleted logs whose files have not been removed yet, oldest first. */
   readonly logsToDelete: readonly LogToDelete[];
   readonly nextLogId: number;
-  /** `topic-partition` by number of log: flush operations carry the number. */
+  /** Maps a log id, which flush operations carry, to its `topic-partition`. */
   readonly logsById: PersistentMap<string>;
-  /** What `replication-offset-checkpoint` says; a replica starts from it. */
+  /** The contents of `replication-offset-checkpoint`, which provide each replica's initial high watermark. */
   readonly checkpointedHighWatermarks: PersistentMap<Offset>;
   readonly highWatermarkCheckpointStarted: boolean;
   readonly topicConfigs: TopicConfigs;
   readonly delayedProduce: Purgatory<DelayedProduce>;
   readonly delayedFetch: Purgatory<DelayedFetch>;
   readonly delayedDelete: Purgatory<DelayedDeleteRecords>;
-  /** What followers and consumers fetch here, by session (KIP-227). */
+  /** The incremental fetch sessions of followers and consumers (KIP-227). */
   readonly fetchSessions: FetchSessionCache;
-  /** By id of the source broker. */
+  /** The replica fetchers, keyed by source broker. */
   readonly fetchers: PersistentMap<ReplicaFetcher>;
-  /** Partitions whose fetching stopped until a new LeaderAndIsr (FailedPartitions), sorted. */
+  /** The sorted partitions that are not fetched until the next LeaderAndIsr request (FailedPartitions). */
   readonly failedPartitions: readonly string[];
-  /** Bytes of throttled replicas, as leader and as follower. */
+  /** The measured byte rates of throttled replicas, as leader and as follower. */
   readonly replicationRates: ReplicationRates;
   readonly alterPartition: AlterPartitionManager;
   /** The partitions whose ISR the leader is writing directly. This replaces AlterPartition before KIP-497. */
@@ -73,9 +76,9 @@ export interface BrokerState {
   readonly producerIds: ProducerIdManager;
   readonly autoTopicCreation: AutoTopicCreation;
   readonly cleaner: LogCleanerState;
-  /** What coordinators have yet to hear; empty between steps. */
+  /** The events queued for the coordinators. The queue is empty between steps. */
   readonly coordinatorInbox: readonly CoordinatorNews[];
-  /** Partitions of coordinators' topics that this broker has led, by `topic-partition`. */
+  /** The coordinator topic partitions that this broker leads or has led, keyed by `topic-partition`. */
   readonly coordinatorPartitions: PersistentMap<CoordinatorPartition>;
   readonly groupCoordinator: GroupCoordinatorState;
   readonly transactionCoordinator: TransactionCoordinator;
@@ -99,7 +102,7 @@ export function putPartition(state: BrokerState, partition: Partition): BrokerSt
   return next;
 }
 
-/** A copy to change before anybody sees it, for what changes with every request. */
+/** Returns a shallow mutable copy of the state for hot paths. Modify it only before it is shared. */
 export function copyBroker(state: BrokerState): Mutable<BrokerState> {
   return {
     identity: state.identity,
@@ -151,19 +154,19 @@ export function withDelayedProduce(state: BrokerState, delayedProduce: BrokerSta
   return next;
 }
 
-/** Leaves a note for the coordinators, who read it at the end of this step. */
+/** Queues an event for the coordinators, which handle it at the end of this step. */
 export function noteForCoordinators(state: BrokerState, news: CoordinatorNews): BrokerState {
   const next = copyBroker(state);
   next.coordinatorInbox = [...state.coordinatorInbox, news];
   return next;
 }
 
-/** Whether the replica's log lies in a log dir that failed. */
+/** Returns whether the replica's log is in a failed log dir. */
 export function isOffline(state: BrokerState, key: string): boolean {
   return state.offlinePartitions.includes(key);
 }
 
-/** ReplicaManager.getPartitionOrError: the error when this broker does not host the partition. */
+/** Returns the error for a partition that this broker does not host (ReplicaManager.getPartitionOrError). */
 export function notHostedError(state: BrokerState, topic: string, partition: PartitionId): ErrorName {
   if (isOffline(state, partitionKey(topic, partition))) return 'KAFKA_STORAGE_ERROR';
   return findPartition(state.metadata, topic, partition) === null
@@ -182,7 +185,7 @@ export function replicationFacts(state: BrokerState): ReplicationFacts {
   };
 }
 
-/** A folder that was renamed to `…-delete` and goes for good after `log.segment.delete.delay.ms`. */
+/** A directory that was renamed to `…-delete` and is removed after `log.segment.delete.delay.ms`. */
 export interface LogToDelete {
   readonly dir: string;
   readonly dueMs: EpochMs;

@@ -4,15 +4,17 @@ import type { Cleanable } from '../../log/cleaner/cleanable.ts';
 import type { TransactionsUnderWay } from '../../log/cleaner/cleaned-transactions.ts';
 import type { CleanedGroup, CleaningPlan, CleaningStats } from '../../log/cleaner/clean-log.ts';
 
-/** LogCleaner and LogCleanerManager with their one thread, as plain data. */
+/** The state of LogCleaner and LogCleanerManager, with a single cleaner thread. */
 export interface LogCleanerState {
-  /** What `cleaner-offset-checkpoint` says: where the dirty part of a log begins, by folder. */
+  /** The first dirty offset of each log, keyed by directory name, as in `cleaner-offset-checkpoint`. */
   readonly checkpoints: PersistentMap<Offset>;
   /** The log that is being cleaned (LogCleaningInProgress), or null. */
   readonly ongoing: OngoingCleaning | null;
-  /** Logs with a batch that cannot be opened, by folder: not cleaned until the process starts anew. */
+  /** The directory names of logs with an unreadable batch. They are not cleaned until the process restarts. */
   readonly uncleanable: readonly string[];
-  /** Operation of the next cleaning's flushes, so that an answer of one that was aborted is known. */
+  /**
+   * The operation number for the next cleaning's flushes, which distinguishes them from those of an aborted cleaning.
+   */
   readonly nextNumber: number;
 }
 
@@ -21,14 +23,14 @@ export interface OngoingCleaning {
   readonly number: number;
   readonly cleanable: Cleanable;
   readonly plan: CleaningPlan;
-  /** How many groups have taken their places. */
+  /** The number of segment groups that have been swapped in. */
   readonly groupsDone: number;
   readonly stats: CleaningStats;
-  /** As the groups that are done left them. */
+  /** The transaction state after the completed groups. */
   readonly transactions: TransactionsUnderWay;
-  /** Written as `.cleaned`, and on its way to the device. */
+  /** The group that has been written as `.cleaned` files and is being flushed. */
   readonly written: CleanedGroup | null;
-  /** How many of its files are not on the device yet. */
+  /** The number of its files that are not flushed yet. */
   readonly flushesLeft: number;
 }
 

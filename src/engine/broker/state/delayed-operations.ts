@@ -5,13 +5,16 @@ import type { CoordinatorWrite } from './inbox.ts';
 import type { FetchedPartition, FetchSession } from '../fetch-sessions/fetch-session.ts';
 import type { DelayedOperation } from './purgatory.ts';
 
-/** DelayedProduce: acks=all, appended, waiting for the high watermark to pass each batch. */
+/** An acks=all produce that waits for the high watermark to pass its appended batches (DelayedProduce). */
 export interface DelayedProduce extends DelayedOperation {
   readonly requester: ProduceRequester;
   readonly partitions: readonly ProduceStatus[];
 }
 
-/** Who appends: a client's request, or a coordinator of this broker, which is told through its inbox, if it wants to know (`write`). */
+/**
+ * The source of an append: a client request or a local coordinator. A coordinator is notified through its inbox if
+ * `write` is set.
+ */
 export type ProduceRequester =
   | { readonly kind: 'client'; readonly requestId: number; readonly clientId: string }
   | { readonly kind: 'coordinator'; readonly write: CoordinatorWrite | null };
@@ -20,14 +23,16 @@ export interface ProduceStatus {
   readonly key: string;
   readonly topic: string;
   readonly partition: PartitionId;
-  /** The high watermark that answers it. */
+  /** The high watermark at which the partition completes. */
   readonly requiredOffset: Offset;
   readonly acksPending: boolean;
-  /** The answer so far; REQUEST_TIMED_OUT while acks are pending. */
+  /** The response so far, which is REQUEST_TIMED_OUT while acks are pending. */
   readonly response: ProduceResponsePartitionProduceResponse;
 }
 
-/** DelayedDeleteRecords: the leader's log starts later, and some live replica's does not yet. */
+/**
+ * A DeleteRecords request that waits for all live replicas to advance their log start offset (DelayedDeleteRecords).
+ */
 export interface DelayedDeleteRecords extends DelayedOperation {
   readonly partitions: readonly DeleteRecordsStatus[];
 }
@@ -36,33 +41,33 @@ export interface DeleteRecordsStatus {
   readonly key: string;
   readonly topic: string;
   readonly partition: PartitionId;
-  /** The low watermark that answers it. */
+  /** The low watermark at which the partition completes. */
   readonly requestedOffset: Offset;
   readonly pending: boolean;
-  /** The least log start of the live replicas, as last seen; -1 while unknown. */
+  /** The last known low watermark, or -1. */
   readonly lowWatermark: Offset;
-  /** REQUEST_TIMED_OUT while it is pending. */
+  /** This is REQUEST_TIMED_OUT while the partition is pending. */
   readonly error: ErrorName;
 }
 
-/** DelayedFetch: nothing, or too little, to read yet. */
+/** A fetch that waits for enough data (DelayedFetch). */
 export interface DelayedFetch extends DelayedOperation {
   readonly params: FetchParams;
   readonly context: FetchContext;
-  /** What is read, in this order; those of a session are the session's own. */
+  /** The partitions in read order. For a session fetch, this is the session's own list. */
   readonly partitions: readonly FetchedPartition[];
   readonly refused: readonly RefusedPartition[];
 }
 
-/** How the answer is made (FetchContext, KIP-227). */
+/** Determines how the response is built (FetchContext, KIP-227). */
 export type FetchContext =
   | { readonly kind: 'sessionless' }
-  /** Of what is answered a session is made, if there is room for it. */
+  /** Creates a session from the response if the cache has space. */
   | { readonly kind: 'full' }
-  /** Only what changed since the last answer is told. `session` is as it was when the request came. */
+  /** Returns only what changed since the last response. `session` is its state when the request arrived. */
   | { readonly kind: 'incremental'; readonly session: FetchSession };
 
-/** Found when the request came, before any reading; the answer names them last. */
+/** A partition that was rejected before reading. These come last in the response. */
 export interface RefusedPartition {
   readonly asked: FetchedPartition;
   readonly error: 'UNKNOWN_TOPIC_ID' | 'UNKNOWN_TOPIC_OR_PARTITION';
@@ -70,28 +75,28 @@ export interface RefusedPartition {
 
 export type FetchIsolation = 'logEnd' | 'highWatermark' | 'txnCommitted';
 
-/** Who fetches and under which rules, for all partitions of a request alike. */
+/** The fetch parameters that apply to all partitions of a request. */
 export interface FetchParams {
   readonly version: number;
-  /** -1: a consumer. */
+  /** This is -1 for a consumer. */
   readonly replicaId: BrokerId;
   readonly replicaEpoch: BrokerEpoch;
   readonly maxWaitMs: number;
   readonly minBytes: number;
   readonly maxBytes: number;
   readonly isolation: FetchIsolation;
-  /** Followers and old consumers are served by the leader alone. */
+  /** True for followers and old consumers, which can fetch only from the leader. */
   readonly onlyLeader: boolean;
-  /** `client.rack` of a consumer that may be sent to a closer replica; empty for anybody else. */
+  /** The `client.rack` of a consumer that may be redirected to a closer replica, and otherwise empty. */
   readonly rackId: string;
-  /** For events: client.id, or `broker-2`. */
+  /** The sender's name in trace events: its client.id, or a name such as `broker-2`. */
   readonly from: string;
 }
 
-/** Whether a fetch comes from another broker. */
+/** Returns whether a fetch comes from another broker. */
 export function isFromFollower(params: FetchParams): boolean {
   return params.replicaId >= 0;
 }
 
-/** -1 as "not given", as on the wire. */
+/** The wire value for an absent last fetched epoch. */
 export const NO_FETCHED_EPOCH: LeaderEpoch = -1;

@@ -2,9 +2,9 @@ import type { CommittedOffset, MemberProtocol, ParkedRequest } from '../groups/g
 import type { ConsumerGroupHeartbeatResponse } from '../../protocol/generated/consumer-group-heartbeat-response.ts';
 import type { ConsumerGroup } from '../groups/consumer-group.ts';
 
-/** For what the group coordinator wrote to `__consumer_offsets`; it finds here all that it needs to go on. */
+/** The context that the group coordinator needs to continue after a write to `__consumer_offsets`. */
 export type GroupWrite =
-  /** The leader's assignment: told to all once it is committed. */
+  /** The leader's assignment, which is sent to all members once it is committed. */
   | {
       readonly type: 'assignment';
       readonly groupId: string;
@@ -12,7 +12,7 @@ export type GroupWrite =
       readonly memberId: string;
       readonly assignment: readonly Assignment[];
     }
-  /** The group without its last member; nobody waits for it. */
+  /** The group after its last member left. No request waits for this write. */
   | { readonly type: 'emptyGroup'; readonly groupId: string }
   | { readonly type: 'staticMember'; readonly groupId: string; readonly replaced: ReplacedMember }
   | { readonly type: 'offsets'; readonly commit: OffsetWrite }
@@ -23,7 +23,7 @@ export interface Assignment {
   readonly assignment: Uint8Array;
 }
 
-/** A static member that came back under a new member id, and how it was before. */
+/** A static member that rejoined under a new member id, with its previous settings. */
 export interface ReplacedMember {
   readonly request: ParkedRequest;
   readonly groupInstanceId: string;
@@ -32,7 +32,7 @@ export interface ReplacedMember {
   readonly protocols: readonly MemberProtocol[];
   readonly rebalanceTimeoutMs: number;
   readonly sessionTimeoutMs: number;
-  /** The group's leader before it came. */
+  /** The group's leader before the member rejoined. */
   readonly leaderId: string;
 }
 
@@ -41,12 +41,12 @@ export interface OffsetWrite {
   readonly requestId: number;
   readonly groupId: string;
   readonly memberId: string;
-  /** Of a member of the next generation protocol its epoch; -1 from outside the group. */
+  /** The generation, or the member epoch under KIP-848. It is -1 for a client outside the group. */
   readonly generationId: number;
-  /** -1 outside a transaction. */
+  /** This is -1 outside a transaction. */
   readonly producerId: number;
   readonly offsets: readonly CommittedOffset[];
-  /** The request's partitions in its order; null where it depends on the write. */
+  /** The results in request order. The error code is null where it depends on the write. */
   readonly answers: readonly PartitionAnswer[];
 }
 
@@ -56,10 +56,10 @@ export interface PartitionAnswer {
   readonly errorCode: number | null;
 }
 
-/** For what was written: who gets the answer now, and how the group was before. */
+/** The context of a write: the response to send when it completes and the state to restore if it fails. */
 export interface ConsumerGroupWrite {
   readonly groupId: string;
   readonly answer: { readonly requestId: number; readonly body: ConsumerGroupHeartbeatResponse } | null;
-  /** Null: there was none. */
+  /** This is null if the group did not exist. */
   readonly before: ConsumerGroup | null;
 }

@@ -5,17 +5,20 @@ import type { TransactionWrite } from '../transactions/transaction-writes.ts';
 import type { CoordinatorTopic } from '../metadata/internal-topics.ts';
 
 /**
- * What coordinators have yet to hear, as plain data in `BrokerState.coordinatorInbox`. Whoever changes a log or a role leaves a note here, and
- * `stepBroker` hands the notes out at the end of its step; so nobody below calls a coordinator.
+ * An event queued in `BrokerState.coordinatorInbox`. Code that changes a log or a role queues one, and `stepBroker`
+ * delivers them at the end of the step, so lower layers never call a coordinator.
  */
 export type CoordinatorNews =
-  /** Records that a coordinator wrote are committed, or are not going to be for it. */
+  /** A coordinator's append was committed or has failed. */
   | {
       readonly type: 'appended';
       readonly write: CoordinatorWrite;
       readonly results: readonly CoordinatorAppendResult[];
     }
-  /** This broker leads a partition of a coordinator's topic from now on, or does no more (`leaderEpoch` null: the topic is being deleted). */
+  /**
+   * This broker gained or lost leadership of a coordinator partition. `leaderEpoch` is null when the topic is being
+   * deleted.
+   */
   | {
       readonly type: 'elected';
       readonly topic: CoordinatorTopic;
@@ -28,13 +31,13 @@ export type CoordinatorNews =
       readonly partition: PartitionId;
       readonly leaderEpoch: LeaderEpoch | null;
     }
-  /** The controller has said that these partitions are being deleted. */
+  /** The controller reported that these partitions are being deleted. */
   | {
       readonly type: 'partitionsDeleted';
       readonly partitions: readonly { readonly topic: string; readonly partition: PartitionId }[];
     };
 
-/** For what something was written: the coordinator finds here all it needs to go on. */
+/** The context that a coordinator needs to continue after its write completes. */
 export type CoordinatorWrite =
   | { readonly coordinator: 'group'; readonly write: GroupWrite }
   | { readonly coordinator: 'transaction'; readonly write: TransactionWrite };
@@ -43,19 +46,25 @@ export interface CoordinatorAppendResult {
   readonly topic: string;
   readonly partition: PartitionId;
   readonly error: ErrorName;
-  /** Of the batch in the log, -1 when it was refused. */
+  /** The base offset of the batch, or -1 if it was rejected. */
   readonly baseOffset: Offset;
 }
 
-/** GroupMetadataManager's ownedPartitions, loadingPartitions and epochForPartitionId in one; TransactionStateManager has its like. */
+/**
+ * Combines GroupMetadataManager's ownedPartitions, loadingPartitions and epochForPartitionId, and their equivalents in
+ * TransactionStateManager.
+ */
 export interface CoordinatorPartition {
   readonly key: string;
   readonly topic: CoordinatorTopic;
   readonly partition: PartitionId;
-  /** The leader epoch of the latest election or resignation; older news are out of date. */
+  /** The leader epoch of the latest election or resignation. Events with an older epoch are ignored. */
   readonly coordinatorEpoch: LeaderEpoch;
   readonly state: CoordinatorPartitionState;
 }
 
-/** What this broker is to one partition of a coordinator's topic: groups or transactional ids that are kept there are its own only when `Loaded`. */
+/**
+ * This broker's state for a coordinator partition. It serves the partition's groups or transactional ids only when
+ * `Loaded`.
+ */
 export type CoordinatorPartitionState = 'Resigned' | 'Loading' | 'Loaded';

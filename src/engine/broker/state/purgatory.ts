@@ -2,18 +2,18 @@ import { assert } from '../../kernel/assert.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 
-/** A parked request. Its connection is muted until it is answered, so the request id names it. */
+/** A request in a purgatory. Its connection is muted until the response, so the request id identifies it. */
 export interface DelayedOperation {
   readonly requestId: number;
   readonly parkedUs: InstantUs;
   readonly expiresUs: InstantUs;
-  /** Keys of the partitions it waits for (`orders-0`). */
+  /** The keys of the partitions that it watches, such as `orders-0`. */
   readonly keys: readonly string[];
 }
 
 /**
- * DelayedOperationPurgatory as plain data: what is parked, oldest first. A connection parks one request at the most, so the list is
- * short, and who watches a partition is read off it. Each operation has a timer of its own, named after its request.
+ * The delayed operations, oldest first (DelayedOperationPurgatory). Each connection has at most one, so the list is
+ * short enough to scan for watchers. Each operation has a timer named after its request.
  */
 export interface Purgatory<Operation extends DelayedOperation> {
   /** Owner of the expiry timers. */
@@ -25,7 +25,7 @@ export function newPurgatory<Operation extends DelayedOperation>(owner: string):
   return { owner, operations: [] };
 }
 
-/** When an operation that may wait `maxWaitMs` expires. */
+/** Returns the expiry time of an operation that may wait for `maxWaitMs`. */
 export function expiryUs(nowUs: InstantUs, maxWaitMs: number): InstantUs {
   return nowUs + msToUs(Math.max(0, maxWaitMs));
 }
@@ -45,7 +45,7 @@ export function park<Operation extends DelayedOperation>(
   return { owner: purgatory.owner, operations: [...purgatory.operations, operation] };
 }
 
-/** The operation's new form (what it already knows of some partitions), in its old place. */
+/** Replaces an operation with its updated version and keeps its position. */
 export function replaceOperation<Operation extends DelayedOperation>(
   purgatory: Purgatory<Operation>,
   operation: Operation,
@@ -56,7 +56,7 @@ export function replaceOperation<Operation extends DelayedOperation>(
   };
 }
 
-/** Takes an operation out, with its timer. */
+/** Removes an operation and cancels its timer. */
 export function unpark<Operation extends DelayedOperation>(
   purgatory: Purgatory<Operation>,
   operation: Operation,
@@ -77,7 +77,7 @@ export function findOperation<Operation extends DelayedOperation>(
   return null;
 }
 
-/** Requests that watch a partition, oldest first. */
+/** Returns the ids of the requests that watch a partition, oldest first. */
 export function watchersOf<Operation extends DelayedOperation>(
   purgatory: Purgatory<Operation>,
   key: string,

@@ -3,45 +3,51 @@ import type { NetworkClientState } from '../../network-client/network-client.ts'
 import type { FetchSessionHandler, SessionPartition } from '../../network-client/fetch-session-handler.ts';
 import type { PartitionId, Uuid, Offset, LeaderEpoch, InstantUs } from '../../kernel/units.ts';
 
-/** ReplicaFetcherThread: copies from one source broker, with one request in flight. */
+/** Replicates from one source broker with at most one request in flight (ReplicaFetcherThread). */
 export interface ReplicaFetcher {
-  /** Its key in the broker's table, and the owner of its timer and connection. */
+  /** The fetcher's key in the broker state, and the owner of its timer and connection. */
   readonly owner: string;
   readonly source: NodeAddress;
   readonly client: NetworkClientState;
-  /** What the source was last asked for, partition by partition. */
+  /** The fetch session, which holds the last request for each partition. */
   readonly session: FetchSessionHandler;
-  /** In the order in which they would be asked for: what was served goes to the end. */
+  /** The partitions in request order. One that receives records moves to the end. */
   readonly partitions: readonly FetcherPartition[];
-  /** Null: between requests, all partitions delayed or none there. */
+  /** The request in flight. It is null between requests and when no partition is ready. */
   readonly request: FetcherRequest | null;
 }
 
-/** PartitionFetchState. */
+/** The fetch state of one partition (PartitionFetchState). */
 export interface FetcherPartition {
   readonly key: string;
   readonly topic: string;
   readonly partition: PartitionId;
   readonly topicId: Uuid;
   readonly fetchOffset: Offset;
-  /** -1: the log has no epochs. */
+  /** This is -1 if the log has no epochs. */
   readonly lastFetchedEpoch: LeaderEpoch;
-  /** -1 where requests name none (before KIP-320). */
+  /** This is -1 when requests carry no leader epoch, as before KIP-320. */
   readonly currentLeaderEpoch: LeaderEpoch;
-  /** Without any epoch the log is cut to its high watermark first; before 2.7 the leader is asked where epochs end. */
+  /**
+   * A partition starts in `truncating` if its log has no epochs or, before 2.7, if it must first request epoch end
+   * offsets.
+   */
   readonly state: 'truncating' | 'fetching';
-  /** After an error it sits out until then. */
+  /** The end of the backoff after an error. */
   readonly delayedUntilUs: InstantUs | null;
-  /** Records behind the leader's high watermark, null before the first answer. */
+  /** The number of records behind the leader's high watermark, or null before the first response. */
   readonly lag: number | null;
 }
 
 export type FetcherRequest =
-  /** For the partitions of the session. */
+  /** Fetches the partitions in the session. */
   | { readonly kind: 'fetch' }
-  /** Where the latest epoch of each ends in the leader's log (before 2.7). */
+  /** Requests the leader's end offset for each partition's latest epoch (before 2.7). */
   | { readonly kind: 'epochEnds'; readonly asked: readonly SessionPartition[] }
-  /** After OFFSET_OUT_OF_RANGE: where the leader's log ends, then perhaps where it starts. `waiting` come after. */
+  /**
+   * Requests the leader's log end offset after OFFSET_OUT_OF_RANGE, and then its start offset if needed. The `waiting`
+   * partitions are handled next.
+   */
   | {
       readonly kind: 'listOffsets';
       readonly asked: SessionPartition;

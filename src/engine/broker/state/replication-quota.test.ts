@@ -3,7 +3,10 @@ import { bytesPerSecond, NO_RATE, purgeSamples, quietRate, recordBytes } from '.
 
 const KAFKA_DEFAULTS = { sampleCount: 11, windowMs: 1000 };
 
-/** Milliseconds to wait, bytes to record (-1: measure), and what SimpleRate of kafka-clients 3.9.1 then says. */
+/**
+ * Each row has the milliseconds to wait, the bytes to record (-1 to measure) and the result of SimpleRate in
+ * kafka-clients 3.9.1.
+ */
 const MEASURED: readonly (readonly [number, number, number | null])[] = [
   [2382, 42407, null],
   [815, 3842, null],
@@ -55,8 +58,8 @@ const MEASURED: readonly (readonly [number, number, number | null])[] = [
   [4254, -1, 15107.303010890455],
 ];
 
-describe('the rate of throttled replication', () => {
-  test('is what Kafka’s metric says of the same transfers', () => {
+describe('throttled replication rate', () => {
+  test("matches Kafka's metric for the same transfers", () => {
     const said: (number | null)[] = [];
     let rate = NO_RATE;
     let nowMs = 1_700_000_000_000;
@@ -70,7 +73,7 @@ describe('the rate of throttled replication', () => {
     expect(said).toEqual(MEASURED.map(([, , measured]) => (measured === null ? null : Math.round(measured * 1000))));
   });
 
-  test('of a leader spreads over all windows from the first byte on, as it has answered followers before', () => {
+  test("averages a leader's first bytes over all windows", () => {
     const at = { ...KAFKA_DEFAULTS, nowMs: 1_700_000_000_000 };
     expect(bytesPerSecond(purgeSamples(recordBytes(quietRate(at), 11_000, at), at), at)).toBe(1000);
     expect(bytesPerSecond(purgeSamples(recordBytes(NO_RATE, 11_000, at), at), at)).toBe(11_000);

@@ -1,8 +1,8 @@
 import type { EpochMs } from '../../kernel/units.ts';
 
 /**
- * How many bytes of throttled replicas a broker sent as leader, or fetched as follower, of late (ReplicationQuotaManager's `byte-rate`: a SimpleRate of
- * SampledStat). A ring of samples, each at least one window long; which of them is written is `current`.
+ * The recent byte rate of throttled replicas (ReplicationQuotaManager's `byte-rate`, a SimpleRate over SampledStat).
+ * The samples form a ring, each covers at least one window, and `current` is the one being written.
  */
 export interface ReplicationRate {
   readonly samples: readonly RateSample[];
@@ -15,7 +15,7 @@ export interface RateSample {
   readonly lastEventMs: EpochMs;
 }
 
-/** `replication.quota.window.num` and `replication.quota.window.size.seconds`. */
+/** The values of `replication.quota.window.num` and `replication.quota.window.size.seconds`. */
 export interface RateWindows {
   readonly sampleCount: number;
   readonly windowMs: number;
@@ -27,7 +27,7 @@ function emptySample(nowMs: EpochMs): RateSample {
   return { bytes: 0, startMs: nowMs, lastEventMs: nowMs };
 }
 
-/** Adds what was transferred now, whatever the quota says. */
+/** Records transferred bytes, regardless of the quota. */
 export function recordBytes(
   rate: ReplicationRate,
   bytes: number,
@@ -37,7 +37,7 @@ export function recordBytes(
   const samples = rate.samples.length === 0 ? [emptySample(nowMs)] : rate.samples.slice();
   let { current } = rate;
   if (nowMs - (samples[current] ?? emptySample(nowMs)).startMs >= windowMs) {
-    // One sample more than is asked for: the oldest may lie partly within the time looked at.
+    // Keep one extra sample, because the oldest may overlap the measured interval.
     current = (current + 1) % (sampleCount + 1);
     samples[current] = emptySample(nowMs);
   }
@@ -46,7 +46,7 @@ export function recordBytes(
   return { samples, current };
 }
 
-/** Samples without an event in all the windows begin anew, as a measurement finds them. */
+/** Resets the samples whose last event is older than all windows, as Kafka does before a measurement. */
 export function purgeSamples(rate: ReplicationRate, at: RateWindows & { readonly nowMs: EpochMs }): ReplicationRate {
   const { nowMs } = at;
   if (rate.samples.length === 0) return { samples: [emptySample(nowMs)], current: 0 };
@@ -58,7 +58,10 @@ export function purgeSamples(rate: ReplicationRate, at: RateWindows & { readonly
   };
 }
 
-/** Bytes a second since the oldest sample began, or in one window if that is less ago. The samples must have been purged. */
+/**
+ * Returns the bytes per second since the oldest sample began, measured over at least one window. The samples must have
+ * been purged.
+ */
 export function bytesPerSecond(rate: ReplicationRate, at: RateWindows & { readonly nowMs: EpochMs }): number {
   let bytes = 0;
   let oldestMs = at.nowMs;
@@ -70,8 +73,8 @@ export function bytesPerSecond(rate: ReplicationRate, at: RateWindows & { readon
 }
 
 /**
- * A ring as it is after a long time of records that come to nothing: a leader records every answer to a follower, also those without throttled
- * partitions. It is filled when throttling begins, so that a broker without throttles keeps no books.
+ * Returns a full ring of zero-byte samples. Kafka's leader has these because it records every follower response.
+ * Creating them when throttling starts lets unthrottled brokers skip the accounting.
  */
 export function quietRate(at: RateWindows & { readonly nowMs: EpochMs }): ReplicationRate {
   const { nowMs, windowMs, sampleCount } = at;
@@ -83,5 +86,8 @@ export function quietRate(at: RateWindows & { readonly nowMs: EpochMs }): Replic
 
 export type ReplicationRates = { readonly [Side in ThrottledSide]: ReplicationRate };
 
-/** Throttled replication as leader and as follower: each has its quota, its replicas and its books (QuotaFactory.QuotaManagers, KIP-73). */
+/**
+ * Replication is throttled separately for leaders and followers, each with its own quota, replica list and rate
+ * (QuotaFactory.QuotaManagers, KIP-73).
+ */
 export type ThrottledSide = 'leader' | 'follower';

@@ -3,11 +3,12 @@ import type { BrokerEffect } from '../contract/contract.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 
 /**
- * AutoTopicCreationManager: topics that are made because somebody asked for them. In ZooKeeper mode nothing is forwarded to the controller: whichever broker is
- * asked writes the znodes itself, and the request waits until ZooKeeper has them (createTopicsInZk; forwarding is on only while a cluster migrates to KRaft).
+ * Tracks automatic topic creation (AutoTopicCreationManager). In ZooKeeper mode nothing is forwarded to the controller:
+ * the broker that receives the request writes the znodes itself, and the request waits for that write
+ * (createTopicsInZk). Forwarding is enabled only during a migration to KRaft.
  */
 export interface AutoTopicCreation {
-  /** Creations under way, oldest first. Nobody begins another of a topic that one of them names. */
+  /** The creations in progress, oldest first. A topic is never in two of them at once. */
   readonly creations: readonly TopicCreation[];
   readonly nextNumber: number;
 }
@@ -18,7 +19,10 @@ export interface TopicCreation {
   readonly asker: CreationAsker;
 }
 
-/** Whose request waits: a Metadata request is answered by how it went; another has its answer ready, or none. */
+/**
+ * Identifies the request waiting for a creation. A Metadata response depends on the outcome; any other response is
+ * prepared in advance.
+ */
 export type CreationAsker =
   | {
       readonly type: 'metadata';
@@ -29,5 +33,5 @@ export type CreationAsker =
   | { readonly type: 'answer'; readonly answer: Extract<BrokerEffect, { readonly type: 'respond' }> }
   | { readonly type: 'nobody' };
 
-/** What a client is told of topics that it asked for and that are not there. */
+/** Maps each requested topic that does not exist to the error returned to the client. */
 export type TopicErrors = Readonly<Record<string, ErrorName>>;

@@ -6,31 +6,31 @@ import type { EndTxnResult } from '../../protocol/control-batch.ts';
 import type { WriteTxnMarkersResponseWritableTxnMarkerResult } from '../../protocol/generated/write-txn-markers-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 
-/** TransactionCoordinator with its state manager and marker channels. */
+/** The state of TransactionCoordinator, including its state manager and marker channels. */
 export interface TransactionCoordinator {
-  /** By transactional id: those whose partitions of `__transaction_state` this broker leads and has read. */
+  /** The transactions in the loaded `__transaction_state` partitions, keyed by transactional id. */
   readonly transactions: PersistentMap<Transaction>;
-  /** The checks for transactions that take too long and for ids that nobody uses run from the first partition on. */
+  /** Whether the periodic timeout and expiry checks have started, which happens on the first load. */
   readonly checksScheduled: boolean;
   readonly markers: MarkerSender;
-  /** Requests for markers from coordinators that this broker is answering as the leader of partitions, by request id. */
+  /** The WriteTxnMarkers requests that this broker is handling as a partition leader, keyed by request id. */
   readonly markerRequests: PersistentMap<MarkerRequest>;
-  /** Produce requests that wait until the coordinator has said that their partitions belong to the transaction. */
+  /** The Produce requests that wait for the coordinator to verify their partitions. */
   readonly verifications: readonly PendingVerification[];
   readonly verificationNetwork: VerificationNetwork;
 }
 
-/** TransactionMarkerChannelManager: once a transaction is decided, the leader of each of its partitions writes a marker. */
+/** Sends markers to the partition leaders once a transaction is decided (TransactionMarkerChannelManager). */
 export interface MarkerSender {
-  /** Decided transactions whose markers are on their way, by transactional id. */
+  /** The decided transactions whose markers are outstanding, keyed by transactional id. */
   readonly pending: PersistentMap<PendingCompletion>;
-  /** By broker id; `-1` for partitions that have no leader at the moment. */
+  /** The marker queues by broker id. `-1` holds partitions that currently have no leader. */
   readonly queues: PersistentMap<MarkerQueue>;
-  /** Made when the first marker is sent. */
+  /** The network client, which is created for the first marker. */
   readonly network: NetworkClientState | null;
 }
 
-/** PendingCompleteTxn. */
+/** A transaction that completes once all markers are written (PendingCompleteTxn). */
 export interface PendingCompletion {
   readonly transactionalId: string;
   readonly coordinatorEpoch: LeaderEpoch;
@@ -39,13 +39,13 @@ export interface PendingCompletion {
 
 export interface MarkerQueue {
   readonly waiting: readonly Marker[];
-  /** One request at a time is under way to a broker. */
+  /** The markers in flight. Each broker gets one request at a time. */
   readonly sent: readonly Marker[];
 }
 
 export interface Marker {
   readonly transactionalId: string;
-  /** Of `__transaction_state`. */
+  /** The partition of `__transaction_state` that stores the transaction. */
   readonly partition: PartitionId;
   readonly coordinatorEpoch: LeaderEpoch;
   readonly producerId: number;
@@ -54,22 +54,26 @@ export interface Marker {
   readonly partitions: readonly TopicPartition[];
 }
 
-/** A request for markers: they are written for one producer after the other, and it is answered when the last is committed. */
+/**
+ * A WriteTxnMarkers request in progress. Markers are appended per producer, and the response is sent once the last is
+ * committed.
+ */
 export interface MarkerRequest {
   readonly waitingCount: number;
   readonly results: readonly WriteTxnMarkersResponseWritableTxnMarkerResult[];
 }
 
 /**
- * Before the first batch of a transaction is written to a partition its leader asks the coordinator whether the partition belongs to it, as a late batch would
- * otherwise open a transaction that nobody ends (AddPartitionsToTxnManager, KIP-890). Whoever is asked for a second time has it in the log.
+ * A Produce request that waits for the coordinator to confirm that its partitions are in the transaction. Otherwise a
+ * late batch could open a hanging transaction (AddPartitionsToTxnManager, KIP-890). Only the first batch needs this,
+ * because the log then shows the open transaction.
  */
 export interface PendingVerification {
   readonly requestId: number;
   readonly frame: RequestFrameOf<'Produce'>;
   readonly producerId: number;
   readonly partitions: readonly TopicPartition[];
-  /** Partitions that got a marker of this producer meanwhile: what was verified has ended. */
+  /** The partitions that received this producer's marker in the meantime, which invalidates the verification. */
   readonly ended: readonly string[];
 }
 

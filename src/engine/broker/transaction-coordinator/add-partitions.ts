@@ -21,7 +21,7 @@ import {
   type Transaction,
 } from '../transactions/transaction.ts';
 
-/** Brokers name many transactions at once, and only ask whether partitions belong to them. */
+/** From this version on, the request is sent by brokers to verify the partitions of several transactions. */
 const FIRST_VERSION_OF_BROKERS = 4;
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 2;
 
@@ -29,8 +29,9 @@ type Topics = NonNullable<AddedPartitions['topics']>;
 type Results = readonly AddPartitionsToTxnResponseAddPartitionsToTxnTopicResult[];
 
 /**
- * AddPartitionsToTxn. Up to version 3 a producer begins its transaction, or extends it; the answer comes when that is committed. From version 4 on
- * leaders of partitions verify. `Simplified:` those requests are taken for verification only, as 3.9's brokers send no others.
+ * Handles AddPartitionsToTxn. Up to version 3, a producer starts or extends its transaction and gets the response once
+ * that is committed. From version 4 on, partition leaders use it for verification. `Simplified:` those requests are
+ * always treated as verify-only, because 3.9 brokers send no others.
  */
 export function onAddPartitionsToTxn(
   state: BrokerState,
@@ -79,7 +80,7 @@ export function onAddPartitionsToTxn(
   );
 }
 
-/** AddOffsetsToTxn: the group's partition of `__consumer_offsets` becomes part of the transaction. */
+/** Handles AddOffsetsToTxn by adding the group's `__consumer_offsets` partition to the transaction. */
 export function onAddOffsetsToTxn(
   state: BrokerState,
   requestId: number,
@@ -99,7 +100,7 @@ interface Addition {
   readonly added: AddedPartitions;
 }
 
-/** TransactionCoordinator.handleAddPartitionsToTransaction. */
+/** Adds partitions to a transaction (TransactionCoordinator.handleAddPartitionsToTransaction). */
 function addPartitions(
   state: BrokerState,
   { transactionalId, producer, partitions, added }: Addition,
@@ -115,7 +116,7 @@ function addPartitions(
   return storeTransaction(state, prepared, { coordinatorEpoch: owned.coordinatorEpoch, then: added }, scope);
 }
 
-/** Null when they can be added. NONE: they are there already. */
+/** Returns null if the partitions can be added, NONE if they are already included, or an error. */
 function whyNot(
   transaction: Transaction | null,
   producer: Addition['producer'],
@@ -150,7 +151,10 @@ export function onPartitionsAdded(added: AddedPartitions, error: ErrorName, scop
   scope.effects.push({ type: 'respond', requestId, api: 'AddPartitionsToTxn', body });
 }
 
-/** TransactionCoordinator.handleVerifyPartitionsInTransaction (KIP-890). */
+/**
+ * Checks that the partitions belong to the transaction (TransactionCoordinator.handleVerifyPartitionsInTransaction,
+ * KIP-890).
+ */
 function verify(state: BrokerState, asked: AddPartitionsToTxnRequestAddPartitionsToTxnTransaction): Results {
   const { transactionalId, topics } = asked;
   const owned = transactionalId === '' ? 'INVALID_REQUEST' : ownedTransaction(state, transactionalId);
@@ -179,7 +183,7 @@ function resultsOf(topics: Topics, errorOf: (part: TopicPartition) => ErrorName)
   }));
 }
 
-/** The errors of a verification that was answered, by partition. */
+/** Returns the per-partition errors of a verification response. */
 export function verifiedErrors(results: Results): readonly (TopicPartition & { readonly error: ErrorName })[] {
   return results.flatMap(({ name, resultsByPartition }) =>
     resultsByPartition.map((part) => ({

@@ -46,15 +46,18 @@ export function removeTransaction(state: BrokerState, transactionalId: string): 
   );
 }
 
-/** Where a transactional id is kept, and since which epoch this broker answers for it. */
+/** The partition that stores a transactional id, and this broker's coordinator epoch for it. */
 export interface Owned {
   readonly partition: PartitionId;
   readonly coordinatorEpoch: LeaderEpoch;
-  /** Null: nobody has used the id. */
+  /** This is null if the id is unused. */
   readonly transaction: Transaction | null;
 }
 
-/** TransactionStateManager.getTransactionState: an error when this broker cannot speak for the id. */
+/**
+ * Looks up a transactional id, or returns an error if this broker is not its coordinator
+ * (TransactionStateManager.getTransactionState).
+ */
 export function ownedTransaction(state: BrokerState, transactionalId: string): Owned | ErrorName {
   const partition = partitionFor(transactionalId, TRANSACTION_STATE_TOPIC, state);
   const error = coordinatorError(state, TRANSACTION_STATE_TOPIC, partition);
@@ -68,7 +71,7 @@ export function ownedTransaction(state: BrokerState, transactionalId: string): O
   };
 }
 
-/** Tells of a state that is committed, or that markers are sent for. */
+/** Traces a transaction state that was committed or whose markers are being sent. */
 export function traceTransaction(state: BrokerState, transaction: Transaction, scope: BrokerScope): void {
   const { transactionalId, producerId, producerEpoch, partitions } = transaction;
   scope.effects.push({

@@ -12,10 +12,13 @@ import { storeTransaction } from './store-transaction.ts';
 import type { EndReply, StoredEnd, TransitWrite } from '../transactions/transaction-writes.ts';
 import { NO_EPOCH, prepareComplete, prepareEnd, type Transaction } from '../transactions/transaction.ts';
 
-/** Older clients know only the old name of being fenced. */
+/** Older clients expect INVALID_PRODUCER_EPOCH instead of PRODUCER_FENCED. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = { EndTxn: 2, InitProducerId: 4 } as const;
 
-/** EndTxn (TransactionCoordinator.handleEndTransaction). The answer comes when the decision is committed; markers follow. */
+/**
+ * Handles EndTxn, responding once the decision is committed and before the markers are written
+ * (TransactionCoordinator.handleEndTransaction).
+ */
 export function onEndTxn(
   state: BrokerState,
   requestId: number,
@@ -67,7 +70,7 @@ export function endTransaction(state: BrokerState, end: End, scope: BrokerScope)
   );
 }
 
-/** Null when the transaction can be ended now. NONE: it has been, in this way. */
+/** Returns null if the transaction can end now, NONE if it already ended with this result, or an error. */
 function whyNot(transaction: Transaction | null, end: End): ErrorName | null {
   if (transaction === null || transaction.producerId !== end.producerId) return 'INVALID_PRODUCER_ID_MAPPING';
   const isStale = end.producerEpoch < transaction.producerEpoch;
@@ -91,7 +94,7 @@ function whyNot(transaction: Transaction | null, end: End): ErrorName | null {
   }
 }
 
-/** The decision is committed: the producer may go on, and each partition gets its marker. */
+/** Responds once the decision is stored, and sends a marker to each partition if the write succeeded. */
 export function onEndStored(
   state: BrokerState,
   write: TransitWrite,
@@ -138,7 +141,7 @@ function replyTo(reply: EndReply, error: ErrorName, scope: BrokerScope): void {
     });
     return;
   }
-  // The open transaction is being aborted: who begins anew under the id has to ask again.
+  // The open transaction is being aborted, so the new producer must retry.
   const body = initProducerIdResponse({
     errorCode: errorCode(told === 'NONE' ? 'CONCURRENT_TRANSACTIONS' : told),
     producerId: -1,

@@ -16,7 +16,7 @@ import { prepareDead, prepareFence, type Transaction } from '../transactions/tra
 const ABORT_TIMED_OUT = 'transaction-abort';
 const REMOVE_EXPIRED = 'transactionalId-expiration';
 
-/** The checks begin when this broker first coordinates something, and go on from then. */
+/** Starts the periodic checks when this broker first becomes a coordinator. */
 export function startChecks(state: BrokerState, scope: BrokerScope): BrokerState {
   if (state.transactionCoordinator.checksScheduled) return state;
   schedule(state, ABORT_TIMED_OUT, scope);
@@ -47,7 +47,10 @@ export function onTransactionTimer(state: BrokerState, name: string, scope: Brok
   return name === ABORT_TIMED_OUT ? abortTimedOut(state, scope) : removeExpired(state, scope);
 }
 
-/** TransactionCoordinator.abortTimedOutTransactions: the producer is fenced, so that nothing late can be added. */
+/**
+ * Aborts timed-out transactions and fences their producers against late writes
+ * (TransactionCoordinator.abortTimedOutTransactions).
+ */
 function abortTimedOut(state: BrokerState, scope: BrokerScope): BrokerState {
   const { nowMs } = scope.context;
   let next = state;
@@ -67,7 +70,10 @@ function abortTimedOut(state: BrokerState, scope: BrokerScope): BrokerState {
   return next;
 }
 
-/** TransactionStateManager.removeExpiredTransactionalIds: ids that nobody has used for `transactional.id.expiration.ms`. */
+/**
+ * Expires the ids that have been unused for `transactional.id.expiration.ms`
+ * (TransactionStateManager.removeExpiredTransactionalIds).
+ */
 function removeExpired(state: BrokerState, scope: BrokerScope): BrokerState {
   const oldestMs = scope.context.nowMs - state.config.transactions.expirationMs;
   const byPartition = new Map<PartitionId, Transaction[]>();
@@ -114,7 +120,7 @@ function writeTombstones(
   );
 }
 
-/** The tombstones are committed: the ids are forgotten. Otherwise they expire the next time. */
+/** Removes the ids once their tombstones are committed. After a failure, the next check expires them again. */
 export function onExpiredWritten(
   state: BrokerState,
   write: Extract<TransactionWrite, { type: 'expired' }>,

@@ -26,8 +26,9 @@ import {
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 4;
 
 /**
- * InitProducerId (KafkaApis.handleInitProducerIdRequest, TransactionCoordinator.handleInitProducerId). Without a transactional id: a fresh id with epoch 0. With one:
- * the next epoch, which fences whoever had the one before; an open transaction of theirs is aborted first, and the producer asks again.
+ * Handles InitProducerId (KafkaApis.handleInitProducerIdRequest, TransactionCoordinator.handleInitProducerId). Without
+ * a transactional id it returns a new id with epoch 0. With one it bumps the epoch to fence the previous producer. An
+ * open transaction is aborted first, and the client retries.
  */
 export function onInitProducerId(
   state: BrokerState,
@@ -118,7 +119,7 @@ function begin(state: BrokerState, owned: Owned, result: Prepared | 'PRODUCER_FE
   return result === 'PRODUCER_FENCED' ? { state, error: result } : { state, owned, prepared: result };
 }
 
-/** Whether a producer that goes on after an error is the one that the coordinator knows, or was just before its epochs were used up. */
+/** Returns whether a recovering producer has the current id, or the previous id whose epochs were exhausted. */
 function isKnownProducer(transaction: Transaction, asked: Asked): boolean {
   return (
     transaction.producerEpoch === NO_EPOCH ||

@@ -31,12 +31,15 @@ const EMPTY_QUEUE: MarkerQueue = { waiting: [], sent: [] };
 const NO_LEADER = -1;
 const LOOK_AGAIN = 'unknown-leaders';
 const APPEND_AGAIN = 'append ';
-/** `Simplified:` Kafka looks again whenever its sender thread wakes up for something else. */
+/** `Simplified:` Kafka rechecks whenever its sender thread wakes up for another reason. */
 const LOOK_AGAIN_MS = 100;
 const RECONNECT_BACKOFF_MS = 50;
 const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 
-/** TransactionMarkerChannelManager.addTxnMarkersToSend. `transaction` has its last state pending, and its partitions still. */
+/**
+ * Queues a transaction's markers (TransactionMarkerChannelManager.addTxnMarkersToSend). `transaction` has its final
+ * state pending and still lists its partitions.
+ */
 export function sendMarkers(
   state: BrokerState,
   decided: {
@@ -71,9 +74,9 @@ export function sendMarkers(
 }
 
 /**
- * One marker for each leader. Partitions that nobody knows have been deleted: they need none.
- * `Simplified:` a broker that has just started may be made coordinator before it is told of any topic, and waits for that. Kafka would take every partition for
- * deleted; but there UpdateMetadata comes a moment after LeaderAndIsr, while the log is still being read, and here a whole latency after it has been.
+ * Queues one marker per leader and skips unknown partitions as deleted. `Simplified:` a broker that became coordinator
+ * before receiving any topic metadata waits for it. Kafka would treat all partitions as deleted, but there
+ * UpdateMetadata arrives while the log is still loading, whereas here it arrives one network latency later.
  */
 function enqueue(state: BrokerState, marker: Marker, scope: BrokerScope): BrokerState {
   const byLeader = new Map<BrokerId, TopicPartition[]>();
@@ -128,7 +131,7 @@ function withoutPartition(state: BrokerState, transactionalId: string, done: Top
   return putTransaction(state, { ...transaction, partitions });
 }
 
-/** Sends what waits to every broker that has no request under way. */
+/** Sends the queued markers to each broker that has no request in flight. */
 function flush(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
   for (const node of state.metadata.brokers) {
@@ -174,7 +177,7 @@ function writableMarker(marker: Marker): WriteTxnMarkersRequestWritableTxnMarker
   return { producerId, producerEpoch, transactionResult: result === 'COMMIT', topics, coordinatorEpoch };
 }
 
-/** Handles what is addressed to the sender of markers. */
+/** Handles a timer or network input for the marker sender. */
 export function onMarkerInput(
   state: BrokerState,
   input: SystemInput<WireMessage, never>,
@@ -217,13 +220,13 @@ function takeSent(
   return { state: putQueue(state, brokerId, { waiting, sent: [] }), sent };
 }
 
-/** Whether this broker still answers for the marker's transaction, in the epoch in which it was decided. */
+/** Returns whether this broker still coordinates the marker's transaction in the same coordinator epoch. */
 function isCurrent(state: BrokerState, marker: Marker): boolean {
   const owned = ownedTransaction(state, marker.transactionalId);
   return typeof owned !== 'string' && owned.coordinatorEpoch === marker.coordinatorEpoch && owned.transaction !== null;
 }
 
-/** The connection was lost: they go out again, to whoever leads the partitions by then. */
+/** Requeues markers for the current partition leaders after a lost connection. */
 function onMarkersLost(state: BrokerState, brokerId: BrokerId, scope: BrokerScope): BrokerState {
   const { state: taken, sent } = takeSent(state, brokerId);
   let next = taken;
@@ -232,10 +235,10 @@ function onMarkersLost(state: BrokerState, brokerId: BrokerId, scope: BrokerScop
   return next;
 }
 
-/** The producer or the coordinator has been fenced: whoever did that sees to the transaction. */
+/** These errors mean that the producer or coordinator was fenced, and its successor completes the transaction. */
 const GIVES_UP: readonly ErrorName[] = ['INVALID_PRODUCER_EPOCH', 'TRANSACTION_COORDINATOR_FENCED'];
 
-/** TransactionMarkerRequestCompletionHandler. */
+/** Handles a WriteTxnMarkers response (TransactionMarkerRequestCompletionHandler). */
 function onMarkersWritten(
   state: BrokerState,
   brokerId: BrokerId,
@@ -272,7 +275,7 @@ function forgetCompletion(state: BrokerState, transactionalId: string): BrokerSt
   });
 }
 
-/** When no partition is left without its marker, the transaction is complete, and that is written (maybeWriteTxnCompletion). */
+/** Writes the transaction's final state once all partitions have their markers (maybeWriteTxnCompletion). */
 function maybeComplete(state: BrokerState, transactionalId: string, scope: BrokerScope): BrokerState {
   const completion = mapGet(state.transactionCoordinator.markers.pending, transactionalId);
   const owned = ownedTransaction(state, transactionalId);
@@ -297,7 +300,10 @@ function storeCompletion(
   return storeTransaction(state, { transaction, transit }, { coordinatorEpoch, then: { type: 'complete' } }, scope);
 }
 
-/** Where the log cannot take it now, it is written again until it can; all others wait for this transaction to be complete. */
+/**
+ * Retries the completion record while the log is unavailable. Other operations on the transaction wait until it
+ * succeeds.
+ */
 export function onCompletionStored(
   state: BrokerState,
   write: TransitWrite,
@@ -322,7 +328,7 @@ export function onCompletionStored(
   return retried;
 }
 
-/** This broker does not speak for the partition any more: its markers are the next coordinator's affair. */
+/** Drops the queued markers of a resigned partition, which the next coordinator sends instead. */
 export function removeMarkers(state: BrokerState, partition: PartitionId): BrokerState {
   return withTransactions(state, (coordinator) => {
     const { markers } = coordinator;

@@ -11,8 +11,8 @@ import type { TransitWrite } from '../transactions/transaction-writes.ts';
 import type { Prepared } from '../transactions/transaction.ts';
 
 /**
- * TransactionStateManager.appendTransactionToLog: writes what was prepared. Until it is committed the transaction shows its pending state, and refuses everything
- * else; then `then` says what follows (`onTransitWritten`).
+ * Appends a prepared transition (TransactionStateManager.appendTransactionToLog). Until it is committed, the
+ * transaction has a pending state and rejects other operations. `then` specifies the continuation.
  */
 export function storeTransaction(
   state: BrokerState,

@@ -34,11 +34,14 @@ export const TRANSACTIONS = '__transaction_state';
 export const PAY = 'pay';
 const ADD_PARTITIONS_OF_CLIENTS = 3;
 
-/** One broker that leads `orders-0` and coordinates all transactions, and so talks to itself. What it sends arrives at once, unless `cut` is set. */
+/**
+ * A single broker that leads `orders-0` and coordinates all transactions. Its requests to itself arrive immediately
+ * unless `cut` is set.
+ */
 export class Transactions {
   readonly broker: TestBroker;
   cut = false;
-  /** Client ids and APIs of what the broker asked itself, in order. */
+  /** The client id and API of each request that the broker sent to itself, in order. */
   readonly requests: string[] = [];
   private readonly answers = new Map<number, ResponseBodies[ApiName]>();
   private readonly asked = new Map<
@@ -63,7 +66,7 @@ export class Transactions {
     this.route(this.broker.effects);
   }
 
-  /** Null while it is not answered. */
+  /** Sends a request and returns the response, or null if it is still pending. */
   call<Api extends ApiName>(
     api: Api,
     body: RequestBodies[Api],
@@ -82,7 +85,7 @@ export class Transactions {
     this.route(advance(this.broker, ms));
   }
 
-  /** InitProducerId, asked again while the broker gets ids from the controller. */
+  /** Sends InitProducerId and retries once if the broker must first fetch a block of ids. */
   init(fields: Partial<InitProducerIdRequest> = {}): InitProducerIdResponse {
     const body = initProducerIdRequest({ transactionalId: PAY, transactionTimeoutMs: 60_000, ...fields });
     const first = this.call('InitProducerId', body);
@@ -139,7 +142,7 @@ export class Transactions {
     return found;
   }
 
-  /** Values of `orders-0`, with `COMMIT` and `ABORT` where markers stand. */
+  /** Returns the values in `orders-0`, with markers shown as `COMMIT` or `ABORT`. */
   log(): readonly string[] {
     const { log } = thePartition(this.broker);
     const values = valuesOf(log).map((value) => value.slice(0, value.indexOf('/')));

@@ -19,7 +19,7 @@ import type { TransactionWrite, TransitWrite } from '../transactions/transaction
 import { completeTransit, prepareComplete } from '../transactions/transaction.ts';
 import { onMarkersAppended } from './write-markers.ts';
 
-/** Something that the coordinator wrote is committed, or is not going to be. */
+/** Handles the success or failure of one of the coordinator's writes. */
 export function onTransactionWritten(
   state: BrokerState,
   write: TransactionWrite,
@@ -39,7 +39,7 @@ export function onTransactionWritten(
   }
 }
 
-/** The cache follows what is committed, unless another coordinator's time has come meanwhile. */
+/** Applies a committed transition to the cache, unless the coordinator epoch has changed. */
 function onTransitWritten(
   state: BrokerState,
   write: TransitWrite,
@@ -57,7 +57,7 @@ function onTransitWritten(
     traceTransaction(state, completed, scope);
     return goOn(putTransaction(state, completed), write, error, scope);
   }
-  // A completed transaction is written again and again; nothing may come in between.
+  // A completion is retried until it succeeds, so the pending state must keep blocking other operations.
   const isRetried = write.then.type === 'complete' && error === 'COORDINATOR_NOT_AVAILABLE';
   return goOn(isRetried ? state : putTransaction(state, { ...transaction, pendingState: null }), write, error, scope);
 }
@@ -66,7 +66,7 @@ function storedError(error: ErrorName): ErrorName {
   return toldOfAppend(error, TRANSACTION_ERRORS) ?? error;
 }
 
-/** TransactionStateManager.appendTransactionToLog. */
+/** The error translations of TransactionStateManager.appendTransactionToLog. */
 const TRANSACTION_ERRORS = {
   REQUEST_TIMED_OUT: 'COORDINATOR_NOT_AVAILABLE',
   MESSAGE_TOO_LARGE: 'UNKNOWN_SERVER_ERROR',
@@ -90,7 +90,10 @@ function goOn(state: BrokerState, write: TransitWrite, error: ErrorName, scope: 
   }
 }
 
-/** TransactionStateManager.loadTransactionsForTxnTopicPartition: what was decided and not completed is taken up where the last coordinator left it. */
+/**
+ * Loads a partition's transactions and resumes those that were decided but not completed
+ * (TransactionStateManager.loadTransactionsForTxnTopicPartition).
+ */
 export function loadTransactions(
   state: BrokerState,
   { key, partition, coordinatorEpoch }: CoordinatorPartition,
@@ -115,7 +118,7 @@ export function loadTransactions(
   return next;
 }
 
-/** TransactionCoordinator.onResignation. */
+/** Unloads a partition's transactions and markers (TransactionCoordinator.onResignation). */
 export function unloadTransactions(state: BrokerState, partition: PartitionId): BrokerState {
   const left = mapValues(state.transactionCoordinator.transactions).filter(
     ({ transactionalId }) => partitionFor(transactionalId, TRANSACTION_STATE_TOPIC, state) !== partition,

@@ -8,7 +8,9 @@ import { decodeStored, encodeStored, storedVersion } from '../coordinators/store
 import { STATE_IDS } from '../transactions/charts.ts';
 import { NO_EPOCH, NO_ID, type TopicPartition, type Transaction, type Transit } from '../transactions/transaction.ts';
 
-/** Records of `__transaction_state` (TransactionLog), both in version 0 until `transaction.version` 1 is in force. */
+/**
+ * The key and value version of `__transaction_state` records until `transaction.version` 1 is enabled (TransactionLog).
+ */
 const VERSION = 0;
 
 export function transactionRecord(transactionalId: string, transit: Transit, nowMs: EpochMs): RecordToWrite {
@@ -28,7 +30,7 @@ export function transactionRecord(transactionalId: string, transit: Transit, now
   return { timestamp: nowMs, key: transactionKey(transactionalId), value, headers: [] };
 }
 
-/** A key without a value: the id has expired. */
+/** Builds the tombstone for an expired transactional id. */
 export function transactionTombstone(transactionalId: string, nowMs: EpochMs): RecordToWrite {
   return { timestamp: nowMs, key: transactionKey(transactionalId), value: null, headers: [] };
 }
@@ -37,7 +39,7 @@ function transactionKey(transactionalId: string): Uint8Array {
   return encodeStored(transactionLogKeyCodec, { transactionalId }, VERSION);
 }
 
-/** Partitions by topic, both in order of their first coming. */
+/** Groups partitions by topic in order of first appearance. */
 export function byTopic(
   partitions: readonly TopicPartition[],
 ): readonly { readonly topic: string; readonly partitionIds: readonly number[] }[] {
@@ -50,13 +52,13 @@ export function byTopic(
   return [...topics].map(([topic, partitionIds]) => ({ topic, partitionIds }));
 }
 
-/** TransactionStateManager.loadTransactionMetadata: the transactions that a partition keeps, from its batches in order. */
+/** Rebuilds the transactions from a partition's batches (TransactionStateManager.loadTransactionMetadata). */
 export function readTransactions(batches: readonly Uint8Array[], codecs: Codecs): PersistentMap<Transaction> {
   let transactions = emptyMap<Transaction>();
   for (const batch of batches) {
     if (isControlBatch(batch)) continue;
     const read = readRecords(batch, codecs);
-    // What was read before a batch that cannot be read counts, as in Kafka.
+    // As in Kafka, an unreadable batch ends the load, and the earlier records are kept.
     if (!read.ok) break;
     for (const { key, value } of read.records) {
       if (key === null || storedVersion(key) > VERSION) continue;

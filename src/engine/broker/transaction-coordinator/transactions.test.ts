@@ -5,7 +5,7 @@ import { tellCoordinatorPartition } from '../coordinators/test-coordinators.ts';
 import { thePartition, TOPIC } from '../test-support.ts';
 import { PAY, TRANSACTIONS, Transactions } from './test-transactions.ts';
 
-/** The producer of a fresh transactional id, with `orders-0` in its transaction. */
+/** Initializes a producer and adds `orders-0` to its transaction. */
 function begun(transactions: Transactions): { readonly producerId: number; readonly producerEpoch: number } {
   const producer = transactions.init();
   expect(transactions.add(producer)).toBe('NONE');
@@ -13,7 +13,7 @@ function begun(transactions: Transactions): { readonly producerId: number; reado
 }
 
 describe('InitProducerId', () => {
-  test('gives the id that the transactional id keeps, and each time the next epoch', () => {
+  test('returns the same producer id with the next epoch each time', () => {
     const transactions = new Transactions();
     const first = transactions.init();
     const second = transactions.init();
@@ -22,7 +22,7 @@ describe('InitProducerId', () => {
     expect(transactions.add(first)).toBe('PRODUCER_FENCED');
   });
 
-  test('aborts an open transaction first: the producer asks again, and gets an epoch two higher', () => {
+  test('aborts an open transaction first and returns an epoch two higher on the retry', () => {
     const transactions = new Transactions();
     const old = begun(transactions);
     transactions.produce(old, 'a');
@@ -37,7 +37,7 @@ describe('InitProducerId', () => {
     expect(transactions.end(old, true)).toBe('PRODUCER_FENCED');
   });
 
-  test('of a producer that goes on after an error: its own epoch is raised, a repeated call is answered alike, a stranger is fenced', () => {
+  test("bumps a recovering producer's epoch once despite retries and fences other producers", () => {
     const transactions = new Transactions();
     const { producerId, producerEpoch } = transactions.init();
     expect(transactions.init({ producerId, producerEpoch })).toMatchObject({ errorCode: 0, producerEpoch: 1 });
@@ -47,7 +47,7 @@ describe('InitProducerId', () => {
     );
   });
 
-  test('what makes no sense is refused', () => {
+  test('rejects invalid requests', () => {
     const transactions = new Transactions({ 'transaction.max.timeout.ms': '60000' });
     expect(errorName(transactions.init({ transactionTimeoutMs: 60_001 }).errorCode)).toBe(
       'INVALID_TRANSACTION_TIMEOUT',
@@ -58,7 +58,7 @@ describe('InitProducerId', () => {
 });
 
 describe('a transaction', () => {
-  test('is decided in the log, then each partition gets its marker, then it is complete', () => {
+  test('logs the decision, writes the markers and then completes', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');
@@ -72,7 +72,7 @@ describe('a transaction', () => {
     expect(states).toEqual(['Empty', 'Ongoing', 'PrepareCommit', 'CompleteCommit']);
   });
 
-  test('that was ended is ended once: the same call again is fine, the opposite is not', () => {
+  test('accepts a repeated EndTxn but rejects the opposite result', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     expect(transactions.end(producer, false)).toBe('NONE');
@@ -82,7 +82,7 @@ describe('a transaction', () => {
     expect(transactions.end({ ...producer, producerEpoch: 9 }, true)).toBe('PRODUCER_FENCED');
   });
 
-  test('waits for its markers: until they are written the next one cannot begin', () => {
+  test('blocks the next transaction until its markers are written', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');
@@ -96,7 +96,7 @@ describe('a transaction', () => {
     expect(transactions.add(producer)).toBe('NONE');
   });
 
-  test('that is open for too long is aborted, and its producer fenced', () => {
+  test('is aborted on timeout and its producer is fenced', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');
@@ -108,7 +108,7 @@ describe('a transaction', () => {
     expect(transactions.broker.traces.filter((event) => event.type === 'TransactionTimedOut').length).toBe(1);
   });
 
-  test('an id that nobody uses is forgotten, and begins anew', () => {
+  test('gets a new producer id after its transactional id expires', () => {
     const transactions = new Transactions({ 'transactional.id.expiration.ms': '7200000' });
     const producer = begun(transactions);
     transactions.end(producer, true);
@@ -122,7 +122,7 @@ describe('a transaction', () => {
 });
 
 describe('a new coordinator', () => {
-  test('finds every transaction in the log, and completes what was decided', () => {
+  test('loads the transactions from the log and completes the decided ones', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');
@@ -136,7 +136,7 @@ describe('a new coordinator', () => {
     tellCoordinatorPartition(broker, { topic: TRANSACTIONS, leader: 1, leaderEpoch: 2, replicas: [1] });
     transactions.route(broker.effects);
     transactions.advance(200);
-    // The old coordinator's marker may still come; a second one says nothing new.
+    // The old coordinator's marker may still arrive, and a duplicate is harmless.
     expect([...new Set(transactions.log())]).toEqual(['a', 'ABORT']);
     expect(transactions.transaction()).toMatchObject({
       transactionalId: PAY,
@@ -148,7 +148,7 @@ describe('a new coordinator', () => {
 });
 
 describe('verification', () => {
-  test('brokers name themselves to each other as Kafka has it, and the one that verifies first asks for versions', () => {
+  test("uses Kafka's client ids and sends ApiVersions before the first verification", () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');
@@ -160,7 +160,7 @@ describe('verification', () => {
     ]);
   });
 
-  test('a partition that is not part of the transaction takes no record of it', () => {
+  test('rejects records for a partition that was not added to the transaction', () => {
     const transactions = new Transactions();
     const producer = transactions.init();
     expect(transactions.produce(producer, 'a')).toMatchObject({ error: 'TRANSACTION_ABORTABLE' });
@@ -169,7 +169,7 @@ describe('verification', () => {
     expect(careless.produce(careless.init(), 'a').error).toBe('NONE');
   });
 
-  test('while the coordinator cannot be reached the producer is to try again', () => {
+  test('returns a retriable error while the coordinator is unreachable', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.cut = true;
@@ -179,7 +179,7 @@ describe('verification', () => {
     });
   });
 
-  test('it is asked for once a transaction: what the log knows needs no question', () => {
+  test('verifies a partition only once per transaction', () => {
     const transactions = new Transactions();
     const producer = begun(transactions);
     transactions.produce(producer, 'a');

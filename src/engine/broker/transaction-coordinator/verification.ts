@@ -26,12 +26,12 @@ import { byTopic } from './transaction-records.ts';
 import type { TopicPartition } from '../transactions/transaction.ts';
 import type { PendingVerification } from '../state/transaction-coordinator-state.ts';
 
-/** Since this version a producer knows that it can abort and go on. */
+/** From this version on, producers understand TRANSACTION_ABORTABLE. */
 const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 11;
 const RECONNECT_BACKOFF_MS = 50;
 const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 
-/** Produce of a transactional producer (ReplicaManager.handleProduceAppend). */
+/** Handles Produce from a transactional producer (ReplicaManager.handleProduceAppend). */
 export function onTransactionalProduce(
   state: BrokerState,
   requestId: number,
@@ -97,7 +97,7 @@ function newVerificationNetwork({ config, identity }: BrokerState): NetworkClien
   });
 }
 
-/** Those that this broker leads and in whose log the producer has no open transaction yet. */
+/** Returns the partitions led by this broker in which the producer has no open transaction yet. */
 function partitionsToVerify(
   state: BrokerState,
   frame: RequestFrameOf<'Produce'>,
@@ -115,7 +115,7 @@ function partitionsToVerify(
   );
 }
 
-/** Handles what is addressed to the sender of verifications. */
+/** Handles a timer or network input for the verification client. */
 export function onVerificationInput(
   state: BrokerState,
   input: SystemInput<WireMessage, never>,
@@ -137,7 +137,7 @@ function takeNetwork(state: BrokerState, result: NetworkResult, scope: BrokerSco
   return next;
 }
 
-/** The coordinator has answered, or the connection to it was lost (`response` null): what is verified is written. */
+/** Appends to the verified partitions once the coordinator responds. `response` is null if the connection was lost. */
 function onVerified(
   state: BrokerState,
   requestId: number,
@@ -163,7 +163,7 @@ function onVerified(
   return append(next, requestId, pending.frame, refuse(pending.partitions, errorOf, pending.frame.version), scope);
 }
 
-/** What a producer is told of partitions that could not be verified, in errors that it knows. */
+/** Translates verification failures into errors that the producer understands. */
 function refuse(
   partitions: readonly TopicPartition[],
   errorOf: (part: TopicPartition) => ErrorName,
@@ -215,7 +215,7 @@ function append(
   );
 }
 
-/** A marker ends the producer's transaction in a partition: what was asked before says nothing about what comes now (VerificationGuard). */
+/** Invalidates a producer's pending verifications when a marker ends its transaction (VerificationGuard). */
 export function endVerifications(state: BrokerState, endedProducerId: number, keys: readonly string[]): BrokerState {
   const { verifications } = state.transactionCoordinator;
   if (!verifications.some((each) => each.producerId === endedProducerId)) return state;

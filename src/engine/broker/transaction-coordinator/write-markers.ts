@@ -14,7 +14,10 @@ import type { TransactionWrite } from '../transactions/transaction-writes.ts';
 import { endVerifications } from './verification.ts';
 import type { MarkerRequest } from '../state/transaction-coordinator-state.ts';
 
-/** WriteTxnMarkers (KafkaApis.handleWriteTxnMarkersRequest): this broker leads the partitions, or says that it does not. */
+/**
+ * Writes markers to the partitions that this broker leads and returns errors for the others
+ * (KafkaApis.handleWriteTxnMarkersRequest).
+ */
 export function onWriteTxnMarkers(
   state: BrokerState,
   requestId: number,
@@ -65,7 +68,7 @@ function writeMarkers(
   );
 }
 
-/** The markers of one producer are committed, or are not going to be. Offsets that a group committed within the transaction count now, or are forgotten. */
+/** Handles the append results for one producer's markers, and applies or discards its transactional group offsets. */
 export function onMarkersAppended(
   state: BrokerState,
   write: Extract<TransactionWrite, { type: 'markers' }>,

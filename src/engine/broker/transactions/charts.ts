@@ -1,6 +1,6 @@
 import type { Chart } from '../../kernel/chart.ts';
 
-/** TransactionState of the coordinator. */
+/** The coordinator's state for a transactional id (TransactionState). */
 export type TransactionState =
   | 'Empty'
   | 'Ongoing'
@@ -11,7 +11,10 @@ export type TransactionState =
   | 'Dead'
   | 'PrepareEpochFence';
 
-/** TransactionState's valid previous states, the other way round. Events are named after their target. */
+/**
+ * The transaction state transitions, the inverse of TransactionState's valid previous states. Events are named after
+ * their target.
+ */
 export const TRANSACTION_CHART: Chart<TransactionState> = {
   initial: 'Empty',
   states: {
@@ -33,7 +36,7 @@ export const TRANSACTION_CHART: Chart<TransactionState> = {
   },
 };
 
-/** How a state is stored: its place in this list. */
+/** The states, indexed by the id stored in records. */
 export const STATE_IDS: readonly TransactionState[] = [
   'Empty',
   'Ongoing',

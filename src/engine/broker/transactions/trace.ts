@@ -1,7 +1,7 @@
 import type { BrokerId } from '../../kernel/units.ts';
 import type { TransactionState } from './charts.ts';
 
-/** What happens to transactions, as their coordinator sees it. */
+/** The trace events of the transaction coordinator. */
 export type TransactionTrace =
   /** The state is committed in `__transaction_state`. */
   | {
@@ -13,7 +13,7 @@ export type TransactionTrace =
       readonly state: TransactionState;
       readonly partitions: readonly string[];
     }
-  /** Open for longer than its `transaction.timeout.ms`: the coordinator aborts it. */
+  /** The coordinator aborts a transaction that exceeded its `transaction.timeout.ms`. */
   | {
       readonly type: 'TransactionTimedOut';
       readonly brokerId: BrokerId;

@@ -1,7 +1,7 @@
 import type { ConfigTexts } from '../../configs/config-def.ts';
 import { flagConfig, numberConfig } from '../../configs/effective-configs.ts';
 
-/** TransactionStateManagerConfigs, as far as the coordinator goes by them. */
+/** The supported subset of TransactionStateManagerConfigs. */
 export interface TransactionConfig {
   readonly maxTimeoutMs: number;
   readonly expirationMs: number;

@@ -2,16 +2,16 @@ import type { LeaderEpoch } from '../../kernel/units.ts';
 import type { EndTxnResult } from '../../protocol/control-batch.ts';
 import type { Transit } from './transaction.ts';
 
-/** For what the transaction coordinator wrote; it finds here all that it needs to go on. */
+/** The context that the transaction coordinator needs to continue after a write. */
 export type TransactionWrite =
   | TransitWrite
-  /** Tombstones of ids that nobody has used for long. */
+  /** The tombstones of expired transactional ids. */
   | {
       readonly type: 'expired';
       readonly coordinatorEpoch: LeaderEpoch;
       readonly ids: readonly { readonly transactionalId: string; readonly producerEpoch: number }[];
     }
-  /** Markers in partitions that this broker leads, for the coordinator that asked for them. */
+  /** The markers that a coordinator requested for partitions led by this broker. */
   | {
       readonly type: 'markers';
       readonly requestId: number;
@@ -36,11 +36,11 @@ export interface AddedPartitions {
   readonly type: 'addPartitions';
   readonly requestId: number;
   readonly version: number;
-  /** Null: offsets of a group were added (AddOffsetsToTxn). */
+  /** This is null for AddOffsetsToTxn. */
   readonly topics: readonly { readonly name: string; readonly partitions: readonly number[] }[] | null;
 }
 
-/** PrepareCommit or PrepareAbort was written; now the markers are sent. */
+/** The continuation after PrepareCommit or PrepareAbort is written, which sends the markers. */
 export interface StoredEnd {
   readonly type: 'end';
   readonly result: EndTxnResult;
@@ -48,10 +48,10 @@ export interface StoredEnd {
   readonly reply: EndReply;
 }
 
-/** Who wants to know that a transaction is being ended. */
+/** The request to respond to when a transaction ends. */
 export type EndReply =
   | { readonly to: 'EndTxn'; readonly requestId: number; readonly version: number }
-  /** A new producer under the same id, who is to ask again. */
+  /** A new producer with the same transactional id, which must retry. */
   | { readonly to: 'InitProducerId'; readonly requestId: number; readonly version: number }
-  /** The check for transactions that take too long. */
+  /** The transaction timeout check, which needs no response. */
   | { readonly to: 'nobody' };

@@ -9,26 +9,26 @@ export interface TopicPartition {
   readonly partition: PartitionId;
 }
 
-/** TransactionMetadata: what the coordinator knows of a transactional id. */
+/** The coordinator's metadata for a transactional id (TransactionMetadata). */
 export interface Transaction {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly lastProducerId: number;
-  /** -1 before the first InitProducerId is written. */
+  /** This is -1 until the first InitProducerId is stored. */
   readonly producerEpoch: number;
   readonly lastProducerEpoch: number;
   readonly timeoutMs: number;
   readonly state: TransactionState;
-  /** Where it is going: written, and not yet committed; nothing else may happen to it meanwhile. */
+  /** The state that is written but not yet committed. It blocks other operations. */
   readonly pendingState: TransactionState | null;
   readonly partitions: readonly TopicPartition[];
   readonly startMs: EpochMs;
   readonly lastUpdateMs: EpochMs;
-  /** A new epoch was chosen to fence its producer, and could not be written: it is not raised again. */
+  /** Whether writing a fencing epoch failed, in which case the retry does not bump the epoch again. */
   readonly hasFailedEpochFence: boolean;
 }
 
-/** TxnTransitMetadata: a transaction as it will be once that is committed in `__transaction_state`. */
+/** A transaction's fields after a pending write to `__transaction_state` commits (TxnTransitMetadata). */
 export type Transit = Pick<
   Transaction,
   | 'producerId'
@@ -42,7 +42,7 @@ export type Transit = Pick<
   | 'lastUpdateMs'
 >;
 
-/** The transaction with its next state pending, and what has to be written for that. */
+/** A transaction with a pending state, and the transition to write. */
 export interface Prepared {
   readonly transaction: Transaction;
   readonly transit: Transit;
@@ -81,12 +81,15 @@ export function hasPartition(
   return transaction.partitions.some((each) => each.topic === topic && each.partition === partition);
 }
 
-/** One epoch is kept back, so that the coordinator can always fence whoever has the latest. */
+/**
+ * Returns whether the epochs are exhausted. One is reserved so that the coordinator can always fence the latest
+ * producer.
+ */
 export function isEpochExhausted(producerEpoch: number): boolean {
   return producerEpoch >= MAX_EPOCH - 1;
 }
 
-/** TransactionMetadata.prepareTransitionTo. */
+/** Validates a transition and marks it as pending (TransactionMetadata.prepareTransitionTo). */
 function prepare(transaction: Transaction, change: Partial<Transit> & Pick<Transit, 'state'>): Prepared {
   assert(transaction.pendingState === null, 'a transaction without a pending state');
   assert(
@@ -107,7 +110,7 @@ function prepare(transaction: Transaction, change: Partial<Transit> & Pick<Trans
   return { transaction: { ...transaction, pendingState: change.state }, transit };
 }
 
-/** The epoch that fences a producer whose transaction is open; no client ever gets it. */
+/** Prepares the epoch that fences a producer with an open transaction. No client ever receives this epoch. */
 export function prepareFence(transaction: Transaction): Prepared {
   const producerEpoch = transaction.hasFailedEpochFence ? transaction.producerEpoch : transaction.producerEpoch + 1;
   assert(producerEpoch <= MAX_EPOCH, 'an epoch to fence with');
@@ -116,12 +119,15 @@ export function prepareFence(transaction: Transaction): Prepared {
 
 interface NewEpoch {
   readonly timeoutMs: number;
-  /** What the producer thinks its epoch is; null for one that begins. */
+  /** The producer's current epoch, or null for a new producer. */
   readonly expectedEpoch: number | null;
   readonly nowMs: EpochMs;
 }
 
-/** TransactionMetadata.prepareIncrementProducerEpoch: the next epoch, or the present one for a call that is only repeated. */
+/**
+ * Prepares the next epoch, or the current one for a retried request
+ * (TransactionMetadata.prepareIncrementProducerEpoch).
+ */
 export function prepareNextEpoch(
   transaction: Transaction,
   { timeoutMs, expectedEpoch, nowMs }: NewEpoch,
@@ -137,7 +143,7 @@ export function prepareNextEpoch(
     : 'PRODUCER_FENCED';
 }
 
-/** The epochs of an id are used up: the transactional id goes on with another one. */
+/** Prepares a new producer id once the old one's epochs are exhausted. */
 export function prepareIdRotation(
   transaction: Transaction,
   producerId: number,
@@ -190,14 +196,14 @@ export function prepareDead(transaction: Transaction): Prepared {
   return prepare(transaction, { state: 'Dead', partitions: NO_PARTITIONS });
 }
 
-/** TransactionMetadata.completeTransitionTo: what was written is committed. */
+/** Applies a committed transition (TransactionMetadata.completeTransitionTo). */
 export function completeTransit(transaction: Transaction, transit: Transit): Transaction {
   assert(transaction.pendingState === transit.state, `the pending state to be ${transit.state}`);
   const { transactionalId, hasFailedEpochFence } = transaction;
   return { transactionalId, hasFailedEpochFence, ...transit, pendingState: null };
 }
 
-/** Why the coordinator refuses a producer that names this id and epoch (the checks that AddPartitionsToTxn and EndTxn begin with). */
+/** Validates a producer id and epoch, as AddPartitionsToTxn and EndTxn do first. */
 export function producerProblem(
   transaction: Transaction,
   producer: { readonly producerId: number; readonly producerEpoch: number },

@@ -4,7 +4,7 @@ import { BROKER_PROGRAMS } from './broker.ts';
 import { CLIENT_PROGRAMS } from './clients.ts';
 import { ZOOKEEPER_PROGRAMS } from './zookeeper.ts';
 
-/** For whoever runs a whole world in one thread. */
+/** All programs, for hosts that run an entire world in one thread. */
 export const PROGRAMS: Readonly<Record<MachineRole, Programs>> = {
   zookeeper: ZOOKEEPER_PROGRAMS,
   broker: BROKER_PROGRAMS,

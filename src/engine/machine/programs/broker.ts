@@ -2,7 +2,7 @@ import { assert } from '../../kernel/assert.ts';
 import { kafkaServer } from '../../process/kafka-server.ts';
 import { lift, withoutCommand, type Programs } from '../process-kinds.ts';
 
-/** What the machine of a broker runs. */
+/** The programs of a broker machine. */
 export const BROKER_PROGRAMS: Programs = {
   initProcess: (spec, start, context) => {
     assert(spec.kind === 'kafka', 'a broker on this machine');

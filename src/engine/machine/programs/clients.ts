@@ -10,7 +10,7 @@ import { lift, type ProcessCommandInput, type Programs } from '../process-kinds.
 
 type Input = SystemInput<WireMessage, ProcessCommandInput>;
 
-/** What the machine of a client may run. */
+/** The programs of a client machine. */
 export const CLIENT_PROGRAMS: Programs = {
   initProcess: (spec, start, context) => {
     if (spec.kind === 'producer')

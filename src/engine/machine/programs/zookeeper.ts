@@ -2,7 +2,7 @@ import { assert } from '../../kernel/assert.ts';
 import { zooKeeperServer } from '../../control-plane/zookeeper/ensemble/server.ts';
 import { lift, withoutCommand, type Programs } from '../process-kinds.ts';
 
-/** What the machine of a ZooKeeper server runs. */
+/** The programs of a ZooKeeper machine. */
 export const ZOOKEEPER_PROGRAMS: Programs = {
   initProcess: (spec, start, context) => {
     assert(spec.kind === 'zooKeeper', 'a ZooKeeper server on this machine');

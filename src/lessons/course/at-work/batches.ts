@@ -6,9 +6,9 @@ const LINGER_MS = 'setting("producer-1", "linger.ms")';
 const ANSWERED = 'count("RecordsAcknowledged client=producer-1")';
 const IN_LAST = 'latest("RecordsAcknowledged client=producer-1", "recordCount")';
 const RECORDS = 'sum("RecordsAcknowledged client=producer-1", "recordCount")';
-/** Of the two that its application makes each second, at least one arrives. */
+/** At least one of the two records produced per second arrives. */
 const KEEPS_UP = `${RECORDS} >= now()`;
-/** The first batch of a new producer waits for its connection as well; by then a second one has come. */
+/** A new producer's first batch also waits for the connection, so this count requires a second batch. */
 const ENOUGH = 20;
 
 export const batches: Lesson = {

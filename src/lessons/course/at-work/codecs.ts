@@ -8,7 +8,7 @@ const CODECS = [...FOR_SIZE, ...FOR_SPEED] as const;
 type Codec = (typeof CODECS)[number];
 
 const PATHS = ['/orders', '/orders/17', '/cart', '/checkout', '/login'] as const;
-/** What a web server writes: for the solution, and for whoever has no text at hand. */
+/** Web server log lines, used by the solution and as the default text. */
 const SAMPLE = Array.from(
   { length: 24 },
   (_, i) =>
@@ -19,7 +19,7 @@ const ENOUGH = 20;
 const hasSent = (codec: Codec): string => `acknowledged("${codec}") >= ${ENOUGH}`;
 const left = (codec: Codec): string => `shrunkTo("${codec}")`;
 const SHRUNK = `(${CODECS.map((codec) => `${left(codec)} < 1`).join(' || ')})`;
-/** Of two codecs that were tried, that for size left less. */
+/** A size-oriented codec produced fewer bytes than a speed-oriented one. */
 const DIFFERS = `(${FOR_SIZE.flatMap((small) => FOR_SPEED.map((fast) => `${left(small)} < ${left(fast)}`)).join(' || ')})`;
 
 function producerBy(codec: Codec): ClusterSpec['producers'][number] {

@@ -4,7 +4,7 @@ import type { Lesson } from '../../format/lesson.ts';
 const TO_ORDER = 'seconds("BrokerRegistered brokerId=3", "ReassignmentStarted topic=orders")';
 const toReplica = (partition: number): string =>
   `seconds("BrokerRegistered brokerId=3", "BecameFollower brokerId=3 topic=orders partition=${partition}")`;
-/** Broker 3 was given a replica only after somebody had ordered a move. */
+/** Broker 3 received a replica only after a reassignment was requested. */
 const ONLY_BY_ORDER = `(${toReplica(0)} >= ${TO_ORDER} || ${toReplica(1)} >= ${TO_ORDER})`;
 const FIRST_OFFSET = 'first("RecordsAppended brokerId=3 topic=orders", "baseOffset")';
 const MOVED = 'orders-{latest("ReassignmentCompleted topic=orders", "partition")}';

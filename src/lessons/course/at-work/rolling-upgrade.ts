@@ -5,19 +5,19 @@ const BROKERS = [1, 2, 3] as const;
 const ELECTED = 'LeaderElected topic=orders partition=0';
 const TO_ELECTION = `seconds("ProcessStopping host=b1", "${ELECTED}")`;
 const TO_EXIT = 'seconds("ProcessStopping host=b1", "ProcessExited host=b1")';
-/** How long broker 1 still ran after another one led. */
+/** The time that broker 1 kept running after another broker became the leader. */
 const STILL_RAN = `round(${TO_EXIT} - ${TO_ELECTION}, 1)`;
 const HANDED_OVER = `${TO_ELECTION} <= ${TO_EXIT}`;
 const isBack = (brokerId: number): string => `count("ProcessStarted host=b${brokerId}") > 0`;
 const ALL_IN_SYNC = 'size(isr("orders-0")) == 3';
-/** ZooKeeper still lists a broker that was killed a moment ago, so each must have left and come in again. */
+/** ZooKeeper still lists a recently killed broker, so each must have stopped and rejoined the ISR. */
 const tookItsTurn = (brokerId: number): string =>
   `count("ProcessStopping host=b${brokerId}") > 0 && count("IsrExpanded topic=orders added=${brokerId}") > 0`;
-/** No leader died, and no write waited for want of replicas. */
+/** No leader failed, and no write was retried for lack of replicas. */
 const UNNOTICED =
   'count("LeaderElected strategy=offline") == 0 && count("ProduceRetried error=NOT_ENOUGH_REPLICAS") == 0 && failed("producer-1") == 0';
 
-/** Stop, start, and wait until the ISR is whole. */
+/** Stops a broker, starts it and waits for the full ISR. */
 function turnOf(brokerId: number): readonly Move[] {
   const machine = `b${brokerId}`;
   return [

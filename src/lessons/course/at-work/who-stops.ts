@@ -4,7 +4,7 @@ import type { Lesson } from '../../format/lesson.ts';
 import { ranOn } from '../../format/ran-on.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
-/** Names find room on a client's box. */
+/** The names are short enough to fit in a client's box. */
 const GROUPS = { eager: 'RangeAssignor', coop: 'CooperativeStickyAssignor' } as const;
 type Group = keyof typeof GROUPS;
 
@@ -21,19 +21,19 @@ function member(group: Group, processingMs: number): ConsumerSpec {
   return { configs, topic: 'orders', group, processingMs };
 }
 
-/** The second member is slow: up to six seconds between two polls. */
+/** The second member is slow, with up to six seconds between polls. */
 const membersOf = (group: Group): { name: string; config: ConsumerSpec }[] => [
   { name: `${group}-1`, config: member(group, 0) },
   { name: `${group}-2`, config: member(group, 1500) },
 ];
 
-/** The third stands there, and has never run. */
+/** The third member exists but has never run. */
 const thirdOf = (group: Group): readonly TimedCommand[] => [
   { atMs: 40_000, command: { type: 'addConsumer', name: `${group}-3`, config: member(group, 0) } },
   { atMs: 40_100, command: { type: 'killProcess', machine: `${group}-3` } },
 ];
 
-/** The stage shows an assignment once the members have heard of it. */
+/** The stage shows an assignment only after the members have received it. */
 const joined = (group: Group): string =>
   `groupState("${group}") == "Stable" && members("${group}") - idle("${group}") >= 3 && quiet("GroupAssigned groupId=${group}") > 2 && ${ranOn(`${group}-1`)}`;
 const gaveUp = (client: string): string => `count("PartitionsRevoked client=${client}") > 0`;

@@ -7,7 +7,7 @@ import {
 } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
-/** Broker 3 is out, and since then the consumer has read records that came after the opening. */
+/** Broker 3 has left the ISR, and the consumer has since read records written after the opening. */
 const WITHOUT_B3 =
   '!has(isr("orders-0"), 3) && position("consumer-1", "orders-0") > opening(logEndOffset("orders-0")) + 1 && since("RecordsConsumed client=consumer-1") < since("IsrChanged topic=orders partition=0")';
 const SILENT_S = '{seconds("LinkCut", "IsrShrunk topic=orders partition=0")}';
@@ -22,7 +22,7 @@ export const highWatermark: Lesson = {
     cluster: threeBrokers({
       brokers: controllerFirst(2, 1, 3),
       topics: [ordersTopic(1)],
-      // With acks=all the leader would take one request and wait, and nobody would be seen to fall behind.
+      // With acks=all the leader would wait on the first request, and no follower would visibly fall behind.
       producers: [{ name: 'producer-1', config: { ...steadyProducer(2), configs: { acks: '1' } } }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),

@@ -19,7 +19,7 @@ export const inSyncReplicas: Lesson = {
       brokers: controllerFirst(1, 2, 3),
       brokerConfigs: { 'zookeeper.session.timeout.ms': '18000' },
       topics: [ordersTopic(1)],
-      // With acks=all the leader would take one request and wait, and nobody would be seen to fall behind.
+      // With acks=all the leader would wait on the first request, and no follower would visibly fall behind.
       producers: [{ name: 'producer-1', config: { ...steadyProducer(2), configs: { acks: '1' } } }],
       consumers: [],
     }),

@@ -5,7 +5,7 @@ const END = 'logEndOffset("orders-0")';
 const WRITTEN = 'sum("RecordsAcknowledged client=producer-1", "recordCount")';
 const WENT_ON = `${WRITTEN} > 5`;
 const isBehind = (offset: string): string => `position("consumer-1", "orders-0") >= ${offset} + 12`;
-/** A consumer that is down has no position: then it counts how far it had read. */
+/** A stopped consumer has no position, so its last consumed offset is used instead. */
 const FELL_BEHIND = [
   isBehind('position("consumer-2", "orders-0")'),
   isBehind('latest("RecordsConsumed client=consumer-2", "nextOffset")'),

@@ -23,7 +23,7 @@ export const acks: Lesson = {
     cluster: threeBrokers({
       zookeeperServers: 1,
       brokers: [{ brokerId: 1, startMs: 4000 }, { brokerId: 2, startMs: 4000 }, { brokerId: 3 }],
-      // As Kafka has it: time enough to act before the leader takes broker 2 out of the ISR.
+      // Kafka's default leaves time to act before the leader removes broker 2 from the ISR.
       brokerConfigs: { 'replica.lag.time.max.ms': '30000' },
       topics: [topic('logs'), topic('clicks'), topic('payments')],
       producers: [

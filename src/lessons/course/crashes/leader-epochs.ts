@@ -5,8 +5,9 @@ import type { Answer, Lesson, LessonRun, Move, Statement, Task } from '../../for
 const OPEN_MS = 31_500;
 
 /**
- * KIP-101 with three replicas. A record comes every 15 seconds, and followers wait so long for it: until then the last acknowledged one is above their high watermarks, and whoever
- * acts has that time. Broker 2 cannot hear broker 1, so what it cuts off it does not get back.
+ * The KIP-101 scenario with three replicas. Records arrive every 15 seconds and fetches wait that long, so the last
+ * acknowledged record stays above the followers' high watermarks while the learner acts. Broker 2 cannot reach broker
+ * 1, so it cannot refetch what it truncates.
  */
 function runBy(features: Partial<Features>): LessonRun {
   return {
@@ -46,7 +47,7 @@ function runBy(features: Partial<Features>): LessonRun {
   };
 }
 
-/** The first offset that brokers 2 and 3 remember differently. */
+/** The first offset at which the logs of brokers 2 and 3 differ. */
 const CUT_AT = 'first("LogTruncated topic=payments brokerId=2 reason=highWatermark", "to")';
 const TWO_DIED: Pick<Task, 'en' | 'ko' | 'hints'> = {
   en: 'Kill broker 3. When broker 1 leads, kill broker 1. When broker 2 leads, start broker 3 again.',
@@ -76,7 +77,7 @@ const CABLE: Statement = {
   at: 'b2',
 };
 
-/** What there is in the end, by any rules. */
+/** The possible outcomes, with or without leader epochs. */
 const NOTHING_LOST = 'leader("payments-0") == 2 && missing("producer-1") == 0 && lost() == 0';
 const LOST = 'leader("payments-0") == 2 && lost() > 0';
 

@@ -1,9 +1,9 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
-/** Where the log ended when the broker led again for the first time: after the kill. */
+/** The log end offset when the broker first became the leader again, after the kill. */
 const AFTER_KILL = 'first("BecameLeader topic=orders", "logEndOffset")';
-/** Then what is missing after the kill was missing before it. */
+/** If the power was cut first, records missing after the kill were already missing before it. */
 const POWER_WENT_FIRST = 'seconds("PoweredOff host=b1", "ProcessKilled host=b1") > 0';
 const KILL_TOOK_NONE = `(${AFTER_KILL} >= opening(acknowledged("producer-1")) || ${POWER_WENT_FIRST})`;
 const BACK_FROM_KILL =

@@ -3,7 +3,7 @@ import type { Lesson } from '../../format/lesson.ts';
 
 const FEW = 10;
 const MANY = 2000;
-/** A learner may have made a small topic, too. */
+/** The limit allows for a small topic that the learner may have created. */
 const STILL_FEW = 100;
 const FEW_MS = `failoverMs(0, ${STILL_FEW})`;
 const MANY_MS = `failoverMs(${MANY})`;
@@ -21,7 +21,7 @@ export const controllerFailover: Lesson = {
       zookeeperServers: 1,
       brokers: controllerFirst(1, 2, 3),
       brokerConfigs: { 'zookeeper.session.timeout.ms': '6000' },
-      // As fast as a data centre: what thousands of partitions cost there is what counts.
+      // Use real timing, because the lesson is about the real cost of thousands of partitions.
       timing: 'kafka',
       topics: [{ topic: 'orders', partitionCount: FEW, replicationFactor: 3 }],
       producers: [],

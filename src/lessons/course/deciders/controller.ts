@@ -2,7 +2,7 @@ import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { ranOn } from '../../format/ran-on.ts';
 
-/** Two records a second; a pause of four seconds would be seen. */
+/** At two records per second, this detects a pause of four seconds. */
 const FLOWED = 'acknowledged("producer-1") - opening(acknowledged("producer-1")) > 2 * now() - 8';
 
 export const controller: Lesson = {

@@ -1,7 +1,7 @@
 import { consumerOf, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
-/** How long the first record after the loss of the majority waited for its acknowledgement. */
+/** The time from the loss of quorum to the next acknowledgment. */
 const NEXT_RECORD_S = 'seconds("ZooKeeperQuorumLost", "RecordsAcknowledged topic=orders")';
 const isGone = (host: string): string => `(process("${host}") != "running" || isCut("${host}", "producer-1"))`;
 const LEADER_IS_GONE = [1, 2].map((id) => `(leader("orders-0") == ${id} && ${isGone(`b${id}`)})`).join(' || ');

@@ -22,7 +22,7 @@ export const diskFull: Lesson = {
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [{ atMs: FILLED_MS, command: { type: 'fillDisk', machine: 'b3' } }],
-    // The supervisor has given up by then.
+    // The supervisor has stopped restarting the broker by then.
     openMs: 88_000,
     speed: 2,
   },

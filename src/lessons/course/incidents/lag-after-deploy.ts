@@ -15,7 +15,7 @@ const MEMBER: ConsumerSpec = {
   processingMs: 100,
 };
 const COME = 'metric("producer-1", "record-send-rate")';
-/** What both members manage together. */
+/** The combined throughput of the members. */
 const MANAGED = 'members("billing") * 1000 / work("consumer-1")';
 
 export const lagAfterDeploy: Lesson = {

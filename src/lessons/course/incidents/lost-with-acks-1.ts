@@ -14,7 +14,7 @@ export const lostWithAcks1: Lesson = {
     cluster: threeBrokers({
       zookeeperServers: 1,
       brokers: [{ brokerId: 1, startMs: 4000 }, { brokerId: 2, startMs: 4000 }, { brokerId: 3 }],
-      // As Kafka has it: a follower may be so far behind and still become leader.
+      // With Kafka's default, a follower can lag this long and still become the leader.
       brokerConfigs: { 'replica.lag.time.max.ms': '30000' },
       topics: [
         {

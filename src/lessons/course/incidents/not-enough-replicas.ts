@@ -23,7 +23,7 @@ export const notEnoughReplicas: Lesson = {
     cluster: threeBrokers({
       brokers: controllerFirst(1, 2, 3),
       topics: [ordersTopic(1)],
-      // As Kafka has it: time enough to read and think before the producer gives up.
+      // Kafka's default leaves time to read and think before the producer times out.
       producers: [
         {
           name: 'producer-1',

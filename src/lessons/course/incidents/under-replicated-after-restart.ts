@@ -6,7 +6,7 @@ import {
 } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
-/** Broker 3 could not fetch from the leader of orders-0, and still cannot. */
+/** Broker 3 still cannot fetch from the leader of orders-0. */
 const STILL_APART = 'isCut("b1", "b3") && leader("orders-0") == 1';
 
 export const underReplicated: Lesson = {

@@ -2,7 +2,7 @@ import { oneBroker, steadyProducer } from '../../../scenario/format/building-blo
 import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
-/** New partitions are heard of within seconds, and a poll takes few records, so that members do not keep each other waiting. */
+/** New partitions are discovered within seconds, and polls are small, so that members do not delay each other. */
 const MEMBER: ConsumerSpec = {
   configs: {
     'auto.offset.reset': 'earliest',
@@ -17,7 +17,10 @@ const MEMBER: ConsumerSpec = {
 const COME = 'metric("producer-1", "record-send-rate")';
 const ONE_MANAGES = '1000 / work("consumer-1")';
 const PEAK = 'peakLag("billing")';
-/** By more than it swings between two commits. Not to nothing: it grows while the learner thinks, and nobody should have to sit through working that off. */
+/**
+ * The lag must fall by more than it varies between commits. It need not reach zero, because draining the backlog that
+ * built up while the learner was thinking would take too long.
+ */
 const HAS_FALLEN = `lag("billing") <= ${PEAK} - 10`;
 
 export const howMany: Lesson = {

@@ -3,7 +3,7 @@ import type { Lesson } from '../../format/lesson.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
 const MEMBER: ConsumerSpec = { ...consumerOf('orders'), group: 'billing' };
-/** The coordinator knows the assignment first; the stage shows it once the members have heard. */
+/** The stage shows an assignment only after the members have received it from the coordinator. */
 const SETTLED = 'groupState("billing") == "Stable" && quiet("GroupAssigned groupId=billing") > 2';
 const AT_WORK = 'members("billing") - idle("billing")';
 

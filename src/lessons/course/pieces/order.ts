@@ -2,7 +2,7 @@ import type { TimedCommand } from '../../../engine/world/scenario.ts';
 import { consumerOf, producerByHand, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
-/** The records A to F, each to its partition. Numbers would be taken for the offsets on the tanks. */
+/** The records are named A to F, because numbers would be mistaken for offsets. */
 const written: readonly TimedCommand[] = [0, 0, 1, 1, 0, 1].map((partition, i) => ({
   atMs: 13_000 + 1000 * i,
   command: { type: 'produce', client: 'producer-1', topic: 'orders', partition, key: null, value: 'ABCDEF'.charAt(i) },

@@ -6,10 +6,13 @@ import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 
 const US_PER_MS = 1000;
-/** Batches of one partition that find room; of more only their number is shown. */
+/** The number of batches drawn per partition. Any more are only counted. */
 const GREATEST_SHOWN = 3;
 
-/** Records come in at the left and leave at the right: a row for each partition, a box for each batch, filled as far as it is full. */
+/**
+ * Draws the producer's accumulator with a row per partition and a box per batch, filled by size. Records move from left
+ * to right.
+ */
 export function Accumulator({ inside }: { readonly inside: ProducerInsideView }) {
   const words = usePanelWords();
   const { clients } = words;
@@ -76,12 +79,12 @@ function Queue({ partition, underWay, lingerMs }: QueueProps) {
   );
 }
 
-/** So many places from the door. The style sheet lets it glide there. */
+/** Positions a batch by its place in the queue. The style sheet animates the move. */
 function placed(place: number): CSSProperties {
   return { transform: `translateX(calc(${place} * var(--pitch)))` };
 }
 
-/** The number is how many records it has; the line below it runs out with `linger.ms`. */
+/** Draws a batch with its record count and a bar that counts down `linger.ms`. */
 function Batch({
   batch,
   place,

@@ -5,7 +5,10 @@ import { usePlayground } from '../../context/playground-context.tsx';
 import { usePanelWords } from '../../context/use-panel-words.ts';
 import { useAlterGroup } from './use-alter-group.ts';
 
-/** The four assignors on this very group: how evenly, and what moves when somebody comes or goes. Pressing one gives it to every member. */
+/**
+ * Compares the four assignors on this group by balance and by movement when a member joins or leaves. Clicking one
+ * applies it to all members.
+ */
 export function AssignorTable({ group }: { readonly group: GroupView }) {
   const words = usePanelWords();
   const alter = useAlterGroup(group.groupId);

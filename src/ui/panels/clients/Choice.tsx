@@ -6,7 +6,7 @@ interface ChoiceProps<Option extends string> {
   readonly onPick: (option: Option) => void;
 }
 
-/** One of a few values, all in sight. */
+/** A segmented control for a few values. */
 export function Choice<Option extends string>({ label, value, options, textOf, onPick }: ChoiceProps<Option>) {
   return (
     <div className="choice" data-control={label}>

@@ -12,7 +12,7 @@ import { JourneySection } from './JourneySection.tsx';
 import { ProducerSection } from './ProducerSection.tsx';
 import { clientNames, shownClient } from './shown-client.ts';
 
-/** What producers and consumer groups do, one at a time. Only while this is on the page does anybody look inside them. */
+/** Shows one producer or consumer group at a time, and subscribes only while it is mounted. */
 export function ClientsPanel() {
   return usePlayground(hasNoPicture) ? null : <Clients />;
 }
@@ -23,7 +23,7 @@ function Clients() {
   const names = usePlayground(clientNames);
   const shownName = usePlayground(shownClient);
   const record = usePlayground((state) => state.look.clients.record);
-  // Until the first answer nobody knows whether a client runs, nor how much room it needs.
+  // A client's state and size are unknown until the first update.
   const isTold = usePlayground((state) => state.clients !== null);
   const picks = useMemo(() => picksOf(names), [names]);
   const shown = picks.find((pick) => pick.name === shownName)?.client ?? null;

@@ -16,7 +16,7 @@ const SLIDERS = [
   { name: 'fetch.max.wait.ms', steps: [100, 500, 2000, 5000], format: inMs },
 ];
 
-/** How the KafkaConsumers of a group fetch and poll; each change is a command to all of them. */
+/** Controls the fetch and poll configs of a group. Each change is a command to every member. */
 export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
   const { clients } = usePanelWords();
   const alter = useAlterGroup(groupId);
@@ -49,7 +49,7 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
   );
 }
 
-/** The names of the sliders on which members of a group differ. */
+/** Returns the configs on which a group's members differ. */
 const mixedIn = remember((clients: View['configs']['clients'], consumers: View['consumers'], groupId: string) => {
   const own = clients.filter(({ name }) => consumers.some(({ host, group }) => host === name && group === groupId));
   return SLIDERS.flatMap(({ name }) =>

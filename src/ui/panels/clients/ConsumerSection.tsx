@@ -6,7 +6,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { LagSection } from './LagSection.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
 
-/** A consumer that assigns partitions to itself. */
+/** Shows a consumer that assigns its own partitions. */
 export function ConsumerSection({ host }: { readonly host: string }) {
   const { playground } = usePage();
   const words = usePanelWords();

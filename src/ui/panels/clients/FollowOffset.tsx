@@ -4,7 +4,7 @@ import { focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { usePanelWords } from '../../context/use-panel-words.ts';
 
-/** Any record of the partition in focus can be followed, too, by its offset. */
+/** Lets the user follow a record of the focused partition by its offset. */
 export function FollowOffset() {
   const { playground } = usePage();
   const words = usePanelWords();

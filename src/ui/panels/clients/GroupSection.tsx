@@ -18,7 +18,7 @@ import { Members } from './Members.tsx';
 import { ProtocolSection } from './ProtocolSection.tsx';
 import { RebalanceSection } from './RebalanceSection.tsx';
 
-/** One consumer group: who has what, who has nothing, how far behind, and how it last came to agree. */
+/** Shows a consumer group's assignments, idle members, lag and last rebalance. */
 export function GroupSection({ groupId }: { readonly groupId: string }) {
   const { playground } = usePage();
   const words = usePanelWords();

@@ -23,7 +23,7 @@ const ICONS: Readonly<Record<JourneyStep['type'], IconName>> = {
   offsetCommitted: 'shield',
 };
 
-/** The way of one record, step by step, each with the time that it took. */
+/** Shows the steps of one record's journey with their durations. */
 export function JourneySection({ record }: { readonly record: RecordWatch }) {
   const { playground } = usePage();
   const words = usePanelWords();
@@ -31,7 +31,7 @@ export function JourneySection({ record }: { readonly record: RecordWatch }) {
   const shown = usePlayground((state) => state.look.clients.shown);
   const { clients } = words;
   const section = useRef<HTMLElement>(null);
-  // Newer browsers answer scrollIntoView with a promise, which React would call as the clean-up.
+  // In newer browsers scrollIntoView returns a promise, which React would treat as the cleanup function.
   useEffect(() => {
     section.current?.scrollIntoView({ block: 'nearest' });
   }, [record]);

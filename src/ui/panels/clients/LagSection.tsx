@@ -7,7 +7,10 @@ import { measure } from '../../interactions/measure.ts';
 import { fitNameAmong } from '../../layout/name-among.ts';
 import { lookOf } from '../metrics/line-looks.ts';
 
-/** Whose lag: of a group what it has not committed, of a consumer by itself what it has not read. */
+/**
+ * The owner of a lag chart. A group's lag is what it has not committed, and a standalone consumer's is what it has not
+ * read.
+ */
 export type LagReader =
   | { readonly kind: 'group'; readonly groupId: string; readonly partitions: readonly string[] }
   | { readonly kind: 'consumer'; readonly host: string; readonly partitions: readonly string[] };
@@ -16,8 +19,8 @@ const GREATEST_LINES = 6;
 const NAME_WIDTH = 52;
 
 /**
- * Lag by partition over virtual time. Of a group as Kafka's tools count it: the high watermark less the committed offset; of a consumer by itself its own
- * `records-lag`.
+ * Charts lag per partition. For a group it is the high watermark minus the committed offset, as in Kafka's tools, and
+ * for a standalone consumer it is `records-lag`.
  */
 export function LagSection({ reader }: { readonly reader: LagReader }) {
   const words = usePanelWords();

@@ -11,7 +11,7 @@ interface LinesControlsProps {
   readonly onChange: (change: Partial<Workload>) => void;
 }
 
-/** Text of one's own, pasted or from a file: the producer sends its lines instead of records that it makes. */
+/** Lets the producer send lines of pasted text or a file instead of generated records. */
 export function LinesControls({ workload, onChange }: LinesControlsProps) {
   const { clients } = usePanelWords();
   const [text, setText] = useState('');
@@ -31,13 +31,13 @@ export function LinesControls({ workload, onChange }: LinesControlsProps) {
     const [file] = event.dataTransfer.files;
     if (file === undefined) return;
     event.preventDefault();
-    // Elsewhere on the page a file is opened as one of Kafka's.
+    // Otherwise the page would open the dropped file as a Kafka file.
     event.stopPropagation();
     open(file);
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    // A producer that sends only by hand would never come to them.
+    // A producer with a rate of zero would never send the lines.
     if (read.ok) onChange({ lines: read.lines, ...(workload.recordsPerSecond > 0 ? {} : { recordsPerSecond: 1 }) });
   };
   return (

@@ -5,11 +5,11 @@ import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
 
 const WORK_MS = [0, 20, 100, 300, 1000, 3000, 10_000];
-/** Of a hundred records; so that more is further right, as with the other sliders. */
+/** Percentages are used so that values increase to the right, as on the other sliders. */
 const FAILING_PERCENT = [0, 1, 2, 5, 10, 20, 50];
 const COMMITS = ['auto', 'beforeProcessing', 'afterProcessing', 'never'] as const;
 
-/** What the application of every member does with a record, how often that fails, and when it commits. */
+/** Controls the members' processing time, failure rate and commit strategy. */
 export function MemberControls({ groupId }: { readonly groupId: string }) {
   const words = usePanelWords();
   const alter = useAlterGroup(groupId);
@@ -66,7 +66,7 @@ export function MemberControls({ groupId }: { readonly groupId: string }) {
   );
 }
 
-/** From one in so many to percent, and back; 0 is none in both. */
+/** Converts between "one in n" and a percentage. Zero means never in both. */
 function inverse(number: number): number {
   return number === 0 ? 0 : 100 / number;
 }

@@ -7,7 +7,7 @@ import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { useSend } from '../../menus/use-send.ts';
 
-/** Every consumer of the group, and what it owns as its coordinator has it. One with nothing says so. */
+/** Lists the group's consumers with their assignments according to the coordinator. */
 export function Members({ groupId, group }: { readonly groupId: string; readonly group: GroupView | null }) {
   const words = usePanelWords();
   const consumers = usePlayground((state) => state.view.consumers);
@@ -22,13 +22,13 @@ export function Members({ groupId, group }: { readonly groupId: string; readonly
   );
 }
 
-/** In a cooperative rebalance a partition belongs to nobody between its old owner and its new one. */
+/** Returns whether a partition is between owners, as happens in a cooperative rebalance. */
 function isHandingOver({ offsets }: GroupView): boolean {
   const read = new Set(offsets.filter((offset) => offset.memberId !== null).map((offset) => offset.topic));
   return offsets.some((offset) => offset.memberId === null && read.has(offset.topic));
 }
 
-/** Why a member has no partition. */
+/** Explains why a member has no partitions. */
 function whyNothing(
   { waits, handedOver, idle }: PanelDictionary['clients'],
   { waitsFor }: GroupMemberView,

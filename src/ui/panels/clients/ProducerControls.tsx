@@ -18,10 +18,10 @@ const LINGERS_MS = [0, 5, 50, 200, 400, 1000, 2000, 5000];
 const BATCH_BYTES = [100, 300, 1000, 4000, 16_384, 65_536, 262_144];
 const IN_FLIGHT = [1, 2, 3, 4, 5, 10];
 const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
-/** More than so many under way, or fewer acks than all, and Kafka's broker cannot tell a repeated batch from a new one. */
+/** Idempotence requires acks=all and at most this many in-flight requests. */
 const IDEMPOTENT_IN_FLIGHT = 5;
 
-/** What the application sends, and how its KafkaProducer is configured; each change is a command. */
+/** Controls a producer's workload and configs. Each change is a command. */
 export function ProducerControls({ host }: { readonly host: string }) {
   const workload = usePlayground((state) => (state.clients?.producer?.host === host ? state.clients.workload : null));
   return (
@@ -63,7 +63,7 @@ function WorkloadControls({ host, workload }: { readonly host: string; readonly 
         format={(skew) => (skew === 0 ? clients.even : String(skew))}
         onChange={(keySkew) => make({ keySkew })}
       />
-      {/* A line that is replayed is as long as it is. */}
+      {/* Replayed lines have their own size. */}
       {(workload.lines?.length ?? 0) > 0 ? null : (
         <StepSlider
           label={clients.valueSize}

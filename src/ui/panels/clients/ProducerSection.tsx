@@ -11,7 +11,7 @@ import { ProducerControls } from './ProducerControls.tsx';
 import { SendRecord } from './SendRecord.tsx';
 import { TransactionSection } from './TransactionSection.tsx';
 
-/** What a slider moves: shown beside it. */
+/** The metrics that the sliders affect. */
 const SHOWN: readonly string[] = [
   'request-rate',
   'records-per-request-avg',
@@ -22,7 +22,7 @@ const SHOWN: readonly string[] = [
 ];
 const CHARTS: readonly Metric[] = SHOWN.flatMap((id) => METRICS.producer.filter((metric) => metric.id === id));
 
-/** One producer: its accumulator as a picture, what its configs do, and a record by hand. */
+/** Shows a producer's accumulator, controls and metrics, and a form to send a record. */
 export function ProducerSection({ host }: { readonly host: string }) {
   const words = usePanelWords();
   const inside = usePlayground((state) => (state.clients?.producer?.host === host ? state.clients.producer : null));

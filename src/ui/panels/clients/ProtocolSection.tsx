@@ -4,7 +4,10 @@ import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 
-/** Who assigns: a member, or the coordinator (KIP-848). The other way is played in a run of its own, as it is a rule of the brokers. */
+/**
+ * Shows whether a member or the coordinator (KIP-848) assigns partitions. The other protocol needs a new run, because
+ * it is a broker setting.
+ */
 export function ProtocolSection({ protocol }: Pick<GroupView, 'protocol'>) {
   const { playground } = usePage();
   const { clients } = usePanelWords();

@@ -12,7 +12,7 @@ const ROW = 24;
 const HEAD = 30;
 const US_PER_MS = 1000;
 
-/** The latest rebalance as a sequence: who joins when, who waits for whom, and what everybody has before and after. */
+/** Draws the latest rebalance as a timeline of joins and waits, with each member's partitions before and after. */
 export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceView }) {
   const words = usePanelWords();
   const frame = useRef<HTMLDivElement>(null);

@@ -14,7 +14,7 @@ interface RhythmControlsProps {
   readonly onChange: (arrivals: Arrivals) => Sent;
 }
 
-/** When the application's records come. */
+/** Controls the arrival pattern of the application's records. */
 export function RhythmControls({ workload, onChange }: RhythmControlsProps) {
   const { clients } = usePanelWords();
   const arrivals: Arrivals = workload.arrivals ?? { type: 'constant' };
@@ -58,7 +58,7 @@ export function RhythmControls({ workload, onChange }: RhythmControlsProps) {
   );
 }
 
-/** A rhythm as it is first picked: such that it shows. */
+/** Returns default parameters that make an arrival pattern clearly visible. */
 function firstOf(type: Arrivals['type'], recordsPerSecond: number): Arrivals {
   if (type === 'bursty') return { type, burstRecords: 10 };
   if (type === 'ramp') return { type, toRecordsPerSecond: recordsPerSecond < 50 ? 50 : 200, overMs: 30_000 };

@@ -5,7 +5,7 @@ import { usePanelWords } from '../../context/use-panel-words.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { showNotice } from '../../components/notices.ts';
 
-/** A record by hand, with key, headers and partition; its way is followed at once. */
+/** A form that sends one record with a key, headers and partition, and then follows it. */
 export function SendRecord({ host }: { readonly host: string }) {
   const { playground } = usePage();
   const words = usePanelWords();
@@ -93,7 +93,7 @@ export function SendRecord({ host }: { readonly host: string }) {
   );
 }
 
-/** `a=1, b=2`; a name without a value has an empty one. */
+/** Parses headers such as `a=1, b=2`. A name alone gets an empty value. */
 function headersOf(text: string): readonly { readonly key: string; readonly value: string }[] {
   return text
     .split(',')

@@ -4,7 +4,7 @@ import type { EventView } from '../../../projection/view.ts';
 import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { StateCard } from '../states/StateCard.tsx';
 
-/** A transaction is two state machines that keep in step: the producer's own, and that of its coordinator. */
+/** Shows a transaction's two state machines, the producer's and the coordinator's. */
 export function TransactionCharts({
   transaction: { transactionalId, state },
 }: {
@@ -30,7 +30,7 @@ export function TransactionCharts({
   );
 }
 
-/** The latest of the transaction's changes before an event. */
+/** Returns the transaction's latest state change before an event. */
 function stateEvent(events: readonly EventView[], transactionalId: string, beforeId: number): EventView | null {
   return (
     events.findLast(

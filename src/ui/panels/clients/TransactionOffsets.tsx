@@ -7,7 +7,7 @@ import { useSend } from '../../menus/use-send.ts';
 
 type SendOffsets = Extract<Command, { type: 'sendOffsetsToTransaction' }>;
 
-/** How far each consumer of the group has read, in its own name; of one that has no position yet nothing. */
+/** Returns one command per group member with its current positions, skipping members that have none. */
 function offsetsOf(consumers: readonly ConsumerView[], client: string, group: string): readonly SendOffsets[] {
   return consumers.flatMap(({ host, group: own, positions }) => {
     const offsets = positions.flatMap(({ key, position }) => {
@@ -22,7 +22,7 @@ function offsetsOf(consumers: readonly ConsumerView[], client: string, group: st
   });
 }
 
-/** Read, process, write: how far a group has read becomes part of the transaction that holds what was made of it. */
+/** Adds a group's consumed offsets to the open transaction, as in consume-transform-produce. */
 export function TransactionOffsets({ host, isOpen }: { readonly host: string; readonly isOpen: boolean }) {
   const { clients } = usePanelWords();
   const send = useSend();

@@ -6,7 +6,7 @@ import { mayCall, TRANSACTION_CALLS } from './transaction-calls.ts';
 import { TransactionCharts } from './TransactionCharts.tsx';
 import { TransactionOffsets } from './TransactionOffsets.tsx';
 
-/** The transaction of a producer that has a transactional id: its state, what belongs to it, and how it ends. */
+/** Shows a transactional producer's state and partitions, with controls to begin and end a transaction. */
 export function TransactionSection({
   host,
   transaction,

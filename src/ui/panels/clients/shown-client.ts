@@ -1,7 +1,10 @@
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import type { ShownClient } from '../../../scenario/links/view-state.ts';
 
-/** `producer producer-1`, `group payments`, `consumer consumer-3` (one without a group), a line each. */
+/**
+ * Returns the clients one per line, such as `producer producer-1`, `group payments` or `consumer consumer-3` for a
+ * standalone consumer.
+ */
 export function clientNames({ view }: PlaygroundState): string {
   const groups = new Set([
     ...view.groups.map((row) => row.groupId),
@@ -18,7 +21,7 @@ export function nameOf(client: ShownClient): string {
   return client.kind === 'group' ? `group ${client.group}` : `${client.kind} ${client.host}`;
 }
 
-/** The one that was picked, or that was selected on the stage (a consumer stands for its group), or the first there is. */
+/** Returns the client to show: the one picked, else the one selected on the stage (or its group), else the first. */
 export function shownClient(state: PlaygroundState): string {
   const names = clientNames(state).split('\n');
   const { shown } = state.look.clients;

@@ -9,7 +9,7 @@ const TAKEN_IN: Readonly<Record<TransactionCall, readonly TransactionManagerStat
   abort: ['IN_TRANSACTION', 'ABORTABLE_ERROR'],
 };
 
-/** Whether a producer in that state takes the call. */
+/** Returns whether a producer in this state accepts the call. */
 export function mayCall(state: TransactionManagerState, call: TransactionCall): boolean {
   return TAKEN_IN[call].includes(state);
 }

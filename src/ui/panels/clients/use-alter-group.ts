@@ -5,7 +5,10 @@ import { sendWatched } from '../../menus/use-send.ts';
 
 type Change = Omit<Extract<Command, { type: 'alterConsumer' }>, 'type' | 'client'>;
 
-/** Changes every consumer of a group, as a deployment does. Also those that are down: with the old assignor the group would refuse them when they are back. */
+/**
+ * Returns a function that reconfigures all consumers of a group. Stopped ones are included, because the group would
+ * reject them with an old assignor.
+ */
 export function useAlterGroup(groupId: string): (change: Change) => Sent {
   const { playground } = usePage();
   return (change) => {

@@ -16,7 +16,7 @@ interface ConfigFormProps {
   readonly onClose: () => void;
 }
 
-/** Another value for one config. Kafka judges it, and its refusal stays here. */
+/** Edits one config. Kafka validates the value and errors are shown inline. */
 export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
   const words = usePanelWords();
   const [value, setValue] = useState(row.value ?? '');

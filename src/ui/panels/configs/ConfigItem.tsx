@@ -7,7 +7,7 @@ import { Prose } from '../../glossary/Prose.tsx';
 import { ConfigForm } from './ConfigForm.tsx';
 import { meaningOf } from './meaning.ts';
 
-/** One config: what is in force, what it does, who says so, and Kafka's default; changed in place where a running cluster takes it. */
+/** Shows a config's effective value, description, source and Kafka default. Dynamic configs can be edited in place. */
 export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly subject: ConfigSubject }) {
   const words = usePanelWords().configs;
   const language = usePlayground((state) => state.preferences.language);
@@ -44,14 +44,14 @@ export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly
   );
 }
 
-/** The same in days or megabytes. */
+/** Shows the value in readable units, such as days or megabytes. */
 function Amount({ row }: { readonly row: ConfigRow }) {
   const { amounts } = usePanelWords().configs;
   const amount = row.value === null ? null : readableAmount(row.name, row.value);
   return amount === null ? null : <small>{amounts[amount.unit](amount.count)}</small>;
 }
 
-/** A long name breaks after a dot, not within a word. */
+/** Allows line breaks after the dots in a name. */
 function breakable(name: string): ReactNode {
   return name.split('.').map((part, i) => (
     <Fragment key={i}>

@@ -25,15 +25,15 @@ function row(owner: ConfigOwner, name: string, obeyed = true, type = 'INT'): Con
   };
 }
 
-describe.each(['en', 'ko'] as const)('meanings in %s', (language) => {
+describe.each(['en', 'ko'] as const)('config descriptions in %s', (language) => {
   const words = { en, ko }[language].configs;
 
-  test.each(OWNERS)('every config of a %s that has an effect has a sentence of its own', (owner) => {
+  test.each(OWNERS)('describes every supported %s config', (owner) => {
     const meanings = obeyedConfigs(owner).map((name) => [name, meaningOf(row(owner, name), words, language)] as const);
     expect(meanings.filter(([, meaning]) => meaning === words.idle || !meaning.endsWith('.'))).toEqual([]);
   });
 
-  test('no sentence is for a config that has none', () => {
+  test('describes no unsupported config', () => {
     for (const owner of OWNERS) {
       const obeyed = obeyedConfigs(owner);
       expect(Object.keys(MEANINGS[language][owner]).filter((name) => !obeyed.includes(name))).toEqual([]);
@@ -42,7 +42,7 @@ describe.each(['en', 'ko'] as const)('meanings in %s', (language) => {
     expect(Object.keys(MEANINGS[language].client).filter((name) => !clients.has(name))).toEqual([]);
   });
 
-  test('a limit that Kafka does not keep to the letter says so', () => {
+  test('mentions when a limit is approximate', () => {
     const firstBatch = { en: 'first batch', ko: '첫 배치' };
     const caveats = [
       ['topic', 'segment.ms', { en: 'next append', ko: '다음에 쓸 때' }],
@@ -56,7 +56,7 @@ describe.each(['en', 'ko'] as const)('meanings in %s', (language) => {
       expect(meaningOf(row(owner, name), words, language)).toContain(caveat[language]);
   });
 
-  test('what does nothing here says so, and who stands in for whom is told', () => {
+  test('marks unsupported and unknown configs, and names the topic config for a broker default', () => {
     expect(meaningOf(row('broker', 'num.io.threads', false), words, language)).toBe(words.idle);
     expect(meaningOf(row('broker', 'no.such', false, 'UNKNOWN'), words, language)).toBe(words.unknown);
     expect(meaningOf(row('broker', 'log.retention.hours'), words, language)).toContain('retention.ms');

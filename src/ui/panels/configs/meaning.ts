@@ -6,10 +6,10 @@ import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 
 type Words = PanelDictionary['configs'];
 
-/** In both languages here, as only the Configs panel needs them: the page’s first words are enough as they are. */
+/** Both languages are bundled here, because only the Configs panel needs them. */
 export const MEANINGS = { en: configMeaningsEn, ko: configMeaningsKo };
 
-/** What a config does, in a sentence; of one without an effect that it has none. */
+/** Returns a config's one-sentence description, or a note that it has no effect. */
 export function meaningOf(row: ConfigRow, words: Words, language: Language): string {
   const { owner, name, topicConfig } = row;
   if (!row.obeyed) return row.type === 'UNKNOWN' ? words.unknown : words.idle;

@@ -1,7 +1,7 @@
 import type { ConfigSubject } from '../../../projection/configs/config-rows.ts';
 import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 
-/** As the look keeps it. */
+/** Returns the subject's key in the UI state. */
 export function keyOf(subject: ConfigSubject): string {
   switch (subject.kind) {
     case 'cluster':

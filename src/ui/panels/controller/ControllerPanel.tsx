@@ -13,7 +13,7 @@ import { useTallest } from '../../interactions/use-tallest.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { StateChart } from './StateChart.tsx';
 
-/** What the controller does and what waits for it, as its engine state has it. Only while this is on the page does anybody look. */
+/** Shows the controller's current event and queues, and subscribes only while it is mounted. */
 export function ControllerPanel() {
   const { playground } = usePage();
   const words = usePanelWords();
@@ -82,7 +82,7 @@ export function ControllerPanel() {
   );
 }
 
-/** Brokers whose replica of the partition in focus is in each state. */
+/** Returns the brokers whose replica of the focused partition is in each state. */
 function ringedReplicas({ focus }: ControllerView): Readonly<Record<string, string>> {
   const ringed: Record<string, string> = {};
   for (const { brokerId, state } of focus?.replicas ?? [])
@@ -100,7 +100,7 @@ function Now({ controller: { current } }: { readonly controller: ControllerView 
       {current === null ? (
         <p className="dim">{words.controller.idle}</p>
       ) : (
-        // Another step is another text, not the same words elsewhere.
+        // Remount for each step to avoid layout shift.
         <div
           key={[
             current.type,

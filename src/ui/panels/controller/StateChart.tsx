@@ -5,19 +5,19 @@ import { layoutChart, type PlacedEdge, type PlacedState } from '../../layout/cha
 import { SvgText } from '../../stage/SvgText.tsx';
 
 interface StateChartProps<State extends string> {
-  /** One thing is in one of the states: no number says so. */
+  /** True if the chart tracks a single item, so counts are hidden. */
   readonly isOfOne?: boolean;
   readonly chart: Chart<State>;
   readonly counts: Readonly<Record<State, number>>;
-  /** States of the partition in focus, with the brokers where its replicas are in them. */
+  /** The states of the focused partition, with the brokers whose replicas are in each. */
   readonly ringed: Readonly<Record<string, string>>;
-  /** The way that was taken last. */
+  /** The most recent transition. */
   readonly last?: { readonly from: string; readonly to: string } | null;
 }
 
 const WIDTH = 292;
 
-/** A chart of the engine as it is, lit where something stands in it now. */
+/** Draws one of the engine's state machines and highlights the occupied states. */
 export function StateChart<State extends string>({
   chart,
   counts,
@@ -28,7 +28,7 @@ export function StateChart<State extends string>({
   const words = usePanelWords();
   const layout = useMemo(() => layoutChart(chart, WIDTH), [chart]);
   const isLast = (edge: PlacedEdge): boolean => edge.from === last?.from && edge.to === last.to;
-  // Ways share lanes, so the lit one lies on top.
+  // Arrows share lanes, so the highlighted one is drawn last.
   const edges = layout.edges.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)));
   const label = layout.states.map(({ name }) => words.controller.stateAria(name, counts[name as State])).join(', ');
   return (
@@ -134,7 +134,7 @@ function State({ state, count, isOfOne, brokers }: StateProps) {
   );
 }
 
-/** What the chart is about stands above it, so it need not stand in every state. */
+/** Removes the subject from a state name, since the chart's title has it. */
 function shortName(name: string): string {
   return name.replace(/(Partition|Replica)$/, '').replace(/^Replica/, '');
 }

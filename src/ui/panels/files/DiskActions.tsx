@@ -6,10 +6,10 @@ import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useKeptFocus } from '../../interactions/use-kept-focus.ts';
 
-/** What a disk makes a difference for. */
+/** The actions that affect the disk. */
 const SHOWN: readonly MachineActionId[] = ['kill', 'powerOff', 'tearPages', 'start', 'stop'];
 
-/** Ways to lose what is not on the device, and to come back. */
+/** Buttons that stop or restart a machine in ways that can lose unflushed data. */
 export function DiskActions({ host }: { readonly host: string }) {
   const words = useWords();
   const send = useSend();

@@ -31,7 +31,7 @@ const ABOUT_DISKS: readonly ToldEvent['type'][] = [
 ];
 const SHOWN = 6;
 
-/** What happened to this disk lately, the newest first: what a power cut took, and what recovery made of the rest. */
+/** Lists the disk's recent events, newest first, such as power cuts and log recovery. */
 export function DiskEvents({ host }: { readonly host: string }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const words = useWords();
@@ -63,7 +63,7 @@ export function DiskEvents({ host }: { readonly host: string }) {
   );
 }
 
-/** What a power cut took, file by file, and how a start went about what was left. */
+/** Shows the bytes lost per file in a power cut, or the details of a recovery. */
 function Details({ event }: { readonly event: ToldEvent }) {
   const { files } = useWords();
   switch (event.type) {

@@ -2,7 +2,7 @@ import type { DiskView } from '../../../projection/view.ts';
 import { useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 
-/** What is wrong with the disk below, and that nothing of it is gone. */
+/** Describes the disk's current faults. */
 export function DiskNote({ faults }: { readonly faults: DiskView['faults'] }) {
   const { diskNotes } = useWords().files;
   if (faults === null) return null;

@@ -9,7 +9,7 @@ import { PAGE_BYTES } from './pages.ts';
 import { PageStrip } from './PageStrip.tsx';
 import { useDownload } from './use-download.ts';
 
-/** Name, what it is for, where its bytes are, and what a power cut would take. */
+/** Shows a file's name, purpose, page state and unflushed bytes. */
 export function FileHead(props: {
   readonly look: FilesLook;
   readonly status: FileStatus | null;

@@ -1,4 +1,4 @@
-/** The twenty digits of a segment's name are mostly zeros, which are faint. Where a line is too short for it, it goes on behind a folder or a number. */
+/** Renders a file name with its leading zeros dimmed, allowing line breaks after the folder and the number. */
 export function FileName({ name }: { readonly name: string }) {
   const [, folder, zeros, number, rest = name] = /^(.*\/)?(0{6,})(\d+)(.*)$/.exec(name) ?? [];
   return (

@@ -21,19 +21,19 @@ import { useLitSpans } from './use-lit-spans.ts';
 
 interface FileReaderProps {
   readonly look: FilesLook;
-  /** Of a machine's file; null for one from outside. */
+  /** The status of a machine's file, or null for a dropped file. */
   readonly status: FileStatus | null;
-  /** The part of it that was sent; null while it is under way. */
+  /** The loaded part of the file, or null while it is loading. */
   readonly part: FilePart | null;
   readonly isPhone: boolean;
 }
 
 type ReadPart = Pick<FilePart, 'from' | 'bytes' | 'previous' | 'next'>;
 
-/** In less, sixteen bytes a line would leave their meaning no room. */
+/** Below this width, sixteen bytes per line would leave no space for the decoded view. */
 const LEAST_WIDTH_FOR_SIXTEEN = 1000;
 
-/** One file: its bytes on the left, what they mean on the right. */
+/** Shows a file's bytes on the left and their decoded fields on the right. */
 export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const reader = useRef<HTMLDivElement>(null);
   const isNarrow = (useSize(reader)?.width ?? 0) < LEAST_WIDTH_FOR_SIXTEEN;
@@ -53,14 +53,14 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   );
   const reading = useLitSpans(decoded?.spans ?? []);
   usePort('meaningRows', reading.foldAll);
-  // A link may name any byte, while a part begins with a whole batch.
+  // A link may point to any byte, but a part starts at a batch boundary.
   const linked = bytes !== null && look.from > origin && look.from < origin + bytes.length ? look.from : null;
   const [followed, setFollowed] = useState<number | null>(null);
   if (linked !== null && linked !== followed) {
     setFollowed(linked);
     reading.pickByte(linked);
   }
-  // In one column the tree stands above the file, and would hide that byte.
+  // In the single-column layout, the tree above would push that byte out of view.
   useEffect(() => {
     if (isPhone && followed !== null)
       reader.current?.querySelector('.file-sheets')?.scrollIntoView({ block: 'nearest' });
@@ -130,7 +130,7 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   );
 }
 
-/** Nothing to see, and why that is as it should be. */
+/** Explains why a file is empty. */
 function whyEmpty({ files }: Dictionary, name: string): string {
   const kind = fileKindOf(name);
   return kind === 'log' || kind === 'index' || kind === 'timeindex' ? files.whyEmpty[kind] : files.noBytes;
@@ -148,7 +148,7 @@ function useCodecs(): Codecs {
   return codecs;
 }
 
-/** What is wrong with the file: Kafka's name for it, the reason, and the line that Kafka would log. */
+/** Shows a file's error with Kafka's name for it, the reason and Kafka's log message. */
 function ProblemNote({ problem }: { readonly problem: FileProblem }) {
   const words = usePanelWords();
   return (
@@ -162,7 +162,7 @@ function ProblemNote({ problem }: { readonly problem: FileProblem }) {
   );
 }
 
-/** What is lit, in full, and what it is for. */
+/** Shows the highlighted field's full value and description. */
 function ReadingLine({ lit }: { readonly lit: FileSpan | null }) {
   const words = usePanelWords();
   return (
@@ -183,7 +183,7 @@ function ReadingLine({ lit }: { readonly lit: FileSpan | null }) {
   );
 }
 
-/** Which part of a long file is shown, and the way to the others. */
+/** Shows which part of a long file is displayed, with buttons for the others. */
 function PartBar({
   look,
   part,

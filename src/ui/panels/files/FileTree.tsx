@@ -11,12 +11,12 @@ import { treeRows, type TreeRow } from './file-tree.ts';
 interface FileTreeProps {
   readonly files: readonly FileStatus[];
   readonly chosen: string | null;
-  /** Folders on a disk that fails; an empty one is the whole disk. */
+  /** The failed log dirs. An empty string means the entire disk. */
   readonly failedDirs: readonly string[];
   readonly onChoose: (path: string) => void;
 }
 
-/** The directory as an operator knows it. A bar tells how much of a file the device has. */
+/** Shows the directory tree, with a bar for each file's flushed share. */
 export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps) {
   const words = useWords();
   const fails = (row: TreeRow): boolean =>
@@ -102,7 +102,7 @@ function idOf(path: string): string {
   return `file-${path}`;
 }
 
-/** What a file is for, in one sentence. */
+/** Returns a one-sentence description of a file's purpose. */
 export function hintOf(words: Dictionary, path: string): string {
   const name = path.slice(path.lastIndexOf('/') + 1);
   const { hints } = words.files;

@@ -20,7 +20,7 @@ import { brokerIdOf } from '../../../engine/metadata/hosts.ts';
 
 const NONE: readonly string[] = [];
 
-/** The disk of a machine, or a file from outside: tree, bytes, meaning. */
+/** Shows a machine's disk or a dropped file as a tree, a hex view and decoded fields. */
 export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readonly isPhone: boolean }) {
   const { playground } = usePage();
   const words = useWords();
@@ -30,7 +30,7 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
   const faults = usePlayground(
     (state) => state.view.brokers.find((row) => row.host === look.host)?.disk.faults ?? null,
   );
-  // Below the stage the tree is as long as it has files, and what follows it gives way.
+  // Below the stage the tree grows with its files and pushes the following content down.
   const isStacked = usePlayground((state) => dockOf(state.look, 'files') === 'below') && !isPhone;
   const isThere = files?.host === look.host;
   const all: readonly FileStatus[] = isThere ? files.files : [];
@@ -156,7 +156,7 @@ function PanelHead({
         )}
       </header>
       <div className="files-tools">
-        {/* Not before a file is chosen, which gives the button its width. */}
+        {/* Wait until a file is chosen, because it determines the button's width. */}
         {look.dropped === null && look.path !== null ? (
           <button
             type="button"

@@ -9,7 +9,7 @@ import { pathToByte } from './span-rows.ts';
 
 export const HEX_ROW_PX = 20;
 
-/** A stretch of bytes that is lit on both sides. */
+/** A byte range that is highlighted in both views. */
 export interface Lit {
   readonly from: number;
   readonly to: number;
@@ -17,22 +17,22 @@ export interface Lit {
 
 interface HexViewProps {
   readonly bytes: Uint8Array;
-  /** Place of the first byte in the file. */
+  /** The file offset of the first byte. */
   readonly origin: number;
   readonly spans: readonly FileSpan[];
-  /** Absent for a file from outside: it is on no disk of ours. */
+  /** Null for a dropped file. */
   readonly file: FileStatus | null;
   readonly lit: Lit | null;
-  /** The byte that the keyboard is on. */
+  /** The byte with the keyboard cursor. */
   readonly cursor: number | null;
   readonly columns: 8 | 16;
-  /** Hexadecimal digits of the places on the left. */
+  /** The number of hex digits in the offset column. */
   readonly placeDigits?: number;
   readonly onHover: (byte: number | null) => void;
   readonly onPick: (byte: number) => void;
 }
 
-/** Bytes as hexadecimal numbers and as text, coloured by what they mean. Only the lines in sight are there. */
+/** Shows bytes as hex and text, coloured by field. Only visible lines are rendered. */
 export function HexView({
   bytes,
   origin,
@@ -138,14 +138,14 @@ function byteOf(target: EventTarget): number | null {
   return at === undefined ? null : Number(at);
 }
 
-/** Two hexadecimal digits a byte: a line is the same as long as its text is. */
+/** Returns the bytes as a hex string, which lets memoised lines compare by value. */
 function hexText(bytes: Uint8Array, from: number, to: number): string {
   let text = '';
   for (let i = from; i < to; i++) text += (bytes[i] ?? 0).toString(16).padStart(2, '0');
   return text;
 }
 
-/** The kind of the innermost span of each byte, joined. */
+/** Returns the kind of each byte's innermost span, joined by spaces. */
 function kindsOf(spans: readonly FileSpan[], from: number, to: number): string {
   const kinds: SpanKind[] = [];
   let span: FileSpan | null = null;

@@ -10,18 +10,18 @@ const ROW_PX = 24;
 interface MeaningViewProps {
   readonly rows: readonly SpanRow[];
   readonly lit: Lit | null;
-  /** The row that is lit: the innermost one in sight that holds the byte. */
+  /** The highlighted row, which is the innermost visible one that contains the byte. */
   readonly litKey: string | null;
-  /** The row that the keyboard is on. */
+  /** The row with the keyboard cursor. */
   readonly current: string | null;
-  /** Each row says how many bytes it has. */
+  /** Shows each row's size in bytes. */
   readonly withSizes?: boolean;
   readonly onHover: (row: SpanRow | null) => void;
   readonly onPick: (row: SpanRow) => void;
   readonly onToggle: (key: string) => void;
 }
 
-/** What the bytes mean, as a tree: batch, fields, records, their parts. Only the rows in sight are there. */
+/** Shows the decoded batches, fields and records as a tree. Only visible rows are rendered. */
 export function MeaningView({
   rows,
   lit,
@@ -107,7 +107,7 @@ export function MeaningView({
   );
 }
 
-/** Whole in the tooltip, as a row may be too short for it. */
+/** Shows a value with its full text in a tooltip. */
 function MeaningValue({ text }: { readonly text: string }) {
   return (
     <span className="meaning-value" title={text}>
@@ -116,7 +116,7 @@ function MeaningValue({ text }: { readonly text: string }) {
   );
 }
 
-/** A row whose bytes are all lit. */
+/** Returns whether all of a row's bytes are highlighted. */
 function isWithin({ span }: SpanRow, lit: Lit | null): boolean {
   return lit !== null && span.from >= lit.from && span.to <= lit.to && span.to > span.from;
 }

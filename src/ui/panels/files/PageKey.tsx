@@ -1,7 +1,7 @@
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import { useWords } from '../../context/playground-context.tsx';
 
-/** What the marks of pages and files mean. That of cold pages only where there are any. */
+/** The legend for page states. Cold pages are listed only if there are any. */
 export function PageKey({ files }: { readonly files: readonly FileStatus[] }) {
   const { pageKey } = useWords().files;
   const hasCold = files.some((file) => file.coldPages.length > 0);

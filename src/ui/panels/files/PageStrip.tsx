@@ -4,7 +4,7 @@ import { pageTiles } from './pages.ts';
 
 const MOST = 64;
 
-/** One tile a page of 4 KiB: on the device, hatched while only the page cache has all of it, outlined while only the device has. */
+/** Draws a tile per 4 KiB page: solid if clean, hatched if dirty, and outlined if it is not cached. */
 export function PageStrip({ file }: { readonly file: FileStatus }) {
   const words = useWords();
   const { tiles, hidden } = pageTiles(file, MOST);

@@ -1,24 +1,24 @@
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 
-/** A line of the tree: a folder with what is below it, or a file. */
+/** A row of the file tree, either a folder or a file. */
 export interface TreeRow {
   readonly kind: 'folder' | 'file';
   readonly path: string;
   readonly name: string;
   readonly level: 1 | 2;
   readonly isOpen: boolean;
-  /** Bytes of data, and how many of them only the page cache has. */
+  /** The data size, and the part of it that is only in the page cache. */
   readonly dataBytes: number;
   readonly unwrittenBytes: number;
   readonly flushing: boolean;
 }
 
-/** Bytes that a power cut would take from a file now. */
+/** Returns the bytes of a file that a power cut would lose now. */
 export function unwrittenBytes(file: FileStatus): number {
   return Math.max(0, file.dataEnd - file.onDeviceUpTo);
 }
 
-/** Folders first as an operator's listing has them, each with its files unless it is closed. */
+/** Returns the tree's rows with folders first, each followed by its files unless it is collapsed. */
 export function treeRows(files: readonly FileStatus[], closed: ReadonlySet<string>): readonly TreeRow[] {
   const folders = new Map<string, FileStatus[]>();
   const loose: FileStatus[] = [];
@@ -46,7 +46,7 @@ export function treeRows(files: readonly FileStatus[], closed: ReadonlySet<strin
   return [...rows, ...loose.map((file) => fileRow(file, 1))];
 }
 
-/** `orders-10` after `orders-9`. */
+/** Compares names numerically, so that `orders-10` follows `orders-9`. */
 function byName(a: string, b: string): number {
   return a.localeCompare(b, 'en', { numeric: true });
 }
@@ -65,7 +65,7 @@ function fileRow(file: FileStatus, level: 1 | 2): TreeRow {
   };
 }
 
-/** Where a panel that is just opened looks first: the newest segment of the partition in focus, else of any. */
+/** Returns the file to open first: the focused partition's newest segment, or else any segment. */
 export function firstFile(files: readonly FileStatus[], partition: string | null): string | null {
   const logs = files.filter(({ path }) => path.endsWith('.log'));
   const own = logs.filter(({ path }) => partition !== null && `/${path}`.includes(`/${partition}/`));

@@ -30,8 +30,8 @@ const DISK = [
   status('orders-9/0.log', 5),
 ];
 
-describe('the tree', () => {
-  test('folders in the order of their numbers with what a power cut would take, then the files beside them', () => {
+describe('file tree', () => {
+  test('lists folders in numeric order with their unflushed bytes, then loose files', () => {
     const rows = treeRows(DISK, new Set(['orders-10']));
     expect(rows.map((row) => `${'-'.repeat(row.level)}${row.name} ${row.dataBytes} ${row.unwrittenBytes}`)).toEqual([
       '-orders-0 900 600',
@@ -44,7 +44,7 @@ describe('the tree', () => {
     ]);
   });
 
-  test('opens at the newest segment of the partition in focus', () => {
+  test('opens the newest segment of the focused partition', () => {
     expect([firstFile(DISK, 'orders-0'), firstFile(DISK, 'gone-0'), firstFile([], null)]).toEqual([
       'orders-0/9.log',
       'orders-0/0.log',
@@ -54,7 +54,7 @@ describe('the tree', () => {
 });
 
 describe('pages', () => {
-  test('are on the device, only in the page cache, or cold; the one on the border is in the cache only', () => {
+  test('classifies pages as clean, dirty or cold, with a partly flushed page as dirty', () => {
     const file = status('a.log', 4096 * 4 + 1, 4096 + 7, { coldPages: [{ from: 0, to: 1 }] });
     expect(pageTiles(file, 10).tiles.map((tile) => tile.state)).toEqual(['cold', 'dirty', 'dirty', 'dirty', 'dirty']);
     expect(pageTiles(status('a.log', 4096 * 30), 10)).toMatchObject({
@@ -65,13 +65,13 @@ describe('pages', () => {
   });
 });
 
-describe('bytes and meaning', () => {
+describe('mapping bytes to fields', () => {
   const bytes = new Uint8Array(
     readFileSync(new URL('../../../testing/goldens/segments/g-none-0/00000000000000000000.log', import.meta.url)),
   );
   const { spans } = decodeFile('00000000000000000000.log', bytes, codecs);
 
-  test('each byte leads to its field, and the rows that are opened on the way show it', () => {
+  test("finds each byte's field and the rows that must be expanded to show it", () => {
     const second = spans[1];
     if (second === undefined) throw new Error('a second batch expected');
     expect(pathToByte(spans, second.from + 17).map(({ span }) => span.field)).toEqual(['batch', 'crc']);
@@ -83,12 +83,12 @@ describe('bytes and meaning', () => {
     expect(rows.length).toBeGreaterThan(spanRows(spans, new Set()).length);
   });
 
-  test('beyond the end, and in nothing, there is no meaning', () => {
+  test('finds no field past the end or in an empty file', () => {
     expect(pathToByte(spans, bytes.length)).toEqual([]);
     expect(pathToByte([], 0)).toEqual([]);
   });
 
-  test('compressed records are lit as one stretch', () => {
+  test('highlights compressed records as one range', () => {
     const compressed = new Uint8Array(
       readFileSync(new URL('../../../testing/goldens/segments/g-lz4-0/00000000000000000000.log', import.meta.url)),
     );

@@ -6,7 +6,7 @@ import { changeLook } from '../../../app/store/playground-store.ts';
 import { en } from '../../i18n/en.ts';
 import { openGivenFile } from './open-given-file.ts';
 
-test('a lesson and a scenario are opened where they are read, whatever is wrong with them', async () => {
+test('opens lessons and scenarios in their dialogs, even if they are invalid', async () => {
   const playground = startPlayground(
     fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }),
     { language: 'en', theme: 'dark' },
@@ -28,7 +28,7 @@ test('a lesson and a scenario are opened where they are read, whatever is wrong 
   expect(playground.store.getState().look.dialog).toBe('open');
 });
 
-test('a file from outside is in sight once it is open, on a phone and beside the stage too', async () => {
+test('makes a dropped file visible on a phone and in the side panel', async () => {
   const playground = startPlayground(
     fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }),
     { language: 'en', theme: 'dark' },

@@ -7,7 +7,10 @@ import { byteSize } from '../../../projection/narration/words.ts';
 import { showNotice } from '../../components/notices.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 
-/** Opens a file from outside: one of Kafka's in the panel, a lesson, a scenario or what Kafka's tools printed in its dialog. Says why when it is neither. */
+/**
+ * Opens a dropped file: a Kafka file in the Files panel, and a lesson, scenario or tool output in its dialog. Shows a
+ * notice for anything else.
+ */
 export async function openGivenFile(given: GivenFile, { store }: Playground, words: Dictionary): Promise<void> {
   const read = await readGivenFile(given);
   const text = !read.ok && read.reason === 'notKafka' ? await readGivenText(given) : null;
@@ -26,7 +29,7 @@ export async function openGivenFile(given: GivenFile, { store }: Playground, wor
   showFiles(store, store.getState().look.files?.host ?? '', read.file);
 }
 
-/** Well formed or not: its errors are told where lessons are written. */
+/** Returns whether the text looks like a lesson. The lesson editor reports any errors. */
 function isLesson(text: string): boolean {
   try {
     const value: unknown = JSON.parse(text);

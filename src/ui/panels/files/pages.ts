@@ -7,10 +7,10 @@ export interface PageTile {
   readonly state: PageState;
 }
 
-/** `dirty`: some of it only the page cache has. `cold`: only the device has it. */
+/** A `dirty` page has data that is only in the page cache. A `cold` page is only on the device. */
 export type PageState = 'clean' | 'dirty' | 'cold';
 
-/** The last pages of a file, at most so many, and how many come before. */
+/** Returns a limited number of a file's last pages, and the count of earlier ones. */
 export function pageTiles(
   file: FileStatus,
   most: number,

@@ -1,6 +1,6 @@
 import type { FileSpan } from '../../../projection/files/span.ts';
 
-/** A line of the meaning: a span at its depth. `key` is the same as long as the span is. */
+/** A row of the decoded view. Its `key` is stable while the span is unchanged. */
 export interface SpanRow {
   readonly key: string;
   readonly span: FileSpan;
@@ -12,7 +12,7 @@ export function spanKey(span: FileSpan, parent: string, index: number): string {
   return `${parent}/${span.from}.${index}`;
 }
 
-/** The spans whose parents are open, in order. */
+/** Returns the spans whose ancestors are expanded, in order. */
 export function spanRows(spans: readonly FileSpan[], open: Pick<ReadonlySet<string>, 'has'>): readonly SpanRow[] {
   const rows: SpanRow[] = [];
   const walk = (list: readonly FileSpan[], level: number, parent: string): void => {
@@ -27,7 +27,7 @@ export function spanRows(spans: readonly FileSpan[], open: Pick<ReadonlySet<stri
   return rows;
 }
 
-/** From the outermost span that holds a byte to the innermost one, with their keys. Inside decompressed bytes there are no places any more. */
+/** Returns the spans that contain a byte, outermost first. It stops at decompressed data, which has no file offsets. */
 export function pathToByte(
   spans: readonly FileSpan[],
   at: number,
@@ -46,7 +46,7 @@ export function pathToByte(
   }
 }
 
-/** Siblings follow one another: the last one that begins at or before a byte. */
+/** Returns the index of the last sibling that starts at or before a byte. */
 function indexAt(spans: readonly FileSpan[], at: number): number {
   let low = 0;
   let high = spans.length - 1;

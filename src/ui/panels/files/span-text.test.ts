@@ -24,14 +24,14 @@ function* everySpan(spans: readonly FileSpan[]): Generator<FileSpan> {
   }
 }
 
-/** All sentences of a dictionary, wherever they stand. */
+/** Returns all long strings in a dictionary, at any depth. */
 function sentencesOf(words: unknown): string[] {
   if (typeof words === 'string') return words.length > 20 ? [words] : [];
   return typeof words === 'object' && words !== null ? Object.values(words).flatMap(sentencesOf) : [];
 }
 
-describe('the meaning of bytes in words', () => {
-  test('a row reads in the language of the page; names and values of Kafka stay as they are', () => {
+describe('field descriptions', () => {
+  test("translates rows but keeps Kafka's names and values", () => {
     const rows = (words: typeof en | typeof ko, path: string): string[] =>
       spansOf(path).map((span) => `${nameOf(words.fields, span)} ${valueOf(words.fields, span)}`.trim());
     expect(rows(en, 'g-txn-0/00000000000000000004.log')[1]).toMatch(/^batch offset \d+, control batch$/);
@@ -44,7 +44,7 @@ describe('the meaning of bytes in words', () => {
     expect([nameOf(ko.fields, crc), valueOf(ko.fields, crc)]).toEqual(['crc', expect.stringMatching(/^\d+, 맞음$/)]);
   });
 
-  test('a tombstone is called one, and a batch that holds it says from when on it may go', () => {
+  test("labels a tombstone and shows its batch's delete horizon", () => {
     const spans = [...everySpan(spansOf('g-compact-0-after/00000000000000000076.log'))];
     const tombstone = spans.find(
       (span) => span.field === 'record' && 'value' in span.value.text && span.value.text.value.is === 'null',
@@ -57,7 +57,7 @@ describe('the meaning of bytes in words', () => {
     expect(spans.some((span) => span.field === 'deleteHorizon')).toBe(true);
   });
 
-  test('no byte of a real file, whole or broken, is without a name and a value', () => {
+  test('gives every byte of a real or corrupt file a name and a value', () => {
     const flipped = (bytes: Uint8Array): Uint8Array => bytes.map((byte, i) => (i === 70 ? byte ^ 1 : byte));
     const cut = (bytes: Uint8Array): Uint8Array => bytes.subarray(0, Math.max(0, bytes.length - 3));
     let count = 0;
@@ -74,7 +74,7 @@ describe('the meaning of bytes in words', () => {
     expect(count).toBeGreaterThan(10_000);
   });
 
-  test('each field has one sentence of its own, which stands nowhere else on the page', () => {
+  test('gives each field a unique one-sentence description', () => {
     for (const words of [en, ko]) {
       const all = sentencesOf(words);
       for (const [field, sentence] of Object.entries(words.fields.about)) {
@@ -85,7 +85,7 @@ describe('the meaning of bytes in words', () => {
     for (const [field, sentence] of Object.entries(ko.fields.about)) expect(sentence, field).toMatch(/[가-힣]+다\.$/);
   });
 
-  test('why a file cannot be read is said in both languages', () => {
+  test('explains an unreadable file in both languages', () => {
     const { problem } = decodeFile('x/1.index', new Uint8Array(9), codecs);
     if (problem === null) throw new Error('a problem expected');
     expect(reasonText(en.fields, problem.reason)).toBe('An entry has 8 bytes, and at the end only 1 are left.');

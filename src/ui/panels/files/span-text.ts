@@ -10,7 +10,7 @@ import {
 import type { Told } from '../../../projection/files/span.ts';
 import type { FieldWords, Plain } from '../../i18n/field-words.ts';
 
-/** The name of a field: Kafka's own where it has one, else the language's. */
+/** Returns Kafka's name for a field, or a translated one if it has none. */
 export function nameOf(words: FieldWords, told: Told): string {
   return FIELDS[told.field].name ?? namelessText(words, told as Told<NamelessField>);
 }
@@ -19,7 +19,7 @@ function namelessText<F extends NamelessField>(words: FieldWords, told: Told<F>)
   return words.names[told.field](told.value);
 }
 
-/** The value of a field in a reader's words. */
+/** Formats a field's value in the user's language. */
 export function valueOf(words: FieldWords, told: Told): string {
   if (told.field === 'record') return recordText(words, told.value);
   if (told.field === 'broken') return reasonText(words, told.value);

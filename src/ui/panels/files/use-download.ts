@@ -14,7 +14,7 @@ export function useDownload(): Downloads {
   return downloads(usePage().playground, useWords());
 }
 
-/** Saves files of a machine to the reader's own disk. */
+/** Returns functions that download a machine's files. */
 export function downloads(playground: Playground, words: Dictionary): Downloads {
   const save = async (reading: Promise<Download | null>, what: string): Promise<void> => {
     const download = await reading;

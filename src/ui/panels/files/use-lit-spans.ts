@@ -3,13 +3,13 @@ import type { FileSpan } from '../../../projection/files/span.ts';
 import type { FoldAll } from '../../context/ports.ts';
 import { pathToByte, spanRows, type SpanRow } from './span-rows.ts';
 
-/** A file's bytes and their meaning, side by side: what is open, lit and picked on both. */
+/** The expanded, highlighted and selected state shared by the hex and decoded views. */
 export interface LitSpans {
   readonly rows: readonly SpanRow[];
   readonly litKey: string | null;
   readonly current: string | null;
   readonly cursor: number | null;
-  /** The innermost stretch that is lit. */
+  /** The innermost highlighted span. */
   readonly lit: FileSpan | null;
   readonly hoverByte: (byte: number | null) => void;
   readonly hoverRow: (row: SpanRow | null) => void;
@@ -19,7 +19,10 @@ export interface LitSpans {
   readonly foldAll: FoldAll;
 }
 
-/** Hovering wins over what was picked. `first` is open as long as the reader has opened or closed nothing; without it the first span is. */
+/**
+ * Tracks the highlight, with hover taking priority over selection. `first` is expanded until the user toggles a row,
+ * and defaults to the first span.
+ */
 export function useLitSpans(spans: readonly FileSpan[], first: ReadonlySet<string> | null = null): LitSpans {
   const firstKey = spans[0] === undefined ? '' : `/${spans[0].from}.0`;
   const [opened, setOpened] = useState<ReadonlySet<string> | null>(null);

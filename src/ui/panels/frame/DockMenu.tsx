@@ -7,7 +7,7 @@ import { panelText } from './panel-text.ts';
 
 const ICONS = { right: 'panel', below: 'panelBelow', full: 'panelFull' } as const;
 
-/** Where a panel stands. */
+/** The menu that selects a panel's dock. */
 export function DockMenu({ panel }: { readonly panel: PanelName }) {
   const { playground } = usePage();
   const words = useWords();

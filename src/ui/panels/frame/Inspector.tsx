@@ -7,7 +7,7 @@ import { PanelEdge } from './PanelEdge.tsx';
 import { PanelStrip } from './PanelStrip.tsx';
 import { useIsPanelOpen, useOpenPanel } from './use-docking.ts';
 
-/** The panel beside the stage, and the row of all panels. Only the open one is rendered; the answer to Why? takes its place until it is closed. */
+/** The side panel and its tabs. Only the open panel is rendered, and an open explanation replaces it. */
 export function Inspector() {
   const words = useWords();
   const openPanel = useOpenPanel();

@@ -2,7 +2,10 @@ import { useEffect, type ReactNode } from 'react';
 import { changeLook } from '../../../app/store/playground-store.ts';
 import { usePage } from '../../context/playground-context.tsx';
 
-/** What accompanies the stage at its left, in a fixed width. While it stands, a panel opens at the right only where both have room, or when it is asked for. */
+/**
+ * A fixed-width dock left of the stage. While it is shown, the side panel opens only if both fit or the user requests
+ * it.
+ */
 export function LeftDock({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   const { playground } = usePage();
   useEffect(() => {

@@ -6,7 +6,7 @@ import { DockMenu } from './DockMenu.tsx';
 import { PanelEdge } from './PanelEdge.tsx';
 import { panelText } from './panel-text.ts';
 
-/** The panel below the stage, or in its place. */
+/** The panel below the stage or replacing it. */
 export function LowerPanel() {
   const { playground } = usePage();
   const words = useWords();

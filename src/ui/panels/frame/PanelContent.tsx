@@ -15,7 +15,7 @@ import {
 import { usePlayground } from '../../context/playground-context.tsx';
 import { LensPanel } from '../LensPanel.tsx';
 
-/** What a panel shows, wherever it stands. */
+/** Renders a panel's content in any dock. */
 export function PanelContent({ panel, isPhone = false }: { readonly panel: PanelName; readonly isPhone?: boolean }) {
   const files = usePlayground((state) => state.look.files);
   const isNarrow = usePlayground((state) => isPhone || dockOf(state.look, 'files') === 'right');

@@ -5,16 +5,16 @@ import { clamp } from '../../layout/geometry.ts';
 import { zoomOf } from '../../interactions/pointer-within.ts';
 
 const STEP_PIXELS = 24;
-/** What a panel needs, and what it leaves to the stage. */
+/** The minimum sizes of a panel and of the stage beside it. */
 const LIMITS = { width: { least: 280, left: 560 }, height: { least: 180, left: 400 } } as const;
 
-/** The edge between a panel and the stage: dragged, or moved by the arrow keys. A double press gives back the usual size. */
+/** The splitter between a panel and the stage, moved by dragging or the arrow keys. A double click resets it. */
 export function PanelEdge({ of }: { readonly of: 'width' | 'height' }) {
   const { playground } = usePage();
   const words = useWords();
   const edge = useRef<HTMLDivElement>(null);
   const chosen = usePlayground((state) => state.look.docking[of]);
-  /** What it is where nobody chose a size. */
+  /** The size when the user has not set one. */
   const [usual, setUsual] = useState<number>(LIMITS[of].least);
   const most = Math.max(LIMITS[of].least, (of === 'width' ? window.innerWidth : window.innerHeight) - LIMITS[of].left);
   const resize = (pixels: number | null): void => {

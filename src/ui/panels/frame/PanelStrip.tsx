@@ -13,11 +13,14 @@ import { panelText } from './panel-text.ts';
 import { PANEL_ORDER, useOpenPanel } from './use-docking.ts';
 
 const TAB = { size: 12.5, bold: true };
-/** At both sides of its word. */
+/** The total horizontal padding of a tab. */
 const TAB_PADDING = 17;
 const CHEVRON = 15;
 
-/** All panels by name in one row; those without room stand under More. Those that stand below the stage are no tabs: a press opens them there. */
+/**
+ * Shows the panel tabs in one row, with any overflow under More. Panels docked below the stage are buttons instead of
+ * tabs.
+ */
 export function PanelStrip({ isCovered }: { readonly isCovered: boolean }) {
   const words = useWords();
   const row = useRef<HTMLDivElement>(null);

@@ -3,7 +3,7 @@ import { fittingTabs } from './fitting-tabs.ts';
 
 const WIDTHS = [40, 50, 60, 40, 30];
 
-test('one row: what does not fit goes under More, and the open panel never does', () => {
+test('moves overflowing tabs under More, but never the open one', () => {
   expect(fittingTabs(WIDTHS, { width: 220, more: 50, open: 0 })).toEqual([0, 1, 2, 3, 4]);
   expect(fittingTabs(WIDTHS, { width: 219, more: 50, open: 0 })).toEqual([0, 1, 2]);
   expect(fittingTabs(WIDTHS, { width: 219, more: 50, open: 4 })).toEqual([0, 1, 4]);

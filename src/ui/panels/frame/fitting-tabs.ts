@@ -1,6 +1,6 @@
 /**
- * How many tabs stand in a row of that width, the rest going under More. The open one is always among them: where it came later, it takes the place of the
- * last. Answers with indices, in their order.
+ * Returns the indexes of the tabs that fit in a row, in order. The open tab is always included, replacing the last one
+ * if necessary.
  */
 export function fittingTabs(
   widths: readonly number[],

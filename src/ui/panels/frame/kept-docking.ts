@@ -11,7 +11,7 @@ import { PANEL_TABS } from '../../../scenario/links/view-state.ts';
 const KEY = 'highwater.panels';
 const NAMES: readonly PanelName[] = [...PANEL_TABS, 'files'];
 
-/** Arranges the panels as they were left, and remembers from now on. Answers with what ends that. */
+/** Restores the saved panel arrangement and persists changes to it. Returns an unsubscribe function. */
 export function keepDocking(store: PlaygroundStore): () => void {
   changeLook(store, { docking: keptDocking() });
   return store.subscribe((state, before) => {
@@ -19,7 +19,7 @@ export function keepDocking(store: PlaygroundStore): () => void {
     try {
       localStorage.setItem(KEY, JSON.stringify(state.look.docking));
     } catch {
-      // Storage may be refused; then the arrangement lasts as long as the page.
+      // Without localStorage, the arrangement lasts only for this page.
     }
   });
 }

@@ -1,6 +1,6 @@
 import { lazyPart } from '../../components/lazy-part.tsx';
 
-/** Parts of the page that the first picture does without: each is a script of its own. */
+/** The components in this file are not needed for the first paint, so each is a lazy chunk. */
 export const Flow = lazyPart(async () => (await import('../../flow/Flow.tsx')).Flow);
 export const WhyPanel = lazyPart(async () => (await import('../why/WhyPanel.tsx')).WhyPanel);
 export const EventsPanel = lazyPart(async () => (await import('../EventsPanel.tsx')).EventsPanel);

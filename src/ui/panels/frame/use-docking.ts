@@ -6,7 +6,7 @@ import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { useMedia } from '../../interactions/use-media.ts';
 import { keepsFiles } from '../../menus/machine-actions.ts';
 
-/** As they stand in a row: what most people look at first. */
+/** The tab order, with the most used panels first. */
 export const PANEL_ORDER: readonly PanelName[] = [
   'lens',
   'events',
@@ -21,9 +21,9 @@ export const PANEL_ORDER: readonly PanelName[] = [
   'flow',
 ];
 
-/** A panel stands beside the stage where there is room, until the reader says otherwise. */
+/** The viewport widths from which the side panel is open by default. */
 const ROOMY = { alone: 1121, withLeft: 1700 } as const;
-/** For a projector the stage is larger, and comes first. */
+/** Projector mode enlarges the stage, so it needs more width. */
 const ROOMY_ENLARGED = { alone: 1600, withLeft: 2125 } as const;
 
 export function useIsPanelOpen(): boolean {
@@ -34,10 +34,10 @@ export function useIsPanelOpen(): boolean {
   return usePlayground((state) => state.look.panelOpen) ?? (isRoomy || hasFiles);
 }
 
-/** The least height of a window in which the stage and a panel below it can both be read. */
+/** The minimum viewport height for the stage with a panel below it. */
 const HIGH = { usual: 700, enlarged: 800 } as const;
 
-/** Tells the store whether the wide page is low, as long as it is shown. */
+/** Keeps the store's short viewport flag up to date while the wide layout is mounted. */
 export function useLowWindow(): void {
   const { store } = usePage().playground;
   const least = usePlayground((state) => (state.preferences.projector === true ? HIGH.enlarged : HIGH.usual));
@@ -49,7 +49,7 @@ export function useLowWindow(): void {
   }, [store, isLow]);
 }
 
-/** Opens a panel where it stands. */
+/** Returns a function that opens a panel in its dock. */
 export function useOpenPanel(): (panel: PanelName) => void {
   const { playground } = usePage();
   return (panel) => {
@@ -64,7 +64,7 @@ export function useOpenPanel(): (panel: PanelName) => void {
   };
 }
 
-/** Files are those of the machine that was chosen, or else of the leader in focus. */
+/** Returns the selected machine, or else the focused partition's leader. */
 function hostOfFiles(state: PlaygroundState): string | null {
   const { view, look } = state;
   if (look.selected?.kind === 'machine' && keepsFiles(view, look.selected.host)) return look.selected.host;

@@ -2,7 +2,7 @@ import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { Unbroken } from '../../components/Unbroken.tsx';
 
-/** That the topic is going, and what it waits for. */
+/** Shows that a topic is being deleted and what the deletion waits for. */
 export function DeletionNotice({ topic }: { readonly topic: string }) {
   const words = useWords();
   const deletion = usePlayground((state) => state.view.topics.find((row) => row.topic === topic)?.deletion ?? null);

@@ -6,10 +6,10 @@ import { Icon } from '../../components/Icon.tsx';
 import { Unbroken } from '../../components/Unbroken.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 
-/** How long a move that is done is still told of. */
+/** How long a finished reassignment stays visible. */
 const TOLD_FOR_US = 60_000_000;
 
-/** Replicas on their way to other brokers: who comes, who goes, and the leader epochs that it takes. */
+/** Shows a reassignment's added and removed replicas and its leader epochs. */
 export function MoveSection({ partition }: { readonly partition: PartitionView }) {
   const words = useWords();
   const events = usePlayground((state) => state.view.events);
@@ -58,7 +58,7 @@ function stepText({ operator }: Dictionary, { step }: MoveEpoch): string {
   }
 }
 
-/** How far those are that come. */
+/** Shows the progress of the replicas being added. */
 function CatchingUp({ partition }: { readonly partition: PartitionView }) {
   const words = useWords();
   const brokers = usePlayground((state) => state.view.brokers);

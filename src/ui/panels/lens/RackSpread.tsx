@@ -4,10 +4,10 @@ import { rackSpread } from '../../../projection/topics/rack-spread.ts';
 import { usePlayground, useWords } from '../../context/playground-context.tsx';
 import { Unbroken } from '../../components/Unbroken.tsx';
 
-/** Most partitions that are shown one by one. */
+/** The maximum number of partitions listed. */
 const SHOWN = 12;
 
-/** On which racks the replicas of a topic are; nothing where brokers have none. */
+/** Shows the racks of a topic's replicas, if brokers have racks. */
 export function RackSpread({ topic }: { readonly topic: string }) {
   const words = useWords();
   const brokers = usePlayground(brokerOutlines);

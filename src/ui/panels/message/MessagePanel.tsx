@@ -22,7 +22,7 @@ import { showEvent, showMessage } from '../why/show-step.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { brokerIdOf, type Servers } from '../../../engine/metadata/hosts.ts';
 
-/** One message, opened: who sent it when, every field, and every byte. */
+/** Shows one message's route, times, fields and bytes. */
 export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
   const words = usePanelWords();
   const first = useMemo(() => partsOf(opened.spans), [opened.spans]);
@@ -67,7 +67,7 @@ export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
   );
 }
 
-/** Whole as long as it is short; a longer one scrolls in itself. */
+/** A longer list scrolls within this height. */
 const FIELDS = { rowPixels: 24, mostRows: 17 } as const;
 const LINES = { rowPixels: HEX_ROW_PX, mostRows: 16 } as const;
 
@@ -78,10 +78,10 @@ function heightOf(
   return `${Math.min(rows, mostRows) * rowPixels + 10}px`;
 }
 
-/** More rows than this begin folded. */
+/** Rows beyond this count start collapsed. */
 const MOST_OPEN_ROWS = 80;
 
-/** What is open at first: all parts of a message, but not the records in it. */
+/** Returns the initially expanded rows: all parts of a message, but not its records. */
 function partsOf(spans: readonly FileSpan[]): ReadonlySet<string> {
   const open = new Set<string>();
   let count = spans.length;
@@ -149,7 +149,7 @@ function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
   );
 }
 
-/** A sentence that leads to its event. */
+/** A sentence that links to its event. */
 function Cause({ step }: { readonly step: WhyStep }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
@@ -178,7 +178,7 @@ function Way({ text, onPress }: { readonly text: string; readonly onPress: () =>
   );
 }
 
-/** Brokers by their ids, as everywhere on the page. */
+/** Returns a host's display name, with brokers named by id. */
 function hostName(servers: Servers, { stage }: Dictionary, host: string): string {
   const brokerId = brokerIdOf(servers, host);
   return brokerId === null ? host : stage.broker(brokerId);

@@ -3,10 +3,13 @@ import type { OpenedMessage } from '../../../projection/flow/open-message.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
 
 const SECOND_US = 1_000_000;
-/** So long an answer is waited for. */
+/** How long to keep polling for a response. */
 const PATIENCE_US = 30 * SECOND_US;
 
-/** A message with its fields and bytes; `undefined` while it is looked for, null when nobody can open it. Asked again when it may have arrived or been answered. */
+/**
+ * Returns a message with its fields and bytes, `undefined` while loading, or null if it is unavailable. It reloads when
+ * the message may have arrived or been responded to.
+ */
 export function useOpened(id: number): OpenedMessage | null | undefined {
   const { playground } = usePage();
   const [answer, setAnswer] = useState<{ readonly id: number; readonly opened: OpenedMessage | null } | null>(null);
@@ -22,10 +25,10 @@ export function useOpened(id: number): OpenedMessage | null | undefined {
   return opened;
 }
 
-/** Another text when there may be something else to say: time went on, or the reader went back. */
+/** Returns a key that changes whenever the message should be reloaded. */
 function newsOf(opened: OpenedMessage | null | undefined, nowUs: number, isPast: boolean): string {
   if (opened === undefined) return '';
-  // Before it was sent nobody knows of it.
+  // A message is unavailable before it was sent.
   if (opened === null) return isPast ? String(nowUs) : '';
   const { message, fate, answerId } = opened;
   if (nowUs <= message.sentUs) return 'unsent';

@@ -17,10 +17,10 @@ const COLORS: Readonly<Record<MetricOwner, string>> = {
   producer: 'var(--produce)',
   consumer: 'var(--fetch)',
 };
-/** Lines that one small chart can show and tell apart. */
+/** The number of lines that are distinguishable in a small chart. */
 const GREATEST_HOSTS = 5;
 
-/** Attributes by the type of their MBean, in the order of the table. */
+/** Groups the metrics by MBean type, in table order. */
 function grouped(metrics: readonly Metric[]): readonly MetricGroup[] {
   const groups: { readonly name: string; readonly metrics: Metric[] }[] = [];
   for (const metric of metrics) {
@@ -37,7 +37,7 @@ interface MetricGroup {
   readonly metrics: readonly Metric[];
 }
 
-/** What Kafka's JMX says, over virtual time. */
+/** Charts Kafka's JMX metrics over virtual time. */
 export function MetricsPanel() {
   return usePlayground(hasNoPicture) ? null : <Metrics />;
 }
@@ -130,7 +130,7 @@ function Metrics() {
   );
 }
 
-/** Names of machines with such metrics; the list is the same object as long as it says the same. */
+/** Returns the hosts that have these metrics, as a memoised list. */
 function useHosts(owner: MetricOwner): readonly string[] {
   const names = usePlayground(({ view }) =>
     (owner === 'broker' ? view.brokers : owner === 'producer' ? view.producers : view.consumers)

@@ -5,7 +5,7 @@ import type { NamedLine } from '../../charts/LineChart.tsx';
 import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { consumerName, lookOf } from './line-looks.ts';
 
-/** Who reads a partition: consumers, and groups that have committed something of it. */
+/** The consumers of a partition and the groups with committed offsets in it. */
 export interface Readers {
   readonly consumers: readonly { readonly host: string; readonly name: string }[];
   readonly groups: readonly string[];
@@ -42,7 +42,10 @@ export function offsetSeriesNames(key: string | null, readers: Readers): readonl
   ];
 }
 
-/** Where everybody stands in one partition. The last stable offset has a line only where it differs from the high watermark. */
+/**
+ * Returns the offset lines of a partition. The last stable offset is included only if it differs from the high
+ * watermark.
+ */
 export function offsetLines(
   words: PanelDictionary,
   series: Readonly<Record<string, readonly number[]>>,

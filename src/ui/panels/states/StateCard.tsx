@@ -8,7 +8,7 @@ interface StateCardProps<State extends string> {
   readonly title: string;
   readonly chart: Chart<State>;
   readonly state: State;
-  /** What it did last, where somebody knows it; else it is what was seen while this was on the page. */
+  /** The last transition, if known. Otherwise the last one observed while mounted is used. */
   readonly last?: StateChange | null;
 }
 
@@ -18,7 +18,7 @@ export interface StateChange {
   readonly atUs: number;
 }
 
-/** The chart of one thing: where it stands is lit, and so is the way that it took last. */
+/** Shows one item's state machine, highlighting its current state and last transition. */
 export function StateCard<State extends string>({ title, chart, state, last }: StateCardProps<State>) {
   const { playground } = usePage();
   const words = useWords();
@@ -53,7 +53,7 @@ export function StateCard<State extends string>({ title, chart, state, last }: S
   );
 }
 
-/** The last change that was seen; null: none, or it lies ahead of the moment that is shown. */
+/** Returns the last observed transition, or null if there is none or it is after the displayed time. */
 function useLastChange(state: string): StateChange | null {
   const nowUs = usePlayground((page) => page.view.nowUs);
   const [seen, setSeen] = useState<{ readonly state: string; readonly change: StateChange | null }>({

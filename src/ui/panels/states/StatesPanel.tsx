@@ -13,7 +13,7 @@ import { focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
 import { StateCard } from './StateCard.tsx';
 
-/** In which state the chosen thing is, on the engine's own charts: a machine that was picked on the stage, else the partition in focus. */
+/** Shows the engine's state machines for the selected machine and the focused partition. */
 export function StatesPanel() {
   const words = useWords();
   const host = usePlayground(({ look }) => (look.selected?.kind === 'machine' ? look.selected.host : null));
@@ -66,7 +66,7 @@ function GroupStates({ group: { groupId, protocol, state } }: { readonly group: 
   );
 }
 
-/** As the controller has them: it alone moves partitions and replicas from state to state. */
+/** Shows the partition and replica states as the controller tracks them. */
 function PartitionStates() {
   const { playground } = usePage();
   const words = useWords();

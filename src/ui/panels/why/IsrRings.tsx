@@ -3,7 +3,7 @@ import { usePage, useWords } from '../../context/playground-context.tsx';
 
 const PITCH = 24;
 
-/** The replicas of a partition, each in its place whatever becomes of it. Pressing one asks why it is in, or out. */
+/** Shows a partition's replicas in fixed positions. Clicking one explains why it is in or out of the ISR. */
 export function IsrRings({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
   const words = useWords();

@@ -14,7 +14,10 @@ import { Told } from '../../narrator/Narrator.tsx';
 import { useHeld } from './use-held.ts';
 import { WhyButton } from './WhyButton.tsx';
 
-/** In the lens: what holds the water of a partition now, told no faster than one can read. What it came from is told to whoever asks. */
+/**
+ * Explains what limits a partition's high watermark, updated no faster than it can be read. A button requests the full
+ * causal chain.
+ */
 export function WaterSection({
   partition,
   rows,
@@ -49,7 +52,7 @@ const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }
   const words = useWords();
   const language = usePlayground((state) => state.preferences.language);
   const { store } = usePage().playground;
-  // What is held is soon behind the numbers above it, and would contradict them: its title has its time, and no offset.
+  // A held explanation lags the numbers above it, so its title shows a time instead of an offset.
   const { facts, offset, atUs } = useMemo(() => ({ ...held, atUs: store.getState().view.nowUs }), [held, store]);
   const title = isPlaying
     ? words.why.stood(clockText(atUs, 'seconds'))
@@ -65,7 +68,7 @@ const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }
         </span>
       </h3>
       <ol ref={list} className="why">
-        {/* By place: a fact that comes or goes moves no other. */}
+        {/* Keyed by position, so that adding or removing a fact does not move the others. */}
         {facts.map((fact, i) => (
           <li key={i} className={i === facts.length - 1 ? 'now' : undefined}>
             <NewText sentence={tellWater(language, fact)} />
@@ -77,7 +80,7 @@ const HeldWater = memo(function HeldWater({ partitionKey: key, held, isPlaying }
   );
 });
 
-/** Another fact, or an offset with a digit more, is another text, not the same words elsewhere. */
+/** Remounts when the wording or digit count changes, to avoid layout shift. */
 function NewText({ sentence }: { readonly sentence: Sentence }) {
   return <Told key={plainText(sentence).replaceAll(/\d/g, '0')} sentence={sentence} />;
 }

@@ -2,7 +2,7 @@ import type { WhyQuestion } from '../../../projection/why/why-view.ts';
 import { usePage, useWords } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 
-/** Asks Why? about a thing; `about` names it for whoever does not see where the button stands. */
+/** A Why? button. `about` names its subject for screen readers. */
 export function WhyButton({
   question,
   about,

@@ -8,7 +8,7 @@ import { clockText } from '../../layout/timeline-layout.ts';
 import { Told } from '../../narrator/Narrator.tsx';
 import { showEvent, showMessage } from './show-step.ts';
 
-/** The answer to Why?: a few sentences from what is so back to what it came from. Each leads to its event, and to the message that brought it. */
+/** Shows an explanation as a chain of sentences from effect back to cause. Each links to its event and message. */
 export function WhyPanel() {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
@@ -58,7 +58,7 @@ export function WhyPanel() {
   );
 }
 
-/** A partition that has lost records more than once: an answer is of one loss, and these ask for the others. */
+/** Lets the user choose a loss to explain if a partition has had several. */
 function Losses({ answer: { question, losses } }: { readonly answer: WhyAnswer }) {
   const { playground } = usePage();
   const words = useWords();

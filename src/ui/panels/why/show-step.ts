@@ -8,7 +8,7 @@ interface Shown extends Pick<WhyStep, 'host' | 'key'> {
   readonly event: { readonly atUs: InstantUs } | null;
 }
 
-/** Shows the moment just after an event, with the machine that had it selected and its partition in focus. */
+/** Seeks to just after an event, selects its machine and focuses its partition. */
 export function showEvent({ store, session }: Playground, { event, host, key }: Shown): void {
   changeLook(store, {
     ...(host === null ? {} : { selected: { kind: 'machine', host } }),
@@ -17,7 +17,7 @@ export function showEvent({ store, session }: Playground, { event, host, key }: 
   if (event !== null) session.seekTo(event.atUs + 1);
 }
 
-/** Shows a message half-way, selected. */
+/** Selects a message and seeks to the middle of its flight. */
 export function showMessage({ store, session }: Playground, { id, sentUs, arrivesUs }: MessageView): void {
   changeLook(store, { selected: { kind: 'message', id } });
   session.seekTo(Math.floor((sentUs + arrivesUs) / 2));

@@ -9,7 +9,7 @@ function Shown({ offset, ...clock }: ReaderClock & { readonly offset: number }) 
   return useHeld({ offset }, clock).offset;
 }
 
-test('while the run plays, what is told stays until it is read; paused, it is exact', () => {
+test('holds a value for its reading time during playback and is exact when paused', () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const container = document.createElement('div');
   const root = createRoot(container);
@@ -21,7 +21,7 @@ test('while the run plays, what is told stays until it is read; paused, it is ex
   expect([show(3, 18), show(4, 18), show(5, 19)]).toEqual(['3', '4', '4']);
   expect([show(5, null), show(6, null)]).toEqual(['5', '6']);
   expect([show(6, 30), show(7, 33), show(7, 34)]).toEqual(['6', '6', '7']);
-  // At ten minutes the computer falls behind, and the same moment is counted as another second.
+  // At ten minutes the actual speed drops, which changes the second that a time maps to.
   expect([show(8, 60, 10), show(9, 86, 7), show(9, 101, 6), show(9, 104, 6)]).toEqual(['8', '8', '8', '9']);
   act(() => root.unmount());
 });

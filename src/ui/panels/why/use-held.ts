@@ -1,13 +1,16 @@
 import { useState } from 'react';
 import type { ReaderClock } from '../../context/use-sampled.ts';
 
-/** Long enough for a few short sentences; any longer, and they would be far behind the tanks beside them. */
+/** Long enough to read a few sentences without lagging far behind the tanks. */
 const HOLD_SECONDS = 4;
 
-/** Plain data that is put into words. While time runs, each stays until one can have read it, and the latest follows; while it stands still, it is exact. */
+/**
+ * Holds plain data for its reading time during playback and then shows the latest. When paused, it returns the latest
+ * immediately.
+ */
 export function useHeld<T extends object>(latest: T, { second, speed }: ReaderClock): T {
   const [held, setHeld] = useState({ value: latest, second, speed });
-  // At another speed the same moment is another second.
+  // Convert the held second to the current speed.
   const isRead =
     second === null || (held.second !== null && Math.abs(second - (held.second * held.speed) / speed) >= HOLD_SECONDS);
   if (isRead && JSON.stringify(latest) !== JSON.stringify(held.value)) setHeld({ value: latest, second, speed });

@@ -20,12 +20,12 @@ import { clientName, zxidText } from './znode-words.ts';
 interface ZnodeAboutProps {
   readonly head: ZnodesHead;
   readonly path: string;
-  /** Null: there is no such znode here. */
+  /** Null if the znode does not exist on this server. */
   readonly row: ZnodeRow | null;
   readonly onChoose: (path: string) => void;
 }
 
-/** The chosen znode: what it is for, what it says, who made it, who watches it; and what this server applied last. */
+/** Shows the selected znode's purpose, data, owner and watchers, and the server's latest transactions. */
 export function ZnodeAbout({ head, path, row, onChoose }: ZnodeAboutProps) {
   const words = usePanelWords();
   const purpose = words.znodes.purposes[purposeOf(path)];
@@ -100,7 +100,7 @@ function Content({ row }: { readonly row: ZnodeRow }) {
 
 const LASTS_MS = 1500;
 
-/** Each write is at the leader a moment earlier. While the run plays, only a difference that lasts is worth the room that it takes. */
+/** Every write reaches the leader slightly earlier, so during playback only a lasting difference is shown. */
 function useLasts(differs: boolean): boolean {
   const isPlaying = usePlayground(playsOn);
   const [hasLasted, setLasted] = useState(false);
@@ -146,7 +146,7 @@ function Facts({ row, head }: { readonly row: ZnodeRow; readonly head: ZnodesHea
   );
 }
 
-/** How long an ephemeral has still to live if its owner is silent from now on. */
+/** Shows the time until an ephemeral znode expires if its owner sends nothing more. */
 function SessionEnd({ session }: { readonly session: SessionRow }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const words = usePanelWords();
@@ -198,7 +198,7 @@ function Transaction({
 }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const words = usePanelWords();
-  // That the controller's epoch is still its own is checked by each of its writes.
+  // Hide the controller epoch check, which is part of every controller write.
   const steps = transaction.steps.filter((step) => step.type !== 'check');
   return (
     <li title={zxidText(transaction.zxid)}>

@@ -24,11 +24,13 @@ interface ZnodeTreeProps {
 }
 
 const ROW = 24;
-/** A thumb wants more. */
+/** Rows are taller for touch. */
 const PHONE_ROW = 44;
 const OPEN_AT_FIRST: ReadonlySet<string> = new Set(['/brokers', '/brokers/ids', '/brokers/topics']);
 
-/** Only lines in sight are rendered, and they are reckoned anew only when znodes come or go. */
+/**
+ * Shows the znode tree. Only visible rows are rendered, and they are recomputed only when znodes are added or removed.
+ */
 export function ZnodeTree({ znodes, chosen, onChoose }: ZnodeTreeProps) {
   const words = usePanelWords();
   const box = useRef<HTMLDivElement>(null);
@@ -105,7 +107,7 @@ export function ZnodeTree({ znodes, chosen, onChoose }: ZnodeTreeProps) {
   );
 }
 
-/** A path that was chosen is to be seen, so what is above it is open. */
+/** Expands the ancestors of a path, so that it is visible. */
 function withAncestors(open: ReadonlySet<string>, path: string): ReadonlySet<string> {
   const added: string[] = [];
   for (let above = parentPath(path); above !== '/'; above = parentPath(above)) if (!open.has(above)) added.push(above);
@@ -116,7 +118,7 @@ function idOf(path: string): string {
   return `znode-${path}`;
 }
 
-/** What was written so lately is marked. */
+/** Znodes written within this time are highlighted. */
 const FRESH_US = 4_000_000;
 
 interface LineProps {
@@ -194,7 +196,7 @@ const Line = memo(
 
 const BRIEF = { size: 11, mono: true };
 
-/** As many whole fields as the line has room for; all of them stand below the tree once it is chosen. */
+/** Shows as many complete fields as fit on the line. */
 function Brief({ text }: { readonly text: string }) {
   const box = useRef<HTMLSpanElement>(null);
   const width = useSize(box)?.width ?? 0;

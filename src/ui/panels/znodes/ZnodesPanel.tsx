@@ -10,7 +10,7 @@ import { zxidText } from './znode-words.ts';
 import { ZnodeAbout } from './ZnodeAbout.tsx';
 import { ZnodeTree } from './ZnodeTree.tsx';
 
-/** ZooKeeper's tree as one of its servers has it. Only while this is on the page does anybody look at it. */
+/** Shows one ZooKeeper server's tree, and subscribes only while it is mounted. */
 export function ZnodesPanel() {
   const { playground } = usePage();
   const words = usePanelWords();
@@ -23,7 +23,7 @@ export function ZnodesPanel() {
     playground.watchZnodes(host);
     return () => playground.watchZnodes(null);
   }, [playground, host]);
-  // The partition in focus is what the reader cares for, until another path is chosen.
+  // Default to the focused partition's state znode.
   const path =
     chosen ??
     (partition === null ? '/controller' : `/brokers/topics/${partition.topic}/partitions/${partition.partition}/state`);
@@ -46,7 +46,7 @@ export function ZnodesPanel() {
   );
 }
 
-/** Until the reader picks one: a server that can answer. */
+/** Returns the default server, preferring one that is up. */
 function firstToAsk(servers: readonly { readonly host: string; readonly process: string }[]): string | null {
   return (servers.find(({ process }) => process === 'running' || process === 'paused') ?? servers[0])?.host ?? null;
 }
@@ -78,7 +78,7 @@ function ServerPicks({ host }: { readonly host: string | null }) {
   );
 }
 
-/** How far this server is, beside the one that leads. */
+/** Shows how far this server is behind the leader. */
 function Level({ head }: { readonly head: ZnodesHead }) {
   const words = usePanelWords();
   const { text, isStale } = levelOf(words, head);

@@ -2,7 +2,7 @@ import type { ZnodesWords } from '../../i18n/znodes-en.ts';
 
 type Purpose = keyof ZnodesWords['purposes'];
 
-/** Kafka's paths (kafka.zk.ZkData), and ZooKeeper's own. `*` stands for one name. */
+/** Kafka's paths (kafka.zk.ZkData) and ZooKeeper's own. `*` matches one path segment. */
 const PATHS: Readonly<Record<string, Purpose>> = {
   '/': 'root',
   '/admin': 'admin',
@@ -45,14 +45,14 @@ const PATHS: Readonly<Record<string, Purpose>> = {
   '/zookeeper/quota': 'zookeeperQuota',
 };
 
-/** Names that a `*` may stand for: those of a topic, a broker, a partition, a notification. */
+/** The path segments that `*` replaces: a topic, broker, partition or notification. */
 const VARIABLE_PLACES = [
   [2, /^\/(admin\/delete_topics|brokers\/ids|brokers\/topics|config\/\w+)\/./],
   [1, /^\/(isr_change|log_dir_event)_notification\/./],
   [4, /^\/brokers\/topics\/[^/]+\/partitions\/./],
 ] as const;
 
-/** What a path is for; `other` for one that Kafka does not know. */
+/** Returns the purpose of a path, or `other` if it is unknown. */
 export function purposeOf(path: string): Purpose {
   const known = PATHS[path];
   if (known !== undefined) return known;

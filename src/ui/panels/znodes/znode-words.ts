@@ -1,7 +1,7 @@
 import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
 import { brokerIdOf, type Servers } from '../../../engine/metadata/hosts.ts';
 
-/** Epoch and counter, as ZooKeeper prints them: `0x10000004d`. */
+/** Formats a zxid as ZooKeeper does, such as `0x10000004d`. */
 export function zxidText(zxid: number): string {
   return `0x${zxid.toString(16)}`;
 }

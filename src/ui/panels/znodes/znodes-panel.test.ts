@@ -10,8 +10,8 @@ import { panelWordsKo as ko } from '../../i18n/panel-words-ko.ts';
 import { purposeOf } from './znode-purpose.ts';
 import { committedTree } from '../../../engine/world/cluster-image.ts';
 
-describe('a znode', () => {
-  test('of Kafka or of ZooKeeper is explained in a sentence, whatever topic, broker or partition it is of', () => {
+describe('znodes', () => {
+  test('describes every Kafka and ZooKeeper path for any topic, broker or partition', () => {
     const player = newPlayer({
       ...firstLook,
       commands: [
@@ -30,7 +30,7 @@ describe('a znode', () => {
       for (const path of paths) expect(words.znodes.purposes[purposeOf(path)], path).toMatch(/\.$/);
   });
 
-  test('is laid out when it is JSON, and shown as it stands when it is not', () => {
+  test('formats JSON data and leaves other data unchanged', () => {
     expect(formattedText('{"version":1,"isr":[1,2],"config":{}}')).toBe(
       '{\n  "version": 1,\n  "isr": [1, 2],\n  "config": {}\n}',
     );
@@ -42,13 +42,13 @@ describe('a znode', () => {
     expect(briefsOf('leader 2, isr [1,2]')).toEqual(['leader 2, isr [1,2]', 'leader 2, …', 'leader …', '…']);
   });
 
-  test('a short line keeps the ISR of a partition, and the first replicas of a topic', () => {
+  test("keeps a partition's ISR and a topic's first replicas in a short summary", () => {
     expect(briefsOf(briefText('{"leader":1,"leader_epoch":0,"isr":[1,2,3]}'))).toContain('leader 1, isr [1,2,3], …');
     expect(briefsOf(briefText('{"partitions":{"0":[1,2],"1":[2,3]}}'))).toContain('partitions {0:[1,2],…');
   });
 });
 
-test('every state and transition of the engine’s charts has a place, and no two states share one', () => {
+test("lays out every state and transition of the engine's state machines without overlap", () => {
   for (const chart of [PARTITION_CHART, REPLICA_CHART]) {
     const layout = layoutChart<string>(chart, 292);
     expect(layout.states.map((state) => state.name)).toEqual(Object.keys(chart.states));

@@ -6,19 +6,19 @@ import { topicZnode } from '../../../protocol/znode-texts.ts';
 import type { ZkOperation } from '../client/contract.ts';
 import type { ClusterFacts, TopicAdminScope } from './topic-admin-contract.ts';
 
-/** Requests that wait for ZooKeeper or for the metadata cache, as plain data. */
+/** Holds the admin requests that are waiting for ZooKeeper or for the metadata cache. */
 export interface TopicAdminState {
   readonly pending: readonly PendingAdmin[];
   readonly nextTag: number;
 }
 
 export interface PendingAdmin {
-  /** Of a client's request; below zero where the broker part of this process asks (AutoTopicCreationManager). */
+  /** The id of the client request. It is negative for internal requests from this broker (AutoTopicCreationManager). */
   readonly requestId: number;
   readonly frame: Extract<RequestFrame, { api: 'CreateTopics' | 'CreatePartitions' | 'DeleteTopics' }>;
   readonly tag: string | null;
   readonly stage: 'reading' | 'writing' | 'waiting';
-  /** While reading: what was refused before. */
+  /** During the reading stage, this holds the topics that were already rejected. */
   readonly results: readonly TopicResult[];
   readonly deadlineUs: InstantUs;
 }
@@ -28,10 +28,10 @@ export interface TopicResult {
   readonly error: ErrorName;
   readonly message: string | null;
   readonly topicId: string;
-  /** The partition count that the topic has once it is there; 0 when refused. */
+  /** The partition count of the topic after the operation, or 0 if it was rejected. */
   readonly partitionCount: number;
   readonly replicationFactor: number;
-  /** What a new topic has of its own. */
+  /** The config overrides of a new topic. */
   readonly configs?: ConfigTexts;
   readonly operations: readonly ZkOperation[];
 }
@@ -46,13 +46,13 @@ export function refused(name: string, error: ErrorName, message: string | null):
   return { name, error, message, topicId: '', partitionCount: 0, replicationFactor: 0, operations: [] };
 }
 
-/** Names that a request has more than once. */
+/** Returns the topic names that appear more than once in a request. */
 export function duplicateNames(topics: readonly { readonly name: string }[]): ReadonlySet<string> {
   const names = topics.map((topic) => topic.name);
   return new Set(names.filter((name, i) => names.indexOf(name) !== i));
 }
 
-/** The topic's znode: replicas by partition, none of them on the move. */
+/** Encodes a topic znode with the given replica assignment and no reassignment in progress. */
 export function topicData(topicId: string, partitions: readonly (readonly number[])[]): string {
   return topicZnode(
     topicId,

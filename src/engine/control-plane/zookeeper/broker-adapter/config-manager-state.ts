@@ -2,23 +2,26 @@ import type { ErrorName } from '../../../protocol/errors.ts';
 import type { RequestFrameOf } from '../../../protocol/wire.ts';
 import type { Alteration } from '../../../broker/configs/alter-configs.ts';
 
-/** ZkConfigManager and the configuration half of ZkAdminManager: what is under way with ZooKeeper, as plain data. */
+/** The pending ZooKeeper work of ZkConfigManager and of the config APIs in ZkAdminManager. */
 export interface ConfigManagerState {
-  /** Number of the last `/config/changes/config_change_N` that was obeyed, -1 before the first. */
+  /** The number of the last applied `/config/changes/config_change_N`, or -1 before the first. */
   readonly lastExecutedChange: number;
   readonly calls: readonly ConfigCall[];
   readonly nextCall: number;
 }
 
-/** One call to ZooKeeper under way; its answer comes back with the tag. */
+/** A ZooKeeper call in flight. Its response carries the same tag. */
 export type ConfigCall = { readonly tag: string } & ConfigStep;
 
 export type ConfigStep =
-  /** The children of `/config/changes`, with a watch. */
+  /** Lists the children of `/config/changes` and sets a watch. */
   | { readonly step: 'list' }
-  /** The notifications by name; those above `obeyAbove` are news, old ones go. */
+  /** Reads the named notifications, applies those with a number above the threshold and deletes expired ones. */
   | { readonly step: 'notifications'; readonly names: readonly string[]; readonly obeyAbove: number }
-  /** What was announced, as paths below `/config`: `topics/orders`, `brokers/1`, `brokers/<default>`. */
+  /**
+   * Reads the changed entities, which are paths below `/config` such as `topics/orders`, `brokers/1` and
+   * `brokers/<default>`.
+   */
   | { readonly step: 'changed'; readonly entities: readonly string[] }
   | { readonly step: 'purge' }
   | { readonly step: 'readToAlter'; readonly request: AlterRequest }
@@ -37,7 +40,7 @@ export interface AlterRequest {
   readonly validateOnly: boolean;
 }
 
-/** What becomes of one resource of the request. */
+/** The result for one resource in the request. */
 export interface AlterVerdict {
   readonly resourceType: number;
   readonly resourceName: string;

@@ -28,19 +28,25 @@ import { applyDelta } from '../../../broker/apply-delta.ts';
 import type { ConfigTexts } from '../../../configs/config-def.ts';
 import type { ConfigChange } from '../../../metadata/metadata-delta.ts';
 
-/** How the znodes are called that announce changes of configuration to all brokers (ZkNodeChangeNotificationListener). */
+/** The name prefix of the znodes that notify all brokers of a config change (ZkNodeChangeNotificationListener). */
 const NOTIFICATION = 'config_change_';
-/** Prefix of this part's calls to ZooKeeper. */
+/** The tag prefix of the config manager's ZooKeeper calls. */
 export const CONFIG_TAG = 'broker-config-';
-/** ZkConfigManager: announcements older than this are deleted by whoever sees them. */
+/** Any broker that sees a notification older than this deletes it (ZkConfigManager). */
 const CHANGE_EXPIRATION_MS = 900_000;
 
-/** Begins to listen once registered, anew in each session and after each news: reads what was announced and leaves a watch. */
+/**
+ * Lists the config change notifications and sets a watch. It runs after registration, in each new session and whenever
+ * the watch fires.
+ */
 export function listenForConfigChanges(state: ZkBroker, scope: AdapterScope): ZkBroker {
   return call(state, { step: 'list' }, [{ op: 'getChildren', path: CONFIG_CHANGES_PATH, watch: true }], scope);
 }
 
-/** KafkaApis.handleIncrementalAlterConfigs and handleAlterConfigs. Any broker serves topics and the whole cluster, and each what is for it alone. */
+/**
+ * Handles AlterConfigs and IncrementalAlterConfigs (KafkaApis.handleAlterConfigs and handleIncrementalAlterConfigs).
+ * Any broker can alter topic and cluster-wide configs, but only its own per-broker configs.
+ */
 export function onAlterConfigs(
   state: ZkBroker,
   requestId: number,
@@ -57,7 +63,10 @@ export function onAlterConfigs(
   return call(state, { step: 'readToAlter', request }, operations, scope);
 }
 
-/** KafkaApis.handleDescribeConfigs. What a topic has of its own is read from ZooKeeper, all else this broker knows. */
+/**
+ * Handles DescribeConfigs (KafkaApis.handleDescribeConfigs). Topic overrides are read from ZooKeeper, and everything
+ * else comes from local state.
+ */
 export function onDescribeConfigs(
   state: ZkBroker,
   requestId: number,
@@ -90,7 +99,7 @@ function entityOf({ resourceType, resourceName }: Alteration): string {
     : `brokers/${resourceName === '' ? CLUSTER_DEFAULT : resourceName}`;
 }
 
-/** ZooKeeper answered a call of this part. */
+/** Handles the response to one of the config manager's ZooKeeper calls. */
 export function onConfigAnswer(state: ZkBroker, answer: ZkAnswer, scope: AdapterScope): ZkBroker {
   const pending = state.adapter.configs.calls.find((one) => one.tag === answer.tag);
   if (pending === undefined) return state;
@@ -158,7 +167,7 @@ function changeNumber(name: string): number {
   return name.startsWith(NOTIFICATION) && Number.isInteger(number) ? number : -1;
 }
 
-/** What was announced is read anew; announcements past their time are deleted. */
+/** Reads the entities named by new notifications and deletes expired notifications. */
 function onNotifications(
   state: ZkBroker,
   pending: Extract<ConfigStep, { step: 'notifications' }>,
@@ -182,7 +191,10 @@ function onNotifications(
   return next;
 }
 
-/** `{"version":2,"entity_path":"topics/orders"}`: the path, or null for what is no such JSON. */
+/**
+ * Returns the entity path from a notification such as `{"version":2,"entity_path":"topics/orders"}`, or null if it is
+ * malformed.
+ */
 function announcedEntity(data: string): string | null {
   try {
     const parsed: unknown = JSON.parse(data);
@@ -217,7 +229,7 @@ function storedIn(result: ZkResult | undefined): ReturnType<typeof decodeConfigs
   return result?.ok === true && result.op === 'getData' ? decodeConfigs(result.data) : null;
 }
 
-/** The configs as they are, with the operations applied and judged; what passes is written and announced. */
+/** Applies and validates the operations, then writes each valid result together with a change notification. */
 function alter(state: ZkBroker, request: AlterRequest, results: readonly ZkResult[], scope: AdapterScope): ZkBroker {
   const facts = factsOf(state);
   const operations: ZkOperation[] = [];
@@ -268,7 +280,7 @@ function announcement(entity: string): ZkOperation {
   return { op: 'create', path: `${CONFIG_CHANGES_PATH}/${NOTIFICATION}`, data, ephemeral: false, sequential: true };
 }
 
-/** A write that ZooKeeper did not do: the session expired, or the znode went meanwhile. */
+/** Turns a failed ZooKeeper write, caused by session expiry or a deleted znode, into an error result. */
 function judgeWrite(verdict: AlterVerdict, results: readonly ZkResult[]): AlterVerdict {
   const failed = results.find((result) => !result.ok);
   if (verdict.error !== 'NONE' || failed === undefined || failed.ok) return verdict;

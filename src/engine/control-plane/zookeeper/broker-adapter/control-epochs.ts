@@ -2,7 +2,7 @@ import type { BrokerEpoch, BrokerId, ControllerEpoch } from '../../../kernel/uni
 import type { BrokerState } from '../../../broker/state/broker-state.ts';
 import type { BrokerScope } from '../../../broker/contract/contract.ts';
 
-/** What LeaderAndIsr, UpdateMetadata and StopReplica say of their sender. */
+/** The sender and epoch fields common to LeaderAndIsr, UpdateMetadata and StopReplica. */
 interface ControlRequest {
   readonly controllerId: BrokerId;
   readonly controllerEpoch: ControllerEpoch;
@@ -11,13 +11,16 @@ interface ControlRequest {
 
 export type ControlRefusal = 'STALE_BROKER_EPOCH' | 'STALE_CONTROLLER_EPOCH';
 
-/** What speaks against a controller's request as a whole: it is meant for an earlier registration of this broker, or another controller has spoken since. */
+/** Returns the error for a control request with a stale broker epoch or controller epoch, or null. */
 export function controlRefusal(state: BrokerState, body: ControlRequest): ControlRefusal | null {
   if (isStaleBrokerEpoch(state, body.brokerEpoch)) return 'STALE_BROKER_EPOCH';
   return body.controllerEpoch < state.controllerEpoch ? 'STALE_CONTROLLER_EPOCH' : null;
 }
 
-/** A later epoch than the known one is fine: the controller may hear of a registration before the broker itself (ZkBrokerEpochManager). */
+/**
+ * A newer epoch is accepted, because the controller may see a registration before the broker does
+ * (ZkBrokerEpochManager).
+ */
 function isStaleBrokerEpoch(state: BrokerState, brokerEpoch: BrokerEpoch): boolean {
   return brokerEpoch !== -1 && brokerEpoch < state.brokerEpoch;
 }

@@ -19,7 +19,7 @@ import type {
   UpdateMetadataRequestUpdateMetadataPartitionState,
 } from '../../../protocol/generated/update-metadata-request.ts';
 
-/** LeaderAndIsr.LeaderDuringDelete: the topic of this partition is being deleted. */
+/** The leader id that marks a partition whose topic is being deleted (LeaderAndIsr.LeaderDuringDelete). */
 const LEADER_DURING_DELETE = -2;
 
 /** Translates a LeaderAndIsr, StopReplica or UpdateMetadata request into a metadata delta, applies it and responds. */

@@ -37,7 +37,7 @@ function statOf(version: number): WireStat {
   };
 }
 
-/** Leader 1 wants to let go of follower 2, which had its chance. */
+/** Creates leader 1 in the middle of removing lagging follower 2 from the ISR. */
 function shrinking(): TestBroker {
   const leader = newTestBroker(1, { 'replica.lag.time.max.ms': '10000' }, { features: { isrWriter: 'leader' } });
   makeLeader(leader, [1, 2], { partitionEpoch: 3 });
@@ -58,8 +58,8 @@ function answer(leader: TestBroker, results: readonly ZkResult[]): void {
 
 const REFUSED: ZkResult = { ok: false, op: 'setData', error: 'BADVERSION' };
 
-describe('a leader that writes its ISR itself', () => {
-  test('goes by it when it is written, and tells the controller when no more has changed for five seconds', () => {
+describe('ISR writes by the leader (before KIP-497)', () => {
+  test('applies the written ISR and notifies the controller after five seconds without changes', () => {
     const leader = shrinking();
     expect(offsets(leader)).toEqual({ leo: 1, hw: 0 });
     answer(leader, [
@@ -76,7 +76,7 @@ describe('a leader that writes its ISR itself', () => {
     expect(callsOf(advance(leader, 2501))).toEqual([told]);
   });
 
-  test('finds another version there and skips it, again and again: only LeaderAndIsr could help', () => {
+  test('keeps the old ISR and retries after a version conflict', () => {
     const leader = shrinking();
     answer(leader, [
       REFUSED,
@@ -86,7 +86,7 @@ describe('a leader that writes its ISR itself', () => {
     expect(callsOf(advance(leader, 5000))).toHaveLength(1);
   });
 
-  test('takes a write that was repeated after a lost connection for done', () => {
+  test('treats a retried write that had already been applied as successful', () => {
     const leader = shrinking();
     answer(leader, [REFUSED, { ok: true, op: 'getData', data: SHRUNK, stat: statOf(4) }]);
     expect(leaderRole(leader).committedIsr).toEqual([1]);

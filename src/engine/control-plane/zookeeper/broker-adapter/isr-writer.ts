@@ -7,14 +7,14 @@ import type { AlterPartitionAnswer, AlterPartitionItem } from '../../../broker/c
 import type { AdapterScope } from './contract.ts';
 
 /**
- * Before KIP-497 a leader wrote its ISR itself, over the version of the state znode that it knew (ReplicationUtils.updateLeaderAndIsr), and let the
- * controller read of it some seconds later (ZkIsrManager). `Simplified:` Kafka kept the partition locked until ZooKeeper had answered; here requests go
- * on, and the high watermark waits for the larger of both ISRs, as it does since.
+ * Before KIP-497 a leader wrote its ISR to the state znode with a version check (ReplicationUtils.updateLeaderAndIsr)
+ * and notified the controller a few seconds later (ZkIsrManager). `Simplified:` Kafka locked the partition during the
+ * write; here requests continue and the high watermark waits for the larger ISR, as in later versions.
  */
 export interface IsrWriter {
-  /** One a partition at most. */
+  /** The writes in flight, at most one per partition. */
   readonly writes: readonly IsrWrite[];
-  /** Written, and not told to the controller; `telling` is on its way. */
+  /** The changes not yet reported to the controller, followed by those whose notification is in flight. */
   readonly untold: readonly ChangedPartition[];
   readonly telling: readonly ChangedPartition[];
   readonly lastChangeMs: EpochMs;
@@ -35,7 +35,7 @@ export function newIsrWriter(nowMs: EpochMs): IsrWriter {
   return { writes: [], untold: [], telling: [], lastChangeMs: nowMs, lastToldMs: nowMs };
 }
 
-/** Tags of its ZooKeeper calls. */
+/** The tag prefix of the ISR writer's ZooKeeper calls. */
 export const ISR_TAG = 'broker-isr';
 const NOTIFICATION = `${ISR_TAG}-notification`;
 const writeTag = (key: string): string => `${ISR_TAG}/${key}`;
@@ -62,7 +62,10 @@ export function writeIsr(
   return { ...writer, writes: [...writer.writes, { item, data }] };
 }
 
-/** What came of a write, as the partition would hear it from a controller; null for an answer that is about none. */
+/**
+ * Converts a ZooKeeper response into the result that a controller would return. The result is null if the response is
+ * not for an ISR write.
+ */
 export function onIsrWriterAnswer(
   writer: IsrWriter,
   { tag, results }: ZkAnswer,
@@ -91,7 +94,10 @@ export function onIsrWriterAnswer(
   };
 }
 
-/** A write that was repeated after a lost connection has succeeded before if the znode says just what was wanted (checkLeaderAndIsrZkData). */
+/**
+ * Returns the new znode version, or null on failure. A retried write counts as successful if the znode already has the
+ * expected data (checkLeaderAndIsrZkData).
+ */
 function writtenVersion({ data }: IsrWrite, [written, read]: readonly ZkResult[]): number | null {
   if (written?.ok === true && written.op === 'setData') return written.stat.version;
   return read?.ok === true && read.op === 'getData' && read.data === data ? read.stat.version : null;
@@ -104,7 +110,10 @@ function union(some: readonly ChangedPartition[], others: readonly ChangedPartit
   ];
 }
 
-/** Task `isr-change-propagation`: news goes to the controller when no more has come for a while, or when the last was long ago. */
+/**
+ * Runs the `isr-change-propagation` task, which notifies the controller once changes have paused or the maximum delay
+ * has passed.
+ */
 export function propagateIsrChanges(writer: IsrWriter, scope: AdapterScope): IsrWriter {
   const { untold, telling, lastChangeMs, lastToldMs } = writer;
   const { nowMs } = scope.context;

@@ -46,7 +46,7 @@ function stopReplica(
 }
 
 describe('LeaderAndIsr', () => {
-  test('a new leader notes where its epoch starts and truncates nothing', () => {
+  test('records the epoch start offset on a new leader without truncating', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     produce(broker, 1);
@@ -59,7 +59,7 @@ describe('LeaderAndIsr', () => {
     expect(offsets(broker).leo).toBe(1);
   });
 
-  test('a log that is left from a deleted topic of the same name is not taken for the new one', () => {
+  test('does not reuse the log of a deleted topic with the same name', () => {
     const before = newTestBroker(1);
     let files = writtenFiles(emptyTree(), before.effects);
     makeLeader(before, [1]);
@@ -87,7 +87,7 @@ describe('LeaderAndIsr', () => {
     expect(offsets(restarted).leo).toBe(1);
   });
 
-  test('a leader that leads on keeps what it knows of the ends of its followers; a new leader knows nothing', () => {
+  test('keeps follower offsets on a re-elected leader but not on a new one', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     produce(broker, 1);
@@ -99,7 +99,7 @@ describe('LeaderAndIsr', () => {
     expect(leaderRole(broker).followers[0]?.logEndOffset).toBe(-1);
   });
 
-  test('an epoch that is not new is refused for the partition, an old controller for the request', () => {
+  test('rejects the partition for an old leader epoch and the request for an old controller epoch', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2], { leaderEpoch: 4 });
     expect(tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 4, partitionEpoch: 1 })).toBe(
@@ -125,7 +125,7 @@ describe('LeaderAndIsr', () => {
     expect(thePartition(broker)).toMatchObject({ leaderEpoch: 4, role: { kind: 'leader' } });
   });
 
-  test('a request for an earlier registration of this broker is STALE_BROKER_EPOCH', () => {
+  test('returns STALE_BROKER_EPOCH for an earlier registration', () => {
     const broker = newTestBroker(1);
     const told = leaderAndIsrRequestLeaderAndIsrPartitionState({ leader: 1, replicas: [1], isr: [1] });
     const id = request(
@@ -143,12 +143,12 @@ describe('LeaderAndIsr', () => {
     expect(getPartition(broker.state, 'orders-0')).toBeNull();
   });
 
-  test('a replica that is not assigned here is UNKNOWN_TOPIC_OR_PARTITION', () => {
+  test('returns UNKNOWN_TOPIC_OR_PARTITION for a replica that is not assigned to the broker', () => {
     const broker = newTestBroker(1);
     expect(tellLeader(broker, { leader: 2, replicas: [2, 3] })).toBe(errorCode('UNKNOWN_TOPIC_OR_PARTITION'));
   });
 
-  test('another topic id than the one of the log is INCONSISTENT_TOPIC_ID', () => {
+  test("returns INCONSISTENT_TOPIC_ID when the topic id differs from the log's", () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1]);
     const told = leaderAndIsrRequestLeaderAndIsrPartitionState({ leader: 1, replicas: [1], isr: [1], leaderEpoch: 5 });
@@ -165,7 +165,7 @@ describe('LeaderAndIsr', () => {
     );
   });
 
-  test('a follower whose leader is not alive has its log but follows nobody', () => {
+  test('creates the log but starts no fetcher when the leader is not alive', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1], { leader: 2, leaderEpoch: 0, isr: [2], replicas: [1, 2] });
     expect(tellLeader(broker, { leader: 2, replicas: [1, 2] })).toBe(0);
@@ -176,14 +176,14 @@ describe('LeaderAndIsr', () => {
     expect(thePartition(broker).role).toEqual({ kind: 'follower', leader: 2 });
   });
 
-  test('a leader told that there is no leader stays as it is, as it cannot follow one', () => {
+  test("keeps a leader's role when the new leader is -1", () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     expect(tellLeader(broker, { leader: -1, replicas: [1, 2], isr: [1], leaderEpoch: 1, partitionEpoch: 1 })).toBe(0);
     expect(thePartition(broker)).toMatchObject({ leaderEpoch: 0, role: { kind: 'leader' } });
   });
 
-  test('after controlled shutdown has begun no fetcher is started', () => {
+  test('starts no fetcher after controlled shutdown has begun', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     step(broker, { type: 'shutdownStarted' });
@@ -192,7 +192,7 @@ describe('LeaderAndIsr', () => {
     expect(getFetcher(broker.state, 'fetcher-0-2')).toBeNull();
   });
 
-  test('a log that must be made waits for its topic configuration, and later control requests wait behind it', () => {
+  test('blocks later control requests while it reads the topic config for a new log', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1]);
     const told = leaderAndIsrRequestLeaderAndIsrPartitionState({ leader: 1, replicas: [1], isr: [1] });
@@ -221,7 +221,7 @@ describe('LeaderAndIsr', () => {
     expect(thePartition(broker).role.kind).toBe('leader');
   });
 
-  test('a session that expires meanwhile: the configuration is asked for again in the next one', () => {
+  test('reads the topic config again after the session expires', () => {
     const broker = newTestBroker(1);
     tellMetadata(broker, [1]);
     const told = leaderAndIsrRequestLeaderAndIsrPartitionState({ leader: 1, replicas: [1], isr: [1] });
@@ -245,7 +245,7 @@ describe('LeaderAndIsr', () => {
 });
 
 describe('StopReplica', () => {
-  test('without deletion copying stops and the log stays', () => {
+  test('stops fetching and keeps the log without the delete flag', () => {
     const broker = newTestBroker(1);
     makeFollower(broker, 2, [1, 2]);
     expect(stopReplica(broker, { leaderEpoch: 0, deletePartition: false })).toEqual({ error: 0, partition: 0 });
@@ -253,7 +253,7 @@ describe('StopReplica', () => {
     expect(getPartition(broker.state, 'orders-0')).not.toBeNull();
   });
 
-  test('with deletion the log goes, and whoever waits is told', () => {
+  test('deletes the log and completes delayed requests with the delete flag', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     const waiting = consumerFetch(broker, 0);
@@ -274,7 +274,7 @@ describe('StopReplica', () => {
     });
   });
 
-  test('an older leader epoch is fenced, an older controller refused', () => {
+  test('rejects an old leader epoch and an old controller epoch', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2], { leaderEpoch: 3 });
     expect(stopReplica(broker, { leaderEpoch: 2, deletePartition: true }).partition).toBe(

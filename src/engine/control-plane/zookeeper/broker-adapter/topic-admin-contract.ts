@@ -6,12 +6,12 @@ import type { BrokerPlace } from '../../../protocol/replica-placement.ts';
 import type { ApiName, ResponseBodies } from '../../../protocol/generated/apis.ts';
 import type { ZkCall } from '../client/contract.ts';
 
-/** Tags of its ZooKeeper calls and the owner of its timers. */
+/** The tag prefix for the topic admin's ZooKeeper calls, and the owner of its timers. */
 export const TOPIC_ADMIN = 'topic-admin';
 
 export type TopicAdminEffect =
   | ZkCall
-  /** To the broker part of the process, which asked for these topics. */
+  /** Reports the result to the broker component that requested these topics. */
   | TopicsCreated
   | { readonly type: 'setTimer'; readonly owner: string; readonly name: string; readonly atUs: number }
   | {
@@ -25,23 +25,23 @@ export type TopicAdminEffect =
 
 export type TopicAdminScope = Scope<TopicAdminEffect>;
 
-/** What the process knows that the admin part needs. */
+/** The process state that the topic admin needs. */
 export interface ClusterFacts {
   readonly isController: boolean;
-  /** Of this broker's metadata cache. */
+  /** The live brokers in this broker's metadata cache. */
   readonly liveBrokers: readonly BrokerPlace[];
-  /** In force at this broker: topics go by them where they have no value of their own. */
+  /** This broker's configs, which apply to topics that do not override them. */
   readonly brokerConfigs: BrokerConfigSources;
   readonly defaultPartitionCount: number;
   readonly defaultReplicationFactor: number;
-  /** `delete.topic.enable`. */
+  /** The value of `delete.topic.enable`. */
   readonly deletesTopics: boolean;
-  /** Whether this broker's metadata cache has the topic. */
+  /** Returns whether the topic is in this broker's metadata cache. */
   knowsTopic(topic: string): boolean;
-  /** Whether the controller of this process has yet to delete the topic. */
+  /** Returns whether the controller in this process has the topic queued for deletion. */
   isQueuedForDeletion(topic: string): boolean;
-  /** The name of a topic in this broker's metadata cache, by its id; null for one that it does not know. */
+  /** Looks up a topic name by id in this broker's metadata cache. Returns null for an unknown id. */
   topicNameOf(topicId: Uuid): string | null;
-  /** How many partitions of a topic have a leader in this broker's metadata cache. */
+  /** Returns how many of the topic's partitions have a leader in this broker's metadata cache. */
   ledPartitionCount(topic: string): number;
 }

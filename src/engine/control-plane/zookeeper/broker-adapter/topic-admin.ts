@@ -34,7 +34,10 @@ import { growthReads, growthRefusedAtOnce, judgeGrowth } from './topic-growth.ts
 
 export const NEW_TOPIC_ADMIN: TopicAdminState = { pending: [], nextTag: 1 };
 
-/** Begins a request; what needs no ZooKeeper is refused at once, then everything that ZooKeeper must tell is read. */
+/**
+ * Starts an admin request. It first runs the checks that do not need ZooKeeper, then reads the znodes for the remaining
+ * checks.
+ */
 export function beginAdminRequest(work: Work, requestId: number, frame: PendingAdmin['frame']): void {
   const deadlineUs = work.scope.context.nowUs + msToUs(Math.max(0, frame.body.timeoutMs));
   const pending: PendingAdmin = { requestId, frame, tag: null, stage: 'reading', results: [], deadlineUs };
@@ -52,7 +55,7 @@ export function beginAdminRequest(work: Work, requestId: number, frame: PendingA
   }
 }
 
-/** The broker part wants topics: on whatever broker, and without waiting for their leaders (a time-out of 0). */
+/** Starts an internal topic creation. It runs on any broker and does not wait for leaders (the timeout is 0). */
 export function beginOwnCreation(work: Work, creation: number, topics: CreateTopicsRequest['topics']): void {
   const body = createTopicsRequest({ topics, timeoutMs: 0 });
   const frame = makeRequest({
@@ -89,7 +92,10 @@ function namesOf(frame: PendingAdmin['frame']): readonly string[] {
   return frame.body.topics.map((topic) => topic.name ?? '');
 }
 
-/** KafkaApis.handleDeleteTopicsRequest: by name or by id; what this broker has not heard of is not deleted. */
+/**
+ * Validates deletions by name or id, rejecting topics that are not in the metadata cache
+ * (KafkaApis.handleDeleteTopicsRequest).
+ */
 function judgeDeletions(work: Work, body: DeleteTopicsRequest): TopicResult[] {
   const { facts } = work;
   return body.topics.map(({ name, topicId }) => {
@@ -128,7 +134,7 @@ function without(work: Work, pending: PendingAdmin): readonly PendingAdmin[] {
   return work.state.pending.filter((other) => other.requestId !== pending.requestId);
 }
 
-/** ZooKeeper answered one of our calls. */
+/** Handles the response to one of the topic admin's ZooKeeper calls. */
 export function onAdminAnswer(work: Work, tag: string, results: readonly ZkResult[]): void {
   const pending = work.state.pending.find((one) => one.tag === tag);
   if (pending === undefined) return;
@@ -153,7 +159,10 @@ function childrenOf(result: ZkResult | undefined): readonly string[] {
   return result?.ok === true && result.op === 'getChildren' ? result.children : [];
 }
 
-/** Written: the answer waits until this broker's metadata shows the leaders (DelayedCreatePartitions). */
+/**
+ * Handles a completed write. The response is delayed until the metadata cache reflects the change
+ * (DelayedCreatePartitions).
+ */
 function onWrote(work: Work, pending: PendingAdmin, results: readonly ZkResult[]): void {
   let at = 0;
   const judged = pending.results.map((result): TopicResult => {
@@ -161,7 +170,7 @@ function onWrote(work: Work, pending: PendingAdmin, results: readonly ZkResult[]
     at += result.operations.length;
     const last = own[own.length - 1];
     if (last === undefined || last.ok) return result;
-    // A topic that is marked already is waited for all the same (TopicAlreadyMarkedForDeletionException).
+    // The request also waits for a topic that was already marked for deletion (TopicAlreadyMarkedForDeletionException).
     if (last.error === 'NODEEXISTS' && pending.frame.api === 'DeleteTopics') return result;
     if (last.error === 'NODEEXISTS')
       return refused(result.name, 'TOPIC_ALREADY_EXISTS', `Topic '${result.name}' already exists.`);
@@ -179,7 +188,7 @@ function onWrote(work: Work, pending: PendingAdmin, results: readonly ZkResult[]
   checkAdminWaiting(work);
 }
 
-/** Answers what is complete; called whenever the metadata cache may have changed. */
+/** Responds to the delayed requests that are complete. Call it whenever the metadata cache may have changed. */
 export function checkAdminWaiting(work: Work): void {
   for (const pending of work.state.pending) {
     if (pending.stage !== 'waiting') continue;
@@ -188,13 +197,13 @@ export function checkAdminWaiting(work: Work): void {
   }
 }
 
-/** Made: all its partitions have leaders. Deleted: this broker has not heard of it any more. */
+/** Returns whether all partitions of a created topic have leaders, or a deleted topic has left the metadata cache. */
 function isDone(work: Work, pending: PendingAdmin, result: TopicResult): boolean {
   if (pending.frame.api === 'DeleteTopics') return !work.facts.knowsTopic(result.name);
   return work.facts.ledPartitionCount(result.name) >= result.partitionCount;
 }
 
-/** The request's time is over: what has no leader yet is answered as timed out, though it may come to be. */
+/** Handles a request timeout. Unfinished topics get REQUEST_TIMED_OUT, although they may still complete later. */
 export function onAdminTimer(work: Work, name: string): void {
   const requestId = Number(name.slice('expire-'.length));
   const pending = work.state.pending.find((one) => one.requestId === requestId && one.stage === 'waiting');
@@ -276,7 +285,7 @@ function answer(work: Work, pending: PendingAdmin): void {
   });
 }
 
-/** All configs that the new topic goes by. */
+/** Returns the effective configs of a new topic for the response. */
 function answeredConfigs(
   own: ConfigTexts,
   broker: BrokerConfigSources,

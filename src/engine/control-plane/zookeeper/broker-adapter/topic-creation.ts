@@ -11,7 +11,7 @@ import { topicConfigPath, topicPath } from '../../../protocol/znodes.ts';
 import { duplicateNames, refused, topicData, type TopicResult, type Work } from './admin-work.ts';
 import { collides, topicNameProblem } from '../../../broker/metadata/topic-name.ts';
 
-/** What ZooKeeper says: topics that there are, and those that are to be deleted. */
+/** The topics that exist in ZooKeeper and those marked for deletion. */
 export interface KnownTopics {
   readonly existing: readonly string[];
   readonly marked: readonly string[];
@@ -21,13 +21,13 @@ type Replicas = readonly (readonly number[])[];
 
 const CLUSTER_METADATA = '__cluster_metadata';
 
-/** ZkAdminManager.createTopics, checks in Kafka's order. */
+/** Validates the topics to create, in the same order of checks as ZkAdminManager.createTopics. */
 export function judgeTopics(work: Work, body: CreateTopicsRequest, known: KnownTopics): TopicResult[] {
   const atOnce = refusalsAtOnce(work, body);
   return body.topics.map((topic, i) => atOnce[i] ?? judgeTopic(work, topic, known));
 }
 
-/** For each topic, why it is refused without a look at ZooKeeper; null where that cannot be said yet. */
+/** Runs the checks that do not need ZooKeeper. Returns each topic's error, or null if it passes them. */
 export function refusalsAtOnce(work: Work, body: CreateTopicsRequest): (TopicResult | null)[] {
   const duplicates = duplicateNames(body.topics);
   return body.topics.map((topic) => {
@@ -39,7 +39,7 @@ export function refusalsAtOnce(work: Work, body: CreateTopicsRequest): (TopicRes
   });
 }
 
-/** The topic is in this broker's metadata cache, replicas cannot be placed, the name is no topic's. */
+/** Runs the local checks for one topic, including the metadata cache, replica placement and name. */
 function refusalAtOnce(work: Work, topic: CreateTopicsRequestCreatableTopic): TopicResult | null {
   const { name } = topic;
   if (work.facts.knowsTopic(name)) return refused(name, 'TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
@@ -60,7 +60,7 @@ function refusalAtOnce(work: Work, topic: CreateTopicsRequestCreatableTopic): To
   return nameProblem === null ? null : refused(name, 'INVALID_TOPIC_EXCEPTION', nameProblem);
 }
 
-/** AdminZkClient.validateTopicCreate, then the znodes to write. */
+/** Validates a topic against ZooKeeper (AdminZkClient.validateTopicCreate) and returns the znodes to write. */
 function judgeTopic(
   work: Work,
   topic: CreateTopicsRequestCreatableTopic,
@@ -120,8 +120,8 @@ function drawUuid(work: Work): string {
 }
 
 /**
- * What is wrong with replicas that the request names; null where it names none. Brokers that nobody knows are none of it: they count as offline
- * replicas, unlike in CreatePartitions.
+ * Returns the error in an explicit replica assignment, or null. Unlike in CreatePartitions, unknown brokers are allowed
+ * and count as offline replicas.
  */
 function assignmentProblem({ assignments }: CreateTopicsRequestCreatableTopic): string | null {
   if (assignments.length === 0) return null;
@@ -157,7 +157,7 @@ function countsOf(
   };
 }
 
-/** From a drawn broker and with a drawn shift; whether it can be done was judged before. */
+/** Places replicas from a random start broker with a random shift. The placement must already have been validated. */
 function placedReplicas(work: Work, topic: CreateTopicsRequestCreatableTopic): Replicas {
   const { facts, scope } = work;
   const brokers = facts.liveBrokers;

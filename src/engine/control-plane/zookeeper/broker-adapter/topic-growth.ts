@@ -17,9 +17,9 @@ type Replicas = readonly (readonly number[])[];
 type Growth = { readonly ok: true; readonly added: Replicas } | ({ readonly ok: false } & PlacementProblem);
 
 /**
- * KafkaApis.handleCreatePartitionsRequest before it looks at ZooKeeper. Some brokers with a rack and some without fail the whole request
- * (AdminZkClient.getBrokerMetadatas), whether or not it names the replicas.
- * `Simplified:` brokers are those of this broker's metadata cache, as for CreateTopics; Kafka reads their znodes.
+ * Runs the checks of KafkaApis.handleCreatePartitionsRequest that do not need ZooKeeper. If only some brokers have a
+ * rack, the entire request fails (AdminZkClient.getBrokerMetadatas), even with an explicit assignment. `Simplified:`
+ * brokers come from the metadata cache, as for CreateTopics; Kafka reads their znodes.
  */
 export function growthRefusedAtOnce(work: Work, { topics }: CreatePartitionsRequest): TopicResult[] {
   if (hasSomeRacks(work.facts.liveBrokers))
@@ -32,7 +32,7 @@ export function growthRefusedAtOnce(work: Work, { topics }: CreatePartitionsRequ
   ];
 }
 
-/** Topics of the request that were not refused at once. */
+/** Returns the requested topics that passed the local checks. */
 function growingTopics(
   body: CreatePartitionsRequest,
   refusals: readonly TopicResult[],
@@ -44,7 +44,10 @@ export function growthReads(body: CreatePartitionsRequest, refusals: readonly To
   return growingTopics(body, refusals).map((topic) => ({ op: 'getData', path: topicPath(topic.name), watch: false }));
 }
 
-/** ZkAdminManager.createPartitions, checks in Kafka's order; `stored` answers `growthReads`. */
+/**
+ * Validates new partitions in the same order of checks as ZkAdminManager.createPartitions. `stored` holds the topic
+ * znodes that were read.
+ */
 export function judgeGrowth(
   work: Work,
   body: CreatePartitionsRequest,
@@ -60,7 +63,7 @@ function judgeTopic(
   result: ZkResult | undefined,
 ): TopicResult {
   const { name, count } = topic;
-  // As Kafka has it, a topic whose znode cannot be read has no partitions, and what has none does not exist.
+  // As in Kafka, a topic with an unreadable znode has no partitions and is treated as nonexistent.
   const stored = result?.ok === true && result.op === 'getData' ? decodeTopic(result.data) : null;
   if (stored === null || stored.partitions.length === 0)
     return refused(name, 'UNKNOWN_TOPIC_OR_PARTITION', `The topic '${name}' does not exist.`);
@@ -91,12 +94,14 @@ function judgeTopic(
     topicId,
     partitionCount: grown.length,
     replicationFactor: present[0]?.length ?? 0,
-    // Over whatever stands there (ZkVersion.MatchAnyVersion), so that a write repeated after a lost connection is no error.
+    // Match any version (ZkVersion.MatchAnyVersion), so that a retry after a lost connection succeeds.
     operations: [{ op: 'setData', path: topicPath(name), data: topicData(topicId, grown), version: -1 }],
   };
 }
 
-/** Replicas that the request names, one list a new partition (AdminZkClient.validateReplicaAssignment). */
+/**
+ * Validates an explicit assignment with one replica list per new partition (AdminZkClient.validateReplicaAssignment).
+ */
 function givenReplicas(
   work: Work,
   present: Replicas,
@@ -128,7 +133,10 @@ function givenReplicas(
   );
 }
 
-/** AdminZkClient.createNewPartitionsAssignment: goes on from where partition 0 began. */
+/**
+ * Places new partitions, continuing from the first replica of partition 0
+ * (AdminZkClient.createNewPartitionsAssignment).
+ */
 function placedReplicas(work: Work, present: Replicas, count: number): Growth {
   const brokers = work.facts.liveBrokers.slice().sort((a, b) => a.id - b.id);
   const first = present[0] ?? [];

@@ -215,7 +215,7 @@ describe('znodes', () => {
   });
 });
 
-describe('order', () => {
+describe('ordering', () => {
   test('orders reads after earlier writes, and sync after all proposals', () => {
     const ensemble = newEnsemble(3, 2);
     run(ensemble, 3);
