@@ -32,7 +32,7 @@ const QUIET = [
   '--disable-extensions',
 ];
 /** Long enough for the new window to settle and the previous one to close. */
-const REST_MS = 1000;
+const SETTLE_MS = 1000;
 
 export function launchBare(executablePath: string): BareBrowser {
   const profile = mkdtempSync(join(tmpdir(), 'highwater-bare-'));
@@ -58,7 +58,7 @@ export function launchBare(executablePath: string): BareBrowser {
       );
       await call('Page.enable', {}, sessionId);
       await call('Page.addScriptToEvaluateOnNewDocument', { source: before }, sessionId);
-      await sleep(REST_MS);
+      await sleep(SETTLE_MS);
       await call('Page.navigate', { url }, sessionId);
       const { result, exceptionDetails } = await call<{ result: { value: Answer }; exceptionDetails?: object }>(
         'Runtime.evaluate',

@@ -5,12 +5,12 @@ import kafkajsDecoder from 'kafkajs/src/protocol/decoder.js';
 import kafkajsRecord from 'kafkajs/src/protocol/recordBatch/record/v0/index.js';
 import kafkajsBatch from 'kafkajs/src/protocol/recordBatch/v0/index.js';
 import kafkajsReadBatch from 'kafkajs/src/protocol/recordBatch/v0/decoder.js';
-import { median, processorMs, shown, type Line } from './measure.ts';
+import { median, cpuMs, formatNumber, type Measurement } from './measure.ts';
 
 const NOW_MS = 1_700_000_000_000;
 const RECORDS = 100;
 const VALUE = '{"order":123456,"what":"order placed","city":"Seoul","amount":42}';
-const BATCHES_A_ROUND = 300;
+const BATCHES_PER_ROUND = 300;
 const ROUNDS = 31;
 const CRC_BYTES = 1 << 16;
 const CRC_REPEATS = 256;
@@ -18,14 +18,14 @@ const CRC_REPEATS = 256;
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
 /** Compares batch encoding and decoding with kafkajs on the same records, in alternating rounds. */
-export async function measureBatches(say: (text: string) => void): Promise<readonly Line[]> {
+export async function measureBatches(print: (text: string) => void): Promise<readonly Measurement[]> {
   const encoding = await alternately(encodeOurs, encodeTheirs);
   const bytes = encodeOurs();
   const decoding = await alternately(
     () => decodeOurs(bytes),
     () => decodeTheirs(bytes),
   );
-  say(
+  print(
     `batches of ${RECORDS} records, ${bytes.length} bytes: encoded in ${perBatchUs(encoding.oursMs)} µs, kafkajs ${perBatchUs(encoding.theirsMs)} µs; decoded in ${perBatchUs(decoding.oursMs)} µs, kafkajs ${perBatchUs(decoding.theirsMs)} µs`,
   );
   return [
@@ -35,7 +35,7 @@ export async function measureBatches(say: (text: string) => void): Promise<reado
 }
 
 /** Compares CRC-32C of a large batch with a single-table loop, in a fresh process. */
-export async function measureCrc(say: (text: string) => void): Promise<readonly Line[]> {
+export async function measureCrc(print: (text: string) => void): Promise<readonly Measurement[]> {
   const data = Uint8Array.from({ length: CRC_BYTES }, (_, i) => (i * 31) & 255);
   if (crc32c(data) !== byteTableCrc(data)) throw new Error('the two CRCs differ');
   const crc = await alternately(
@@ -44,7 +44,7 @@ export async function measureCrc(say: (text: string) => void): Promise<readonly 
     CRC_REPEATS,
   );
   const gigabytes = (CRC_BYTES * CRC_REPEATS) / 1e9 / (crc.oursMs / 1000);
-  say(`CRC-32C: ${shown(gigabytes)} GB/s, ${shown(crc.ratio)} times a byte-table loop`);
+  print(`CRC-32C: ${formatNumber(gigabytes)} GB/s, ${formatNumber(crc.ratio)} times a byte-table loop`);
   return [
     {
       name: 'CRC-32C: the better of GB/s and a third of times a byte-table loop',
@@ -55,7 +55,7 @@ export async function measureCrc(say: (text: string) => void): Promise<readonly 
 }
 
 function perBatchUs(ms: number): string {
-  return shown((ms * 1000) / BATCHES_A_ROUND);
+  return formatNumber((ms * 1000) / BATCHES_PER_ROUND);
 }
 
 interface Pair {
@@ -65,7 +65,7 @@ interface Pair {
   readonly ratio: number;
 }
 
-async function alternately(ours: () => unknown, theirs: () => unknown, repeats = BATCHES_A_ROUND): Promise<Pair> {
+async function alternately(ours: () => unknown, theirs: () => unknown, repeats = BATCHES_PER_ROUND): Promise<Pair> {
   const pairs: { oursMs: number; theirsMs: number }[] = [];
   for (let round = 0; round < ROUNDS; round++) {
     const oursMs = await cost(ours, repeats);
@@ -86,7 +86,7 @@ async function alternately(ours: () => unknown, theirs: () => unknown, repeats =
 async function cost(work: () => unknown, repeats: number): Promise<number> {
   const first = work();
   if (!(first instanceof Promise)) {
-    return processorMs(() => {
+    return cpuMs(() => {
       for (let i = 0; i < repeats; i++) work();
     });
   }

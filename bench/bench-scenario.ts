@@ -32,13 +32,13 @@ export function benchScenario(timing: 'classroom' | 'kafka'): Scenario {
   };
 }
 
-const CROWD_TOPICS = ['orders', 'clicks', 'payments', 'audit'];
+const LARGE_CLUSTER_TOPICS = ['orders', 'clicks', 'payments', 'audit'];
 
 /**
  * Returns the largest cluster that the stage is designed for: 12 brokers with 200 replicas each, and over 300 messages
  * in flight.
  */
-export function crowdScenario(): Scenario {
+export function largeClusterScenario(): Scenario {
   const small = benchScenario('classroom');
   return {
     ...small,
@@ -48,12 +48,12 @@ export function crowdScenario(): Scenario {
       brokers: Array.from({ length: 12 }, (_, i) => ({ brokerId: i + 1 })),
       // With Kafka's default of 10, creating the partitions takes minutes in classroom timing.
       brokerConfigs: { 'zookeeper.max.in.flight.requests': '200' },
-      topics: CROWD_TOPICS.map((topic) => ({ topic, partitionCount: 200, replicationFactor: 3 })),
-      producers: [...CROWD_TOPICS, ...CROWD_TOPICS].map((topic, i) => ({
+      topics: LARGE_CLUSTER_TOPICS.map((topic) => ({ topic, partitionCount: 200, replicationFactor: 3 })),
+      producers: [...LARGE_CLUSTER_TOPICS, ...LARGE_CLUSTER_TOPICS].map((topic, i) => ({
         name: `producer-${i + 1}`,
         config: { configs: { acks: 'all' }, topic, recordsPerSecond: 16, keyCount: 1000, valueBytes: 100 },
       })),
-      consumers: [...CROWD_TOPICS, ...CROWD_TOPICS, ...CROWD_TOPICS].map((topic, i) => ({
+      consumers: [...LARGE_CLUSTER_TOPICS, ...LARGE_CLUSTER_TOPICS, ...LARGE_CLUSTER_TOPICS].map((topic, i) => ({
         name: `consumer-${i + 1}`,
         config: { configs: { 'auto.offset.reset': 'earliest' }, topic },
       })),

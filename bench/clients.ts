@@ -1,22 +1,22 @@
 import type { Scenario } from '../src/engine/world/scenario.ts';
 import { newPlayer, playUntil } from '../src/runtime/in-process/player.ts';
 import { groupsOf } from '../src/projection/groups/project-groups.ts';
-import { median, processorMs, shown, type Line } from './measure.ts';
+import { median, cpuMs, formatNumber, type Measurement } from './measure.ts';
 
 const GROUPS = 20;
 const MEMBERS = 10;
 const PRODUCERS = 100;
 /** By then all topics exist and all groups are stable. */
-const STANDS_SECONDS = 150;
+const STARTUP_SECONDS = 150;
 const REPETITIONS = 7;
 const SECONDS = 10;
 /**
  * Measures 100 producers, 20 groups of 10 members and 200 partitions on 6 brokers in one thread. Each topic has five
  * producers and one group.
  */
-export function measureClients(say: (text: string) => void): Line[] {
+export function measureClients(print: (text: string) => void): Measurement[] {
   const player = newPlayer(clientsScenario(), { unchecked: true });
-  const startMs = processorMs(() => playUntil(player, STANDS_SECONDS * 1000));
+  const startMs = cpuMs(() => playUntil(player, STARTUP_SECONDS * 1000));
   const stable = groupsOf(player.world).filter(
     ({ state, members }) =>
       state === 'Stable' && members.filter(({ assignment }) => assignment.length === 1).length === MEMBERS,
@@ -26,10 +26,10 @@ export function measureClients(say: (text: string) => void): Line[] {
   const speeds: number[] = [];
   const before = player.world.stepCount;
   for (let i = 0; i < REPETITIONS; i++)
-    speeds.push((SECONDS * 1000) / processorMs(() => playUntil(player, player.world.nowUs / 1000 + SECONDS * 1000)));
+    speeds.push((SECONDS * 1000) / cpuMs(() => playUntil(player, player.world.nowUs / 1000 + SECONDS * 1000)));
   const steps = (player.world.stepCount - before) / (REPETITIONS * SECONDS);
-  say(
-    `clients: ${shown(steps)} steps a virtual second; until all groups are stable ${shown(startMs / 1000)} s; repetitions ${speeds.map(shown).join(' ')} virtual s/s`,
+  print(
+    `clients: ${formatNumber(steps)} steps a virtual second; until all groups are stable ${formatNumber(startMs / 1000)} s; repetitions ${speeds.map(formatNumber).join(' ')} virtual s/s`,
   );
   const name = `${PRODUCERS} producers, ${GROUPS} groups of ${MEMBERS} members: virtual seconds a second`;
   return [{ name, value: median(speeds), unit: 's/s' }];

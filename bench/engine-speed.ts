@@ -2,9 +2,9 @@ import { newPlayer, playUntil, type Player, type PlayerOptions } from '../src/ru
 import { diffViews } from '../src/projection/diff-view.ts';
 import { projectView } from '../src/projection/cluster/project.ts';
 import { EMPTY_VIEW } from '../src/projection/view.ts';
-import { newBareHeap, turnHeap } from './bare-heap.ts';
+import { newBaselineHeap, cycleHeap } from './baseline-heap.ts';
 import { benchScenario } from './bench-scenario.ts';
-import { median, processorMs, shown, timeMs, type Line } from './measure.ts';
+import { median, cpuMs, formatNumber, timeMs, type Measurement } from './measure.ts';
 
 interface Plan {
   readonly timing: 'classroom' | 'kafka';
@@ -35,23 +35,23 @@ interface Repetition {
  * Measures virtual seconds per second of thread CPU time, and compares each step with the baseline heap. Wall time is
  * reported too, but depends on the machine's load.
  */
-export function measureEngine(timing: Plan['timing'], say: (text: string) => void): Line[] {
+export function measureEngine(timing: Plan['timing'], print: (text: string) => void): Measurement[] {
   const plan = PLANS[timing];
-  const player = warm(plan, { unchecked: true });
-  const heap = newBareHeap();
-  turnHeap(heap, 1_000_000);
+  const player = warmPlayer(plan, { unchecked: true });
+  const heap = newBaselineHeap();
+  cycleHeap(heap, 1_000_000);
   const runs: Repetition[] = [];
   for (let i = 0; i < plan.repetitions; i++) {
     const before = player.world.stepCount;
     let engineMs = 0;
-    const wallMs = timeMs(() => (engineMs = processorMs(() => playOn(player, plan.seconds))));
+    const wallMs = timeMs(() => (engineMs = cpuMs(() => playOn(player, plan.seconds))));
     const steps = player.world.stepCount - before;
-    runs.push({ steps, engineMs, wallMs, heapMs: processorMs(() => turnHeap(heap, steps * HEAP_TURNS)) / HEAP_TURNS });
+    runs.push({ steps, engineMs, wallMs, heapMs: cpuMs(() => cycleHeap(heap, steps * HEAP_TURNS)) / HEAP_TURNS });
   }
   const middle = (measure: (run: Repetition) => number): number => median(runs.map(measure));
   const speeds = runs.map((run) => (plan.seconds * 1000) / run.engineMs);
-  say(
-    `${plan.timing}: ${player.world.stepCount} steps in ${shown(player.world.nowUs / 1e6)} virtual seconds; repetitions ${speeds.map(shown).join(' ')} virtual s/s`,
+  print(
+    `${plan.timing}: ${player.world.stepCount} steps in ${formatNumber(player.world.nowUs / 1e6)} virtual seconds; repetitions ${speeds.map(formatNumber).join(' ')} virtual s/s`,
   );
   return [
     {
@@ -79,24 +79,24 @@ export function measureEngine(timing: Plan['timing'], say: (text: string) => voi
  * Measures the engine as the history Worker runs it: with invariant checks on every trace record and a view projection
  * every frame.
  */
-export function measureWatched(timing: Plan['timing'], say: (text: string) => void): Line {
+export function measureWithProjection(timing: Plan['timing'], print: (text: string) => void): Measurement {
   const plan = PLANS[timing];
-  const player = warm({ ...plan, warmUpSeconds: plan.warmUpSeconds / 4 }, {});
+  const player = warmPlayer({ ...plan, warmUpSeconds: plan.warmUpSeconds / 4 }, {});
   let shownView = EMPTY_VIEW;
   const speeds: number[] = [];
   const seconds = plan.seconds / 5;
   for (let i = 0; i < plan.repetitions; i++) {
-    const elapsedMs = processorMs(() => {
+    const elapsedMs = cpuMs(() => {
       for (let frame = 0; frame < seconds * FRAMES_PER_SECOND; frame++) {
         playOn(player, 1 / FRAMES_PER_SECOND);
-        const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+        const view = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
         diffViews(shownView, view);
         shownView = view;
       }
     });
     speeds.push((seconds * 1000) / elapsedMs);
   }
-  say(`${plan.timing} watched: repetitions ${speeds.map(shown).join(' ')} virtual s/s`);
+  print(`${plan.timing} watched: repetitions ${speeds.map(formatNumber).join(' ')} virtual s/s`);
   return {
     name: `${plan.timing}: with invariants, and the view projected ${FRAMES_PER_SECOND} times a virtual second`,
     value: median(speeds),
@@ -104,7 +104,7 @@ export function measureWatched(timing: Plan['timing'], say: (text: string) => vo
   };
 }
 
-export function warm(
+export function warmPlayer(
   plan: { readonly timing: 'classroom' | 'kafka'; readonly warmUpSeconds: number },
   options: PlayerOptions,
 ): Player {

@@ -1,10 +1,10 @@
 import { codecs } from '../src/runtime/compression/loaded-codecs.ts';
 import { serveHistory } from '../src/runtime/workers/history.ts';
 import type { FromHistory, Port, ToHistory } from '../src/runtime/workers/messages.ts';
-import type { FromViewPort, LookAt, ToViewPort } from '../src/runtime/api/messages.ts';
-import { RunShow } from '../src/runtime/history-worker/show-run.ts';
+import type { FromViewPort, SeekTarget, ToViewPort } from '../src/runtime/api/messages.ts';
+import { RunPublisher } from '../src/runtime/history-worker/run-publisher.ts';
 import { firstLook } from '../src/scenario/built-in/first-look.ts';
-import { processorMs, quantile, shown, type Line } from './measure.ts';
+import { cpuMs, quantile, formatNumber, type Measurement } from './measure.ts';
 
 const HOUR_US = 3_600_000_000;
 const SEEKS = 200;
@@ -12,14 +12,14 @@ const STEPS = 200;
 const MINUTE_US = 60_000_000;
 
 /** Measures random seeks and small backward steps in the history Worker, over one hour of the default scenario. */
-export function measureHistory(say: (text: string) => void): Line[] {
+export function measureHistory(print: (text: string) => void): Measurement[] {
   const before = heapMegabytes();
   let looked: Extract<FromViewPort, { type: 'looked' }> | null = null;
-  const page = handPort<FromViewPort, ToViewPort>((message) => {
+  const page = fakePort<FromViewPort, ToViewPort>((message) => {
     if (message.type === 'looked') looked = message;
   });
-  const conductor = handPort<FromHistory, ToHistory>(() => undefined);
-  serveHistory(conductor.port, new RunShow(page.port), codecs);
+  const conductor = fakePort<FromHistory, ToHistory>(() => undefined);
+  serveHistory(conductor.port, new RunPublisher(page.port), codecs);
   conductor.give({
     type: 'open',
     request: 1,
@@ -34,7 +34,7 @@ export function measureHistory(say: (text: string) => void): Line[] {
     page.give({ type: 'want' });
   }
   const heap = heapMegabytes() - before;
-  const look = (at: LookAt): number => processorMs(() => page.give({ type: 'look', at }));
+  const look = (at: SeekTarget): number => cpuMs(() => page.give({ type: 'look', at }));
   // Times spread over the hour, in scattered order.
   const seeks = Array.from({ length: SEEKS }, (_, i) =>
     look({ kind: 'moment', atUs: (i * 0.618034 * HOUR_US) % HOUR_US }),
@@ -44,11 +44,11 @@ export function measureHistory(say: (text: string) => void): Line[] {
     look({ kind: 'moment', atUs: HOUR_US / 2 - (i + 1) * 250_000 }),
   );
   const kept = (looked as Extract<FromViewPort, { type: 'looked' }> | null)?.kept;
-  say(
-    `history: ${kept?.momentCount ?? 0} moments kept, said to take ${shown((kept?.bytes ?? 0) / 1e6)} MB, at most ${shown((kept?.longestGapUs ?? 0) / 1e6)} s apart`,
+  print(
+    `history: ${kept?.checkpointCount ?? 0} moments kept, said to take ${formatNumber((kept?.bytes ?? 0) / 1e6)} MB, at most ${formatNumber((kept?.longestGapUs ?? 0) / 1e6)} s apart`,
   );
-  say(
-    `history: seek p50 ${shown(quantile(seeks, 0.5))}, p99 ${shown(quantile(seeks, 0.99))} ms; step back p50 ${shown(quantile(steps, 0.5))} ms`,
+  print(
+    `history: seek p50 ${formatNumber(quantile(seeks, 0.5))}, p99 ${formatNumber(quantile(seeks, 0.99))} ms; step back p50 ${formatNumber(quantile(steps, 0.5))} ms`,
   );
   return [
     { name: 'an hour of the default scene: heap', value: heap, unit: 'MB' },
@@ -66,7 +66,7 @@ export function measureHistory(say: (text: string) => void): Line[] {
 }
 
 /** Creates a port whose other end is the benchmark. */
-function handPort<Out, In>(
+function fakePort<Out, In>(
   take: (message: Out) => void,
 ): { readonly port: Port<Out, In>; readonly give: (message: In) => void } {
   let handle: (message: In) => void = () => undefined;

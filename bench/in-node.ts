@@ -1,5 +1,5 @@
-import { measureEngine, measureWatched } from './engine-speed.ts';
-import type { Line } from './measure.ts';
+import { measureEngine, measureWithProjection } from './engine-speed.ts';
+import type { Measurement } from './measure.ts';
 import { measureBatches, measureCrc } from './batches.ts';
 import { measureClients } from './clients.ts';
 import { measureHistory } from './history.ts';
@@ -14,12 +14,12 @@ import { measureSeek } from './seek.ts';
  * line.
  */
 const MEASUREMENTS: Readonly<
-  Record<string, (say: (text: string) => void) => readonly Line[] | Promise<readonly Line[]>>
+  Record<string, (print: (text: string) => void) => readonly Measurement[] | Promise<readonly Measurement[]>>
 > = {
-  classroom: (say) => measureEngine('classroom', say),
-  kafka: (say) => measureEngine('kafka', say),
-  'watched-classroom': (say) => [measureWatched('classroom', say)],
-  'watched-kafka': (say) => [measureWatched('kafka', say)],
+  classroom: (print) => measureEngine('classroom', print),
+  kafka: (print) => measureEngine('kafka', print),
+  'watched-classroom': (print) => [measureWithProjection('classroom', print)],
+  'watched-kafka': (print) => [measureWithProjection('kafka', print)],
   memory: measureMemory,
   clients: measureClients,
   'open-link': measureOpenLink,

@@ -4,7 +4,7 @@ import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
 import type * as HostsPage from '../e2e/hosts-page.ts';
 import { startHostsServer } from '../e2e/hosts-server.ts';
 import { wideRun } from '../src/testing/host-runs.ts';
-import { median, shown, type Line } from './measure.ts';
+import { median, formatNumber, type Measurement } from './measure.ts';
 
 declare const highwaterHosts: typeof HostsPage;
 
@@ -14,7 +14,7 @@ const REPETITIONS = 3;
  * Measures twelve brokers in Chromium at full speed, each with a Worker and IndexedDB. A result above 1 is faster than
  * real time.
  */
-export async function measureLiveHost(say: (text: string) => void): Promise<Line[]> {
+export async function measureLiveHost(print: (text: string) => void): Promise<Measurement[]> {
   const executablePath = await findBrowser();
   if (executablePath === null) throw new Error('no browser to measure the live host in');
   const server = await startHostsServer();
@@ -32,7 +32,7 @@ export async function measureLiveHost(say: (text: string) => void): Promise<Line
       if (report.failures.length > 0) throw new Error(`the live host failed: ${JSON.stringify(report.failures)}`);
       speeds.push(virtualMs / report.wallMs);
     }
-    say(`live host: ${speeds.map(shown).join(' ')} virtual s/s by the clock on the wall`);
+    print(`live host: ${speeds.map(formatNumber).join(' ')} virtual s/s by the clock on the wall`);
     return [
       {
         name: 'live host, twelve brokers over IndexedDB: virtual seconds a second',

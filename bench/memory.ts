@@ -1,26 +1,26 @@
 import { checkpointWorld, type WorldCheckpoint } from '../src/engine/world/world.ts';
-import { playOn, warm } from './engine-speed.ts';
-import { shown, type Line } from './measure.ts';
+import { playOn, warmPlayer } from './engine-speed.ts';
+import { formatNumber, type Measurement } from './measure.ts';
 
 const MINUTES = 30;
 const CHECKPOINT_EVERY_SECONDS = 10;
 
 /** Measures the heap after 30 virtual minutes in classroom timing, keeping a checkpoint every ten virtual seconds. */
-export function measureMemory(say: (text: string) => void): Line[] {
-  const player = warm({ timing: 'classroom', warmUpSeconds: 30 }, { unchecked: true });
-  const kept: WorldCheckpoint[] = [];
+export function measureMemory(print: (text: string) => void): Measurement[] {
+  const player = warmPlayer({ timing: 'classroom', warmUpSeconds: 30 }, { unchecked: true });
+  const checkpoints: WorldCheckpoint[] = [];
   const before = heapMegabytes();
   const alone: number[] = [];
   for (let seconds = 0; seconds < MINUTES * 60; seconds += CHECKPOINT_EVERY_SECONDS) {
     playOn(player, CHECKPOINT_EVERY_SECONDS);
-    kept.push(checkpointWorld(player.world));
+    checkpoints.push(checkpointWorld(player.world));
     if (seconds % 300 === 0) alone.push(heapMegabytes() - before);
   }
   const all = heapMegabytes() - before;
-  const { length } = kept;
-  kept.length = 0;
+  const { length } = checkpoints;
+  checkpoints.length = 0;
   const withoutCheckpoints = heapMegabytes() - before;
-  say(`memory: ${length} checkpoints; grown by ${alone.map(shown).join(', ')} MB each 5 virtual minutes`);
+  print(`memory: ${length} checkpoints; grown by ${alone.map(formatNumber).join(', ')} MB each 5 virtual minutes`);
   return [
     {
       name: `classroom: heap grown in ${MINUTES} virtual minutes, no checkpoint kept`,

@@ -5,14 +5,14 @@ import { codecs } from '../src/runtime/compression/loaded-codecs.ts';
 import { firstLook } from '../src/scenario/built-in/first-look.ts';
 import { decodeLink, encodeLink } from '../src/scenario/links/link.ts';
 import type { SharedRun } from '../src/scenario/links/shared-run.ts';
-import { median, processorMs, type Line } from './measure.ts';
+import { median, cpuMs, type Measurement } from './measure.ts';
 
 const COMMAND_COUNT = 200;
-const MOMENT_US = 600_000_000;
+const TARGET_TIME_US = 600_000_000;
 const ROUNDS = 5;
 
 /** Measures decoding and replaying a link with 200 commands over ten virtual minutes of the default scenario. */
-export function measureOpenLink(say: (text: string) => void): Line[] {
+export function measureOpenLink(print: (text: string) => void): Measurement[] {
   const encoded = encodeLink(runOfManyCommands());
   if (!encoded.ok) throw new Error(encoded.reason);
   const reads: number[] = [];
@@ -20,16 +20,16 @@ export function measureOpenLink(say: (text: string) => void): Line[] {
   for (let round = 0; round < ROUNDS; round++) {
     let run: SharedRun | null = null;
     reads.push(
-      processorMs(() => {
+      cpuMs(() => {
         const decoded = decodeLink(encoded.link);
         if (decoded.ok) ({ run } = decoded);
       }),
     );
     if (run === null) throw new Error('expected the link to be read');
     const opened: SharedRun = run;
-    replays.push(processorMs(() => replay(opened)));
+    replays.push(cpuMs(() => replay(opened)));
   }
-  say(
+  print(
     `open-link: ${encoded.link.length} characters; read in ${reads.map(Math.round).join(', ')} ms, replayed in ${replays.map(Math.round).join(', ')} ms`,
   );
   return [
@@ -60,7 +60,7 @@ export function runOfManyCommands(): SharedRun {
     seed: 1,
     script: 'replaced',
     commands,
-    momentUs: MOMENT_US,
+    momentUs: TARGET_TIME_US,
     engineVersion: null,
     traceHash: null,
     branch: null,

@@ -1,6 +1,6 @@
 import type { Browser, CDPSession, Page } from '@playwright/test';
 import { byPalette, hasMachines, openPanel } from '../e2e/reader.ts';
-import { shown, type Line } from './measure.ts';
+import { formatNumber, type Measurement } from './measure.ts';
 import { bytesOf, workerHeaps } from './worker-heaps.ts';
 
 /** Before the first sample, code is still being compiled and the history is filling up. */
@@ -18,7 +18,7 @@ const PANELS = [
 ] as const;
 
 /** Sizes in bytes, except `nodes` and `listeners`, which are counts. */
-type Held = Readonly<Record<'page' | 'brokers' | 'history' | 'others' | 'nodes' | 'listeners', number>>;
+type MemorySample = Readonly<Record<'page' | 'brokers' | 'history' | 'others' | 'nodes' | 'listeners', number>>;
 
 /**
  * Measures retained memory after 10 and 30 minutes of the default scenario. Every five minutes it opens all panels, and
@@ -27,31 +27,31 @@ type Held = Readonly<Record<'page' | 'brokers' | 'history' | 'others' | 'nodes' 
 export async function measureMemory(
   browser: Browser,
   { url, speed }: { readonly url: string; readonly speed: '1×' | '10×' },
-  say: (text: string) => void,
-): Promise<Line[]> {
+  print: (text: string) => void,
+): Promise<Measurement[]> {
   const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
   await page.goto(url);
   await hasMachines(page);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: speed });
   const devtools = await page.context().newCDPSession(page);
-  const held: Held[] = [];
+  const held: MemorySample[] = [];
   for (let minute = 0; minute < MINUTES.last; minute += 5) {
     await play(page, minute);
     if (minute + 5 >= MINUTES.first) held.push(await heldBy(browser, devtools));
   }
   await page.context().close();
   for (const part of ['page', 'brokers', 'history', 'others'] as const)
-    say(
-      `memory at ${speed}: ${part}, ${held.map((one) => shown(one[part] / 2 ** 20)).join(', ')} MiB, each five minutes from the tenth`,
+    print(
+      `memory at ${speed}: ${part}, ${held.map((one) => formatNumber(one[part] / 2 ** 20)).join(', ')} MiB, each five minutes from the tenth`,
     );
   const [first, last] = [held[0], held.at(-1)];
   if (first === undefined || last === undefined) throw new Error('nothing was measured');
-  const flat = (name: string, part: keyof Held): Line => ({
+  const flat = (name: string, part: keyof MemorySample): Measurement => ({
     name,
     value: (100 * last[part]) / first[part],
     unit: '%',
   });
-  const grown = (name: string, part: keyof Held): Line => ({
+  const growth = (name: string, part: keyof MemorySample): Measurement => ({
     name,
     value: (last[part] - first[part]) / 2 ** 20,
     unit: 'MiB',
@@ -62,8 +62,8 @@ export async function measureMemory(
     flat('page: the same of its nodes', 'nodes'),
     flat('page: the same of its listeners', 'listeners'),
     flat('page: the same of the Workers of the run, of ZooKeeper and of the clients', 'others'),
-    grown('page: what three brokers take more for the records of those 20 minutes', 'brokers'),
-    grown('page: what the history takes more for them', 'history'),
+    growth('page: what three brokers take more for the records of those 20 minutes', 'brokers'),
+    growth('page: what the history takes more for them', 'history'),
   ];
 }
 
@@ -90,7 +90,7 @@ async function play(page: Page, minute: number): Promise<void> {
   await until(minute + 5);
 }
 
-async function heldBy(browser: Browser, devtools: CDPSession): Promise<Held> {
+async function heldBy(browser: Browser, devtools: CDPSession): Promise<MemorySample> {
   await devtools.send('HeapProfiler.collectGarbage');
   const page = bytesOf(await devtools.send('Runtime.getHeapUsage'));
   const { nodes, jsEventListeners } = await devtools.send('Memory.getDOMCounters');

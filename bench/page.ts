@@ -10,8 +10,8 @@ import { encodeLink } from '../src/scenario/links/link.ts';
 import type { SharedRun } from '../src/scenario/links/shared-run.ts';
 import { messagesOf } from '../src/projection/messages.ts';
 import { launchBare } from './bare-browser.ts';
-import { crowdScenario } from './bench-scenario.ts';
-import { median, quantile, shown, type Line } from './measure.ts';
+import { largeClusterScenario } from './bench-scenario.ts';
+import { median, quantile, formatNumber, type Measurement } from './measure.ts';
 import { runOfManyCommands } from './open-link.ts';
 import { measureMemory } from './page-memory.ts';
 import { TRACE_CATEGORIES, workPerFrameMs } from './work-per-frame.ts';
@@ -22,39 +22,41 @@ const SETTLE_MS = 3_000;
 /** A shared machine has slow spells of up to a minute. So start-up times and frames are measured in several rounds, minutes apart, and all of them count. */
 const ROUNDS = 3;
 /** Page loads of each kind per round. */
-const OPENINGS = 5;
+const LOADS_PER_ROUND = 5;
 const BRANCHES = 7;
 /** By then all 800 partitions are being written and read. */
-const CROWD_STANDS_US = 50_000_000;
+const LARGE_CLUSTER_READY_US = 50_000_000;
 
 /** Measures the built page in Chromium: load times, and script time per frame while it plays. */
-export function measurePage(say: (text: string) => void): Promise<Line[]> {
+export function measurePage(print: (text: string) => void): Promise<Measurement[]> {
   return withBuiltPage(async (executablePath, url) => {
     const rounds: Round[] = [];
-    for (let i = 0; i < ROUNDS; i++) rounds.push(await takeRound(executablePath, url, say));
+    for (let i = 0; i < ROUNDS; i++) rounds.push(await takeRound(executablePath, url, print));
     return inBrowser(executablePath, async (browser) => [
-      ...linesOfStart(rounds),
-      ...linesOfFrames('page', [await watchFrames(browser, url)]),
-      ...linesOfFrames(
+      ...loadMeasurements(rounds),
+      ...frameMeasurements('page', [await watchFrames(browser, url)]),
+      ...frameMeasurements(
         'page, 12 brokers of 200 replicas',
         rounds.map(({ crowd }) => crowd),
       ),
-      crowdMessages(),
-      await measureInput(browser, url, say),
-      ...(await measureMemory(browser, { url, speed: '10×' }, say)),
-      await measureBranch(browser, url, say),
+      largeClusterMessages(),
+      await measureInput(browser, url, print),
+      ...(await measureMemory(browser, { url, speed: '10×' }, print)),
+      await measureBranch(browser, url, print),
     ]);
   });
 }
 
 /** Measures the page's memory over 30 real minutes at 1×. */
-export function soakPage(say: (text: string) => void): Promise<Line[]> {
+export function soakPage(print: (text: string) => void): Promise<Measurement[]> {
   return withBuiltPage((executablePath, url) =>
-    inBrowser(executablePath, (browser) => measureMemory(browser, { url, speed: '1×' }, say)),
+    inBrowser(executablePath, (browser) => measureMemory(browser, { url, speed: '1×' }, print)),
   );
 }
 
-async function withBuiltPage(measure: (executablePath: string, url: string) => Promise<Line[]>): Promise<Line[]> {
+async function withBuiltPage(
+  measure: (executablePath: string, url: string) => Promise<Measurement[]>,
+): Promise<Measurement[]> {
   const executablePath = await findBrowser();
   if (executablePath === null) throw new Error('no browser to measure the page in');
   const outDir = mkdtempSync(join(tmpdir(), 'highwater-bench-'));
@@ -81,26 +83,26 @@ async function inBrowser<Result>(executablePath: string, work: (browser: Browser
 }
 
 interface Round {
-  readonly first: readonly Seen[];
-  readonly linked: readonly Seen[];
+  readonly first: readonly LoadTimes[];
+  readonly linked: readonly LoadTimes[];
   readonly pastedMs: readonly number[];
   readonly crowd: Frames;
 }
 
-async function takeRound(executablePath: string, url: string, say: (text: string) => void): Promise<Round> {
-  const { first, linked } = await openAnew(executablePath, url);
+async function takeRound(executablePath: string, url: string, print: (text: string) => void): Promise<Round> {
+  const { first, linked } = await measureColdLoads(executablePath, url);
   const { pastedMs, crowd } = await inBrowser(executablePath, async (browser) => ({
     pastedMs: await pasteLink(browser, url),
-    crowd: await watchFrames(browser, url + crowdLink()),
+    crowd: await watchFrames(browser, url + largeClusterLink()),
   }));
-  const list = (times: readonly number[]): string => `${times.map(shown).join(', ')} ms`;
-  say(
+  const list = (times: readonly number[]): string => `${times.map(formatNumber).join(', ')} ms`;
+  print(
     `page: a picture of the cluster after ${list(first.map(({ picture }) => picture))}; it runs after ${list(first.map(({ live }) => live))}`,
   );
-  say(
+  print(
     `page: a link of 200 commands shows its moment after ${list(linked.map(({ picture }) => picture))}; pasted into an open page, after ${list(pastedMs)}`,
   );
-  say(
+  print(
     `page: 12 brokers of 200 replicas, work a frame, p50 and p95: ${list([median(crowd.all), quantile(crowd.all, 0.95)])}`,
   );
   return { first, linked, pastedMs, crowd };
@@ -112,14 +114,19 @@ function linkOf(run: SharedRun): string {
   return encoded.link;
 }
 
-function crowdLink(): string {
-  return linkOf({ ...runOfManyCommands(), scenario: crowdScenario(), commands: [], momentUs: CROWD_STANDS_US });
+function largeClusterLink(): string {
+  return linkOf({
+    ...runOfManyCommands(),
+    scenario: largeClusterScenario(),
+    commands: [],
+    momentUs: LARGE_CLUSTER_READY_US,
+  });
 }
 
 /** Counts the messages in flight during the measured frames. Runs are deterministic, so this can be done in Node. */
-function crowdMessages(): Line {
-  const player = newPlayer(crowdScenario(), {});
-  const fromMs = CROWD_STANDS_US / 1000 + SETTLE_MS;
+function largeClusterMessages(): Measurement {
+  const player = newPlayer(largeClusterScenario(), {});
+  const fromMs = LARGE_CLUSTER_READY_US / 1000 + SETTLE_MS;
   const counts = Array.from({ length: WATCHED_MS / 250 }, (_, i) => {
     playUntil(player, fromMs + i * 250);
     const { messages, unseenMessageCount } = messagesOf(player.world);
@@ -146,12 +153,12 @@ const WATCH_START = `(function look() {
   if (seen.seated === undefined) setTimeout(look, 8);
 })()`;
 
-interface Seen {
+interface LoadTimes {
   /** Milliseconds since navigation started. */
   readonly picture: number;
   readonly live: number;
   /** When every machine runs in its Worker. */
-  readonly seated: number;
+  readonly workersReady: number;
 }
 
 const WHEN_LIVE = `(async () => {
@@ -160,12 +167,13 @@ const WHEN_LIVE = `(async () => {
 })()`;
 
 /** Alternately opens the page and the long link, each time in a fresh profile with no cache or stored run. */
-async function openAnew(executablePath: string, url: string): Promise<Pick<Round, 'first' | 'linked'>> {
+async function measureColdLoads(executablePath: string, url: string): Promise<Pick<Round, 'first' | 'linked'>> {
   const browser = launchBare(executablePath);
-  const visit = (address: string): Promise<Seen> => browser.visit(address, { before: WATCH_START, asked: WHEN_LIVE });
-  const [first, linked]: [Seen[], Seen[]] = [[], []];
+  const visit = (address: string): Promise<LoadTimes> =>
+    browser.visit(address, { before: WATCH_START, asked: WHEN_LIVE });
+  const [first, linked]: [LoadTimes[], LoadTimes[]] = [[], []];
   try {
-    for (let i = 0; i < OPENINGS; i++) {
+    for (let i = 0; i < LOADS_PER_ROUND; i++) {
       first.push(await visit(url));
       linked.push(await visit(url + linkOf(runOfManyCommands())));
     }
@@ -175,7 +183,7 @@ async function openAnew(executablePath: string, url: string): Promise<Pick<Round
   return { first, linked };
 }
 
-function linesOfStart(rounds: readonly Round[]): Line[] {
+function loadMeasurements(rounds: readonly Round[]): Measurement[] {
   const [first, linked] = [rounds.flatMap((round) => round.first), rounds.flatMap((round) => round.linked)];
   const [pictures, lives, moments] = [
     first.map((seen) => seen.picture),
@@ -192,7 +200,7 @@ function linesOfStart(rounds: readonly Round[]): Line[] {
     { name: 'page: from opening it to the running cluster', value: median(lives), unit: 'ms' },
     {
       name: 'page: the same until every machine has its Worker',
-      value: median(first.map((seen) => seen.seated)),
+      value: median(first.map((seen) => seen.workersReady)),
       unit: 'ms',
     },
     {
@@ -202,7 +210,7 @@ function linesOfStart(rounds: readonly Round[]): Line[] {
     },
     {
       name: 'page: that link until every machine has its Worker',
-      value: median(linked.map((seen) => seen.seated)),
+      value: median(linked.map((seen) => seen.workersReady)),
       unit: 'ms',
     },
     {
@@ -232,7 +240,7 @@ const OPEN_PASTED = `(async () => {
 /** Measures opening the long link in a page whose history Worker is already warm from another run. */
 async function pasteLink(browser: Browser, url: string): Promise<number[]> {
   const taken: number[] = [];
-  for (let i = 0; i < OPENINGS; i++) {
+  for (let i = 0; i < LOADS_PER_ROUND; i++) {
     const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
     await openPage(page, url);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
@@ -250,7 +258,7 @@ async function pasteLink(browser: Browser, url: string): Promise<number[]> {
 }
 
 /** Measures the time from pressing Play in the past until the new branch's machines, with their own disks, advance. */
-async function measureBranch(browser: Browser, url: string, say: (text: string) => void): Promise<Line> {
+async function measureBranch(browser: Browser, url: string, print: (text: string) => void): Promise<Measurement> {
   const page = await (await browser.newContext()).newPage();
   await openPage(page, url);
   await page.waitForTimeout(SETTLE_MS);
@@ -274,7 +282,7 @@ async function measureBranch(browser: Browser, url: string, say: (text: string) 
     await page.waitForTimeout(1000);
   }
   await page.context().close();
-  say(`page: a branch ran after ${taken.map(shown).join(', ')} ms`);
+  print(`page: a branch ran after ${taken.map(formatNumber).join(', ')} ms`);
   return {
     name: 'page: from play in the past to the running machines of a branch',
     value: median(taken),
@@ -283,7 +291,7 @@ async function measureBranch(browser: Browser, url: string, say: (text: string) 
 }
 
 /** Measures the latency from input to the next paint during playback, using the Event Timing API. */
-async function measureInput(browser: Browser, url: string, say: (text: string) => void): Promise<Line> {
+async function measureInput(browser: Browser, url: string, print: (text: string) => void): Promise<Measurement> {
   const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
   await openPage(page, url);
   await page.waitForTimeout(SETTLE_MS);
@@ -317,8 +325,8 @@ async function measureInput(browser: Browser, url: string, say: (text: string) =
   const presses = PRESS_ROUNDS * 9;
   // The browser does not report interactions shorter than a frame.
   const all = [...taken, ...Array.from({ length: Math.max(0, presses - taken.length) }, () => 8)];
-  say(
-    `page: a press is answered after ${shown(median(all))} ms, p95 ${shown(quantile(all, 0.95))} ms, of ${all.length}`,
+  print(
+    `page: a press is answered after ${formatNumber(median(all))} ms, p95 ${formatNumber(quantile(all, 0.95))} ms, of ${all.length}`,
   );
   return {
     name: 'page: from a press to its picture, p95',
@@ -357,7 +365,7 @@ async function watchFrames(browser: Browser, url: string): Promise<Frames> {
   return frames;
 }
 
-function linesOfFrames(scene: string, watched: readonly Frames[]): Line[] {
+function frameMeasurements(scene: string, watched: readonly Frames[]): Measurement[] {
   const [script, all] = [watched.flatMap((frames) => frames.script), watched.flatMap((frames) => frames.all)];
   return [
     { name: `${scene}: frames a second`, value: (all.length * 1000) / (WATCHED_MS * watched.length), unit: '' },

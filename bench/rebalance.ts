@@ -1,19 +1,19 @@
-import { groupOfMany, rebalance } from '../src/engine/broker/group-coordinator/test-rebalance.ts';
-import { median, processorMs, shown, type Line } from './measure.ts';
+import { newLargeGroup, rebalance } from '../src/engine/broker/group-coordinator/test-rebalance.ts';
+import { median, cpuMs, formatNumber, type Measurement } from './measure.ts';
 
 const FEW = 500;
 const MANY = 2000;
 const ROUNDS = 7;
 /** Measures the coordinator's CPU time for a rebalance. */
-export function measureRebalance(say: (text: string) => void): readonly Line[] {
-  const few = groupOfMany(FEW);
-  const many = groupOfMany(MANY);
+export function measureRebalance(print: (text: string) => void): readonly Measurement[] {
+  const few = newLargeGroup(FEW);
+  const many = newLargeGroup(MANY);
   rebalance(few);
   const [fewMs, manyMs] = [few, many].map((broker) =>
-    median(Array.from({ length: ROUNDS }, () => processorMs(() => rebalance(broker)))),
+    median(Array.from({ length: ROUNDS }, () => cpuMs(() => rebalance(broker)))),
   ) as [number, number];
-  say(
-    `a rebalance of ${FEW} members takes the coordinator ${shown(fewMs)} ms, of ${MANY} ${shown(manyMs)} ms: ${shown(manyMs / fewMs)} times`,
+  print(
+    `a rebalance of ${FEW} members takes the coordinator ${formatNumber(fewMs)} ms, of ${MANY} ${formatNumber(manyMs)} ms: ${formatNumber(manyMs / fewMs)} times`,
   );
   return [
     {

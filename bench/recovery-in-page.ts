@@ -10,7 +10,7 @@ import { resolveLogConfig } from '../src/engine/log/log-config.ts';
 import { segmentList } from '../src/engine/log/log-state.ts';
 import { buildBatch } from '../src/engine/protocol/record-batch.ts';
 import { openIndexedDbDisk } from '../src/runtime/storage/indexed-db-disk.ts';
-import { writesOfTree } from '../src/runtime/storage/device-keeper.ts';
+import { writesOfTree } from '../src/runtime/storage/disk-writer.ts';
 
 const LOG_BYTES = 67_108_864;
 const VALUE_BYTES = 1000;

@@ -1,6 +1,6 @@
-import { buildForNode, IN_NODE, measureInNode } from './built.ts';
+import { buildForNode, IN_NODE, measureInNode } from './node-runner.ts';
 import { measureLiveHost } from './live-host.ts';
-import { tableOf, type Line } from './measure.ts';
+import { tableOf, type Measurement } from './measure.ts';
 import { measurePage, soakPage } from './page.ts';
 import { measureStorageInBrowser } from './storage-in-browser.ts';
 
@@ -10,30 +10,30 @@ const USAGE = `npm run bench [-- --engine | --page | --log | --soak]
   --log      only the log and the disk that keeps it
   --soak     the page's memory over half an hour of real time; done only when asked for`;
 
-function say(text: string): void {
+function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
 async function main(options: readonly string[]): Promise<number> {
   const unknown = options.filter((option) => !['--engine', '--page', '--log', '--soak'].includes(option));
   if (unknown.length > 0) {
-    say(`Unknown option ${unknown.join(' ')}\n${USAGE}`);
+    print(`Unknown option ${unknown.join(' ')}\n${USAGE}`);
     return 2;
   }
-  const lines: Line[] = [];
-  const isAsked = (part: string): boolean => options.includes(part) || options.length === 0;
-  if (isAsked('--engine')) {
+  const lines: Measurement[] = [];
+  const isSelected = (part: string): boolean => options.includes(part) || options.length === 0;
+  if (isSelected('--engine')) {
     await buildForNode();
-    for (const name of IN_NODE) lines.push(...measureInNode(name, say));
+    for (const name of IN_NODE) lines.push(...measureInNode(name, print));
   }
-  if (isAsked('--page')) lines.push(...(await measurePage(say)), ...(await measureLiveHost(say)));
-  if (isAsked('--log')) {
+  if (isSelected('--page')) lines.push(...(await measurePage(print)), ...(await measureLiveHost(print)));
+  if (isSelected('--log')) {
     await buildForNode();
-    for (const name of ['batches', 'crc']) lines.push(...measureInNode(name, say));
+    for (const name of ['batches', 'crc']) lines.push(...measureInNode(name, print));
   }
-  if (isAsked('--log')) lines.push(...(await measureStorageInBrowser(say)));
-  if (options.includes('--soak')) lines.push(...(await soakPage(say)));
-  say(`\n${tableOf(lines)}\n`);
+  if (isSelected('--log')) lines.push(...(await measureStorageInBrowser(print)));
+  if (options.includes('--soak')) lines.push(...(await soakPage(print)));
+  print(`\n${tableOf(lines)}\n`);
   return 0;
 }
 

@@ -2,7 +2,7 @@ import { chromium } from '@playwright/test';
 import { build } from 'vite';
 import { findBrowser } from '../.ci/browser.mjs';
 import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts';
-import { median, shown, type Line } from './measure.ts';
+import { median, formatNumber, type Measurement } from './measure.ts';
 import type * as StorageInPage from './storage-in-page.ts';
 
 declare const highwaterBench: typeof StorageInPage;
@@ -13,7 +13,7 @@ const ROUNDS = 5;
  * Measures the device store's write speed in Chromium, relative to plain IndexedDB puts of the same bytes in the same
  * transactions.
  */
-export async function measureStorageInBrowser(say: (text: string) => void): Promise<Line[]> {
+export async function measureStorageInBrowser(print: (text: string) => void): Promise<Measurement[]> {
   const executablePath = await findBrowser();
   if (executablePath === null) throw new Error('no browser to measure IndexedDB in');
   const script = await bundle();
@@ -29,13 +29,13 @@ export async function measureStorageInBrowser(say: (text: string) => void): Prom
     const percents = report.rounds.map(({ keptMs, rawMs }) => (rawMs / keptMs) * 100);
     const keptMs = median(report.rounds.map((round) => round.keptMs));
     const mebibytes = report.sizeBytes / 1_048_576;
-    say(
-      `log: ${shown(mebibytes)} MiB of a broker's device in ${report.transactionCount} transactions: ${shown(keptMs)} ms, ${shown((mebibytes * 1000) / keptMs)} MiB/s; of plain puts' speed ${percents.map(shown).join(', ')} %`,
+    print(
+      `log: ${formatNumber(mebibytes)} MiB of a broker's device in ${report.transactionCount} transactions: ${formatNumber(keptMs)} ms, ${formatNumber((mebibytes * 1000) / keptMs)} MiB/s; of plain puts' speed ${percents.map(formatNumber).join(', ')} %`,
     );
     const recoveries = await page.evaluate((rounds) => highwaterBench.measureRecovery(rounds), ROUNDS);
     const ratios = recoveries.map(({ rawMs, recoveredMs }) => recoveredMs / rawMs);
-    say(
-      `log: reading 64 MiB raw took ${recoveries.map(({ rawMs }) => shown(rawMs)).join(', ')} ms, recovering it ${recoveries.map(({ recoveredMs }) => shown(recoveredMs)).join(', ')}`,
+    print(
+      `log: reading 64 MiB raw took ${recoveries.map(({ rawMs }) => formatNumber(rawMs)).join(', ')} ms, recovering it ${recoveries.map(({ recoveredMs }) => formatNumber(recoveredMs)).join(', ')}`,
     );
     return [
       {

@@ -2,7 +2,7 @@ import { openDB } from 'idb';
 import { emptyTree } from '../src/engine/kernel/files.ts';
 import type { DeviceChange } from '../src/engine/machine/runner.ts';
 import { newWorld, runUntil } from '../src/engine/world/world.ts';
-import { keepDevice } from '../src/runtime/storage/device-keeper.ts';
+import { openDiskWriter } from '../src/runtime/storage/disk-writer.ts';
 import { deviceWritesOf } from '../src/runtime/storage/device-writes.ts';
 import { destroyDatabase } from '../src/runtime/storage/indexed-db-disk.ts';
 import { acceptPlan, emptyInodeTable, planBatch } from '../src/runtime/storage/row-plan.ts';
@@ -19,7 +19,7 @@ const VALUE_BYTES = 1000;
 const RECORDS_PER_SECOND = 1500;
 const SECONDS = 40;
 
-function producing(): Scenario {
+function producerScenario(): Scenario {
   return {
     format: 1,
     name: 'bench-storage',
@@ -60,7 +60,7 @@ interface Transaction {
 
 /** Returns the broker's device changes grouped by instant, as the live host commits them. */
 function transactionsOf(): Transaction[] {
-  const world = newWorld(producing());
+  const world = newWorld(producerScenario());
   const transactions: { atUs: number; changes: DeviceChange[] }[] = [];
   runUntil(world, SECONDS * 1_000_000, {
     deviceChanged: (rank, change) => {
@@ -90,7 +90,7 @@ export async function measureStorage(roundCount: number): Promise<StorageReport>
   const rows = rowsOf(transactions);
   const rounds: Round[] = [];
   for (let i = 0; i < roundCount; i++) {
-    const keptMs = await keep(`bench-kept-${i}`, transactions);
+    const keptMs = await persist(`bench-kept-${i}`, transactions);
     rounds.push({ keptMs, rawMs: await putRows(`bench-raw-${i}`, rows) });
   }
   const sizeBytes = rows.reduce(
@@ -118,8 +118,8 @@ function rowsOf(transactions: readonly Transaction[]): Rows[] {
   });
 }
 
-async function keep(database: string, transactions: readonly Transaction[]): Promise<number> {
-  const kept = await keepDevice(
+async function persist(database: string, transactions: readonly Transaction[]): Promise<number> {
+  const kept = await openDiskWriter(
     { kind: 'indexeddb', database, fresh: true },
     { files: emptyTree(), flushSequence: 0, atUs: 0 },
   );

@@ -18,8 +18,8 @@ export async function workerHeaps(browser: Browser): Promise<ReadonlyMap<string,
   const heaps = new Map<string, number>();
   for (const { targetId, title } of targetInfos.filter(({ type }) => type === 'worker')) {
     const { sessionId } = await devtools.send('Target.attachToTarget', { targetId, flatten: false });
-    await ask(devtools, sessionId, 'HeapProfiler.collectGarbage');
-    heaps.set(title, bytesOf(await ask<HeapUsage>(devtools, sessionId, 'Runtime.getHeapUsage')));
+    await sendToWorker(devtools, sessionId, 'HeapProfiler.collectGarbage');
+    heaps.set(title, bytesOf(await sendToWorker<HeapUsage>(devtools, sessionId, 'Runtime.getHeapUsage')));
   }
   await devtools.detach();
   return heaps;
@@ -29,20 +29,20 @@ export async function workerHeaps(browser: Browser): Promise<ReadonlyMap<string,
  * Sends a DevTools command to a Worker through the browser's session, since Playwright has no Worker sessions. Calls
  * must not overlap.
  */
-function ask<Result>(devtools: CDPSession, sessionId: string, method: string): Promise<Result> {
+function sendToWorker<Result>(devtools: CDPSession, sessionId: string, method: string): Promise<Result> {
   return new Promise((resolve, reject) => {
-    const hear = ({ message }: { readonly message: string }): void => {
+    const onReply = ({ message }: { readonly message: string }): void => {
       const reply = JSON.parse(message) as {
         readonly id?: number;
         readonly result: Result;
         readonly error?: { readonly message: string };
       };
       if (reply.id === undefined) return;
-      devtools.off('Target.receivedMessageFromTarget', hear);
+      devtools.off('Target.receivedMessageFromTarget', onReply);
       if (reply.error === undefined) resolve(reply.result);
       else reject(new Error(`${method}: ${reply.error.message}`));
     };
-    devtools.on('Target.receivedMessageFromTarget', hear);
+    devtools.on('Target.receivedMessageFromTarget', onReply);
     devtools
       .send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) })
       .catch(reject);

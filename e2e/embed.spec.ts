@@ -36,10 +36,10 @@ test(
           .poll(() => page.evaluate('told.at(-1)'), { timeout: 60_000 })
           .toEqual({ highwater: 1, type: 'state', atUs, playing: false, standing });
       };
-      const edgeUs = await page.evaluate<number>('told.at(-1).atUs');
+      const headUs = await page.evaluate<number>('told.at(-1).atUs');
       await seek(21_000_000, 'history');
       await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
-      await seek(edgeUs + 15_000_000, 'live');
+      await seek(headUs + 15_000_000, 'live');
       await expect(frame.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
     } finally {
       await page.goto('about:blank');

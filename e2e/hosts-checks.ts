@@ -1,5 +1,5 @@
 import {
-  differenceOfHosts,
+  describeHostDivergence,
   HOST_SEEDS,
   hostRunOf,
   playHostRun,
@@ -21,7 +21,7 @@ export function playReferences(seeds: readonly number[] = HOST_SEEDS): Reference
 /** What is wrong with a run that a browser played in one thread; null when nothing is. */
 export function wrongInThread({ run, expected }: Reference, report: HostReport): string | null {
   if (report.marks.some((mark) => mark.digest === null)) return `seed ${run.seed}: no hash of whole states`;
-  return differenceOfHosts(run, expected, report);
+  return describeHostDivergence(run, expected, report);
 }
 
 /** What is wrong with a run that Workers played; null when nothing is. */
@@ -29,7 +29,7 @@ export function wrongLive({ run, expected }: Reference, report: LiveReport): str
   const failure = report.failures[0];
   if (failure !== undefined)
     return `seed ${run.seed}: ${failure.kind} in ${failure.where} at ${failure.atUs} µs: ${failure.message}`;
-  const difference = differenceOfHosts(run, expected, report);
+  const difference = describeHostDivergence(run, expected, report);
   if (difference !== null) return difference;
   if (report.historyMarks < 10)
     return `seed ${run.seed}: the history compared hashes ${report.historyMarks} times only`;

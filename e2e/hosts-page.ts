@@ -5,18 +5,18 @@ export { runDiskCases } from './storage-page.ts';
 import { destroyDatabase } from '../src/runtime/storage/indexed-db-disk.ts';
 import { portOf } from '../src/runtime/workers/worker-port.ts';
 import {
-  cutsOf,
+  randomWindowEnds,
   playHostRun,
   type HostReport,
   type HostRun,
-  type MarkReport,
-  type PlayHostRun,
+  type SyncPointReport,
+  type PlayHostRunOptions,
 } from '../src/testing/host-runs.ts';
 
 /** What the journeys through the hosts call in a real browser: runs played in this thread and by Workers of their own. */
 
 /** Plays the run in the thread of the page. */
-export function playInPage(run: HostRun, options: PlayHostRun): HostReport {
+export function playInPage(run: HostRun, options: PlayHostRunOptions): HostReport {
   return playHostRun(run, options);
 }
 
@@ -50,11 +50,11 @@ export async function playLive(run: HostRun, frames: number): Promise<LiveReport
     },
     storageOf: (host) => ({ kind: 'indexeddb', database: databaseOf(host), fresh: true }),
     journal: { appendCommands: async () => undefined, mark: async () => undefined },
-    markEveryUs: 1_000_000,
+    syncPointIntervalUs: 1_000_000,
     failed: (failure) => failures.push(failure),
   });
   await conductor.open({ scenario: run.scenario, seed: run.seed, commands: [], atUs: 0 }, async () => undefined);
-  const report = await playFrames(conductor, run, cutsOf(run.seed, frames));
+  const report = await playFrames(conductor, run, randomWindowEnds(run.seed, frames));
   await conductor.findNext(1);
   await conductor.close();
   for (const host of hosts) await destroyDatabase(databaseOf(host));
@@ -73,7 +73,7 @@ async function playFrames(
       await conductor.advanceTo(Math.min(untilUs, cut(conductor.nowUs, conductor.nowUs + LONGEST_FRAME_US)));
   };
   const pending = run.commands.slice();
-  const marks: MarkReport[] = [];
+  const marks: SyncPointReport[] = [];
   let taken = 0;
   for (const markUs of run.marksUs) {
     for (let next = pending[0]; next !== undefined && next.atUs < markUs; next = pending[0]) {

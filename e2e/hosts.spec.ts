@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { HOST_SEEDS, differenceOfHosts, playHostRun, wideRun } from '../src/testing/host-runs.ts';
+import { HOST_SEEDS, describeHostDivergence, playHostRun, wideRun } from '../src/testing/host-runs.ts';
 import { playReferences, wrongInThread, wrongLive } from './hosts-checks.ts';
 import type * as HostsPage from './hosts-page.ts';
 import { startHostsServer, type HostsServer } from './hosts-server.ts';
@@ -75,7 +75,7 @@ test('twelve brokers, a Worker and a database each, come to the hashes that Node
   const report = await page.evaluate((wide) => highwaterHosts.playLive(wide, 4), run);
   expect(report.failures).toEqual([]);
   expect(report.taken).toBe(run.commands.length);
-  expect(differenceOfHosts(run, playHostRun(run), report)).toBeNull();
+  expect(describeHostDivergence(run, playHostRun(run), report)).toBeNull();
   // What a person sees at 1x needs a second a virtual second; how much less it takes is for the bench to say, on a machine that does nothing else.
   const { brokers, zookeeperServers, producers, consumers } = run.scenario.cluster;
   const adminAndAddedBroker = 2;

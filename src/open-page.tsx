@@ -6,11 +6,11 @@ import type { DecodedLink } from './scenario/links/shared-run.ts';
 import { browserFrames } from './app/session/frame-scheduler.ts';
 import { pageWorkers } from './app/session/page-workers.ts';
 import { mountPage } from './ui/app/mount.tsx';
-import { keepForOffline } from './ui/app/offline.ts';
-import { loadParts } from './ui/app/parts.ts';
+import { registerServiceWorker } from './ui/app/offline.ts';
+import { preloadChunks } from './ui/app/lazy-chunks.ts';
 import { showNotice } from './ui/components/notices.ts';
-import { fetchWords, wordsOf } from './ui/i18n/dictionary.ts';
-import { hasLeftLesson } from './ui/lessons/left-lesson.ts';
+import { loadStrings, stringsOf } from './ui/i18n/dictionary.ts';
+import { hasSavedLesson } from './ui/lessons/saved-lesson.ts';
 import './ui/theme/tokens.css';
 import './ui/theme/page.css';
 import './ui/theme/panels.css';
@@ -36,10 +36,10 @@ import './ui/theme/states.css';
 
 function sessionOf(query: URLSearchParams, link: DecodedLink | null): Session {
   return liveSession({
-    keepsRuns: !query.has('embed'),
+    persistsRuns: !query.has('embed'),
     link,
     loadScenarios: async () => (await import('./scenario/built-in/built-in-scenarios.ts')).builtInScenarios,
-    forgetLink: () => window.history.replaceState(null, '', window.location.pathname + window.location.search),
+    clearLink: () => window.history.replaceState(null, '', window.location.pathname + window.location.search),
     takeWorkers: pageWorkers().take,
     frames: browserFrames(),
   });
@@ -50,7 +50,7 @@ async function openAddress({ hash }: Location, query: URLSearchParams): Promise<
   if (hash.startsWith('#/1/lesson/')) return (await import('./ui/lessons/open-address.ts')).openLessonAddress(hash);
   const link = hash.startsWith('#/') ? (await import('./scenario/links/link.ts')).decodeLink(hash) : null;
   return {
-    link: link?.ok === true && query.has('paused') ? { ...link, run: { ...link.run, standsStill: true } } : link,
+    link: link?.ok === true && query.has('paused') ? { ...link, run: { ...link.run, startsPaused: true } } : link,
     begin: () => undefined,
   };
 }
@@ -90,28 +90,28 @@ export async function openPage(opening: Opening): Promise<void> {
 
 /** Opens the playground, either standalone or embedded. */
 async function openPlayground(page: HTMLElement, { query, preferences }: Opening): Promise<void> {
-  const words = fetchWords(preferences.language);
+  const words = loadStrings(preferences.language);
   const address = await openAddress(window.location, query);
   await words;
   const playground = startPlayground(sessionOf(query, address.link), preferences);
   address.begin(playground);
-  if (address.link === null && hasLeftLesson())
+  if (address.link === null && hasSavedLesson())
     (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
   const embedded = query.has('embed') ? (query.get('embed') === 'minimal' ? 'minimal' : 'none') : null;
   mountPage(page, playground, embedded);
   if (embedded === null) {
     const tellNewer = (): void => {
-      const text = wordsOf(playground.store.getState().preferences.language)?.states.newerVersion;
+      const text = stringsOf(playground.store.getState().preferences.language)?.states.newerVersion;
       if (text !== undefined) showNotice({ kind: 'done', text });
     };
-    const forget = playground.store.subscribe(({ phase, status }) => {
+    const unsubscribe = playground.store.subscribe(({ phase, status }) => {
       // Wait until the machines are running, because starting them uses every core.
       if (phase === 'loading' || phase === 'failed' || status?.host === 'in-process') return;
-      forget();
+      unsubscribe();
       // If preloading fails, each chunk is fetched when it is first shown.
-      void loadParts(idle)
+      void preloadChunks(idle)
         .catch(() => undefined)
-        .then(() => keepForOffline(tellNewer));
+        .then(() => registerServiceWorker(tellNewer));
     });
   } else (await import('./app/embed/serve-embedding.ts')).serveEmbedding(playground, window, query.get('origin'));
 }

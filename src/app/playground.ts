@@ -9,20 +9,20 @@ import { shareFlow } from '../projection/flow/share-flow.ts';
 import { applyZnodes } from '../projection/znodes/znodes-state.ts';
 import { EMPTY_VIEW } from '../projection/view.ts';
 import type { WhyQuestion } from '../projection/why/why-view.ts';
-import { askWhatIsOpen, askWhy } from './ask-why.ts';
+import { requestPendingExplanation, askWhy } from './request-explanation.ts';
 import type { Session, ScenarioChoice } from '../runtime/api/session.ts';
-import { takeLook } from './sharing/page-look.ts';
+import { applySharedUiState } from './sharing/shared-ui-state.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
 import { phaseOf, sessionLifecycle } from './session/lifecycle.ts';
 import type { ComparedDelta } from '../runtime/api/time.ts';
 import type { ReadingsWatch } from '../runtime/expressions/readings.ts';
 import { createTraffic, type Traffic } from './store/traffic.ts';
 import { thinCrowds } from './store/thin-crowds.ts';
-import { watchTogether } from './store/watch-together.ts';
+import { sharedSubscription } from './store/shared-subscription.ts';
 import {
   applyView,
   createPlaygroundStore,
-  forgetView,
+  resetView,
   type PlaygroundState,
   type PlaygroundStore,
   type Preferences,
@@ -79,13 +79,13 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   });
   lifecycle.start();
   // Subscribe first, because a link may open the Files panel immediately.
-  const forgetFiles = holdFiles(store, session);
+  const unsubscribeFiles = syncFilesSubscription(store, session);
   const watchMessages = thinCrowds(store, session);
   session.open({
-    opened: (status, linkedMoment) => {
-      store.setState({ linkedMoment, isOpeningLink: false });
+    opened: (status, linkVerification) => {
+      store.setState({ linkVerification, isOpeningLink: false });
       lifecycle.send({ type: 'opened', status });
-      askWhatIsOpen(store, session);
+      requestPendingExplanation(store, session);
     },
     view: (delta) => applyView(store, delta),
     sent: (counts) => traffic.take(counts),
@@ -106,24 +106,24 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     compared: (told) => store.setState((state) => ({ compared: told === null ? null : comparedWith(state, told) })),
     linkLooksAt: (look) => {
       store.setState({ isOpeningLink: true });
-      takeLook(store, look);
+      applySharedUiState(store, look);
     },
-    linkRefused: (linkRefusal) => store.setState({ linkRefusal }),
+    linkRefused: (linkError) => store.setState({ linkError }),
   });
   const dismissLink = (): void => {
-    if (store.getState().linkRefusal === null) return;
-    session.forgetLink();
-    store.setState({ linkRefusal: null });
+    if (store.getState().linkError === null) return;
+    session.clearLink();
+    store.setState({ linkError: null });
   };
   const beginAnew = (): void => {
     dismissLink();
     traffic.forget();
     lifecycle.send({ type: 'reopen' });
-    forgetView(store);
+    resetView(store);
   };
   return {
     store,
-    session: notingDeeds(store, session),
+    session: withCommandTracking(store, session),
     traffic,
     ...panelsOf(store, session),
     watchMessages,
@@ -134,7 +134,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     },
     openRun: (run) => {
       beginAnew();
-      takeLook(store, run.look);
+      applySharedUiState(store, run.look);
       session.openRun(run);
     },
     continueInMemory: () => {
@@ -142,7 +142,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       session.continueInMemory();
     },
     close: () => {
-      forgetFiles();
+      unsubscribeFiles();
       session.close();
       lifecycle.stop();
     },
@@ -150,18 +150,18 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
 }
 
 /** Wraps a session so that the store records the last event before each command. */
-function notingDeeds(store: PlaygroundStore, session: Session): Session {
+function withCommandTracking(store: PlaygroundStore, session: Session): Session {
   return {
     ...session,
     send: (command) => {
-      store.setState(({ view }) => ({ lastBeforeDeed: view.events.at(-1)?.id ?? -1 }));
+      store.setState(({ view }) => ({ lastEventBeforeCommand: view.events.at(-1)?.id ?? -1 }));
       return session.send(command);
     },
   };
 }
 
 /** Subscribes to files only while the Files panel is open. Returns an unsubscribe function. */
-function holdFiles(store: PlaygroundStore, session: Session): () => void {
+function syncFilesSubscription(store: PlaygroundStore, session: Session): () => void {
   return store.subscribe((state, before) => {
     const [now, then] = [state.look.files, before.look.files];
     if (
@@ -191,7 +191,7 @@ function panelsOf(
       store.setState({ znodes: null });
       session.watchZnodes(host);
     },
-    watchControllers: watchTogether<ControllersWatch>(
+    watchControllers: sharedSubscription<ControllersWatch>(
       (watch) => {
         if (watch === null) store.setState({ controllers: null });
         session.watchControllers(watch);
@@ -203,7 +203,7 @@ function panelsOf(
       if (watch === null) store.setState({ clients: null });
       session.watchClients(watch);
     },
-    watchMetrics: watchTogether<readonly string[]>(
+    watchMetrics: sharedSubscription<readonly string[]>(
       (series) => {
         store.setState({ metrics: null });
         session.watchMetrics(series);

@@ -16,8 +16,8 @@ export interface RunArguments {
   readonly describeGroup: string | null;
 }
 
-const GREATEST_SEED = 4_294_967_295;
-const LONGEST_MS = 86_400_000;
+const MAX_SEED = 4_294_967_295;
+const MAX_DURATION_MS = 86_400_000;
 const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 
 export interface LessonsArguments {
@@ -41,13 +41,13 @@ export function parseDuration(text: string): number {
   const ms =
     found === null ? Number.NaN : Math.round(Number(found[1]) * (UNITS_MS[found[2] ?? ''] ?? Number.NaN) * 1000) / 1000;
   if (!Number.isFinite(ms)) throw new InvalidArgumentError('Expected a time such as 60s, 1500ms or 2m.');
-  if (ms > LONGEST_MS) throw new InvalidArgumentError('The time is longer than a day.');
+  if (ms > MAX_DURATION_MS) throw new InvalidArgumentError('The time is longer than a day.');
   return ms;
 }
 
 export function parseSeed(text: string): number {
   const seed = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
-  if (!(seed <= GREATEST_SEED)) throw new InvalidArgumentError(`A seed is a whole number from 0 to ${GREATEST_SEED}.`);
+  if (!(seed <= MAX_SEED)) throw new InvalidArgumentError(`A seed is a whole number from 0 to ${MAX_SEED}.`);
   return seed;
 }
 

@@ -1,5 +1,5 @@
 import { CommanderError } from 'commander';
-import { type Io, type ExitStatus, UsageProblem, printable } from '../kafka-tools/output.ts';
+import { type Io, type ExitStatus, UsageError, printable } from '../kafka-tools/output.ts';
 import { createProgram } from './program.ts';
 
 /** Runs the command line and returns its exit status. */
@@ -11,7 +11,7 @@ export function runCli(words: readonly string[], io: Io): ExitStatus {
   } catch (error) {
     // Commander has already printed the help or the usage error.
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
-    if (error instanceof UsageProblem) {
+    if (error instanceof UsageError) {
       io.err(`highwater: ${printable(error.message)}. (--help tells more.)`);
       return 2;
     }

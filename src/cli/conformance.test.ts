@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { runConformance, type Conformance } from './conformance.ts';
+import { runConformance, type ConformanceResult } from './conformance.ts';
 
 const goldens = fileURLToPath(new URL('../testing/goldens', import.meta.url));
 let folder: string;
@@ -15,7 +15,9 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-function run(where: string): Conformance & { readonly lines: readonly string[]; readonly failures: readonly string[] } {
+function run(
+  where: string,
+): ConformanceResult & { readonly lines: readonly string[]; readonly failures: readonly string[] } {
   const lines: string[] = [];
   const result = runConformance(where, (line) => lines.push(line));
   expect(lines.at(-1)).toBe(`${result.passed} passed, ${result.failed} failed`);
@@ -47,7 +49,7 @@ const set =
   };
 
 /** The suite simulates dozens of clusters, which is slow on a busy machine. */
-const WHOLE_MS = 300_000;
+const SUITE_TIMEOUT_MS = 300_000;
 
 describe('conformance', () => {
   test('reports differing tool output with its command', () => {
@@ -116,7 +118,8 @@ describe('conformance', () => {
   test(
     'passes on the recordings and lists the unchecked files',
     () => {
-      const { passed, failed, lines } = run(goldens);
+      copy('.', 'messages.json');
+      const { passed, failed, lines } = run(folder);
       expect(failed).toBe(0);
       expect(passed).toBeGreaterThan(600);
       for (const line of [
@@ -128,7 +131,7 @@ describe('conformance', () => {
       expect(lines.some((line) => line.includes('compressed batches'))).toBe(false);
       expect(lines).not.toContain('not checked yet: README.md');
     },
-    WHOLE_MS,
+    SUITE_TIMEOUT_MS,
   );
 
   test.each<[string, Edit, string]>([

@@ -1,7 +1,7 @@
-import { compareTexts } from '../engine/kernel/order.ts';
+import { compareStrings } from '../engine/kernel/order.ts';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkPlace, type Checker, type GoldenFile } from '../conformance/checker.ts';
+import { runCheck, type Checker, type GoldenFile } from '../conformance/checker.ts';
 import { configCallsChecker } from '../conformance/checks/config-calls.ts';
 import { configDefinitionsChecker } from '../conformance/checks/config-definitions.ts';
 import { groupsToolChecker } from '../conformance/checks/groups-tool.ts';
@@ -42,9 +42,9 @@ export const CHECKERS: readonly Checker[] = [
 ];
 
 /** Files that contain nothing to check. */
-const PROSE = ['README.md'];
+const IGNORED_FILES = ['README.md'];
 
-export interface Conformance {
+export interface ConformanceResult {
   readonly passed: number;
   readonly failed: number;
 }
@@ -58,7 +58,7 @@ export function runConformance(
   folder: string,
   print: (line: string) => void,
   checkers: readonly Checker[] = CHECKERS,
-): Conformance {
+): ConformanceResult {
   const total = { passed: 0, failed: 0 };
   const listed = listFiles(folder);
   for (const problem of listed.problems) {
@@ -69,7 +69,7 @@ export function runConformance(
   for (const path of listed.paths) {
     const checker = checkers.find((one) => one.knows(path));
     if (checker === undefined) {
-      if (!PROSE.includes(path)) unknown.push(path);
+      if (!IGNORED_FILES.includes(path)) unknown.push(path);
       continue;
     }
     const found = checkFile(folder, path, { checker, print, paths: listed.paths });
@@ -88,9 +88,9 @@ export function runConformance(
 function checkFile(
   folder: string,
   path: string,
-  how: { readonly checker: Checker; readonly print: (line: string) => void; readonly paths: readonly string[] },
-): Conformance {
-  const { checker, print } = how;
+  context: { readonly checker: Checker; readonly print: (line: string) => void; readonly paths: readonly string[] },
+): ConformanceResult {
+  const { checker, print } = context;
   const found = { passed: 0, failed: 0 };
   const notes: string[] = [];
   const report = {
@@ -105,12 +105,12 @@ function checkFile(
       notes.push(text);
     },
   };
-  const bytes = readOrProblem(join(folder, path));
+  const bytes = readOrError(join(folder, path));
   if (typeof bytes === 'string') report.fail('file', bytes);
   else
     runChecker(
       checker,
-      { path, bytes, other: (name) => otherFile(folder, name), beside: () => siblings(how.paths, path) },
+      { path, bytes, other: (name) => otherFile(folder, name), beside: () => siblings(context.paths, path) },
       report,
     );
   if (found.passed + found.failed > 0) print(`${path}: ${found.passed} passed, ${found.failed} failed`);
@@ -120,7 +120,7 @@ function checkFile(
 
 /** Runs a checker. Anything it throws, such as a JSON parse error, is reported as a failure of the entire file. */
 function runChecker(checker: Checker, file: GoldenFile, report: Parameters<Checker['check']>[1]): void {
-  checkPlace({ ...report, pass: () => undefined }, 'file', () => {
+  runCheck({ ...report, pass: () => undefined }, 'file', () => {
     checker.check(file, report);
     return null;
   });
@@ -132,12 +132,12 @@ function siblings(paths: readonly string[], path: string): readonly string[] {
 }
 
 function otherFile(folder: string, name: string): Uint8Array | null {
-  const bytes = readOrProblem(join(folder, name));
+  const bytes = readOrError(join(folder, name));
   return typeof bytes === 'string' ? null : bytes;
 }
 
 /** Returns a file's bytes, or an error message. */
-function readOrProblem(path: string): Uint8Array | string {
+function readOrError(path: string): Uint8Array | string {
   try {
     return readFileSync(path);
   } catch (error) {
@@ -167,12 +167,12 @@ function listFiles(folder: string): Listing {
         else problems.push(`${path}: neither a file nor a folder`);
       }
     } catch (error) {
-      problems.push(`${below === '' ? folder : below}: ${whyNoFolder(join(folder, below)) ?? messageOf(error)}`);
+      problems.push(`${below === '' ? folder : below}: ${validateFolder(join(folder, below)) ?? messageOf(error)}`);
     }
   };
   if (folder === '') return { paths, problems: ['no folder was given'] };
   visit('');
-  return { paths: paths.sort(compareTexts), problems };
+  return { paths: paths.sort(compareStrings), problems };
 }
 
 /** Returns true for a symlink to a file. Symlinks to directories are not followed, since they may form a cycle. */
@@ -180,7 +180,7 @@ function isLinkToFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 }
 
-function whyNoFolder(path: string): string | null {
+function validateFolder(path: string): string | null {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return 'there is no such folder';
   return stats.isDirectory() ? null : 'this is not a folder';

@@ -4,15 +4,15 @@ import { required } from '../engine/kernel/assert.ts';
 import { readFile } from '../engine/kernel/files.ts';
 import { mapGet, mapKeys } from '../engine/kernel/persistent-map.ts';
 import type { World } from '../engine/world/world-state.ts';
-import { UsageProblem, type Io } from '../kafka-tools/output.ts';
+import { UsageError, type Io } from '../kafka-tools/output.ts';
 
 /** Rejects a non-empty `--disk-out` directory before the run starts. */
 export function checkDiskOut(folder: string): void {
   const stats = statSync(folder, { throwIfNoEntry: false });
   if (stats === undefined) return;
-  if (!stats.isDirectory()) throw new UsageProblem(`--disk-out ${folder}: this is no folder`);
+  if (!stats.isDirectory()) throw new UsageError(`--disk-out ${folder}: this is no folder`);
   if (readdirSync(folder).length > 0)
-    throw new UsageProblem(`--disk-out ${folder}: the folder is not empty, and nothing in it is overwritten`);
+    throw new UsageError(`--disk-out ${folder}: the folder is not empty, and nothing in it is overwritten`);
 }
 
 /**
@@ -24,7 +24,7 @@ export function writeDisks(world: World, folder: string, io: Io): void {
     for (const runner of world.runners)
       writeMachine(runner.state.disk.cache, join(folder, runner.environment.spec.host), io);
   } catch (error) {
-    throw new UsageProblem(`--disk-out ${folder}: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new UsageError(`--disk-out ${folder}: ${error instanceof Error ? error.message : String(error)}`, {
       cause: error,
     });
   }

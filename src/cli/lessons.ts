@@ -6,24 +6,24 @@ import { ALL_LESSONS, COURSE, INCIDENTS, lessonOf } from '../lessons/course/cour
 import type { Lesson } from '../lessons/format/lesson.ts';
 import { parseLessonText } from '../lessons/parse-lesson.ts';
 import type { LessonsArguments } from './arguments.ts';
-import { printable, UsageProblem, type ExitStatus, type Io } from '../kafka-tools/output.ts';
+import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 
 /** Lists lessons or their claims, or runs them and reports false claims. Returns 0 if all claims hold. */
-export function runLessons(given: LessonsArguments, io: Io): ExitStatus {
-  if (given.what === 'check') return checkLessons(given, io);
-  if (given.lessons.length > 0 || given.what === 'claims') {
-    const lessons = lessonsOf(given, io);
-    for (const lesson of lessons ?? []) tellClaims(lesson, given.language, io);
+export function runLessons(args: LessonsArguments, io: Io): ExitStatus {
+  if (args.what === 'check') return checkLessons(args, io);
+  if (args.lessons.length > 0 || args.what === 'claims') {
+    const lessons = loadLessons(args, io);
+    for (const lesson of lessons ?? []) printClaims(lesson, args.language, io);
     return lessons === null ? 1 : 0;
   }
   for (const { title, lessons } of [...COURSE, INCIDENTS]) {
-    io.out(title[given.language]);
-    for (const lesson of lessons) io.out(`  ${lesson.id.padEnd(34)} ${lesson.title[given.language]}`);
+    io.out(title[args.language]);
+    for (const lesson of lessons) io.out(`  ${lesson.id.padEnd(34)} ${lesson.title[args.language]}`);
   }
   return 0;
 }
 
-function tellClaims(lesson: Lesson, language: Language, io: Io): void {
+function printClaims(lesson: Lesson, language: Language, io: Io): void {
   io.out(printable(`${lesson.id}: ${lesson.title[language]}`));
   for (const { place, words, holds } of claimsOfLesson(lesson)) {
     io.out(printable(`  ${place}: ${words[language]}`));
@@ -31,12 +31,12 @@ function tellClaims(lesson: Lesson, language: Language, io: Io): void {
   }
 }
 
-function checkLessons(given: LessonsArguments, io: Io): ExitStatus {
-  const lessons = lessonsOf(given, io);
+function checkLessons(args: LessonsArguments, io: Io): ExitStatus {
+  const lessons = loadLessons(args, io);
   if (lessons === null) return 1;
   let failed = 0;
   for (const lesson of lessons) {
-    for (const seed of seedsOf(lesson, given.seedCount)) {
+    for (const seed of seedsOf(lesson, args.seedCount)) {
       const { problems, solvedS } = checkLesson(lesson, seed);
       if (problems.length > 0) failed += 1;
       io.out(
@@ -47,17 +47,18 @@ function checkLessons(given: LessonsArguments, io: Io): ExitStatus {
       for (const { place, reason } of problems) io.out(printable(`  ${place}: ${reason}`));
     }
   }
-  io.out(`${lessons.length * given.seedCount - failed} passed, ${failed} failed`);
+  io.out(`${lessons.length * args.seedCount - failed} passed, ${failed} failed`);
   return failed === 0 ? 0 : 1;
 }
 
 /** Loads the requested lessons. If one is invalid, prints the errors and returns null. */
-function lessonsOf(given: LessonsArguments, io: Io): readonly Lesson[] | null {
-  if (given.lessons.length === 0) return ALL_LESSONS;
+function loadLessons(args: LessonsArguments, io: Io): readonly Lesson[] | null {
+  if (args.lessons.length === 0) return ALL_LESSONS;
   const found: Lesson[] = [];
-  for (const name of given.lessons) {
+  for (const name of args.lessons) {
     const shipped = lessonOf(name);
-    const parsed = shipped === undefined ? parseLessonText(textOf(name)) : { ok: true as const, lesson: shipped };
+    const parsed =
+      shipped === undefined ? parseLessonText(readLessonFile(name)) : { ok: true as const, lesson: shipped };
     if (!parsed.ok) {
       for (const { place, reason } of parsed.problems)
         io.out(printable(`${name}: ${place === '' ? '' : `${place}: `}${reason}`));
@@ -68,11 +69,11 @@ function lessonsOf(given: LessonsArguments, io: Io): readonly Lesson[] | null {
   return found;
 }
 
-function textOf(path: string): string {
+function readLessonFile(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch (error) {
-    throw new UsageProblem(
+    throw new UsageError(
       `${path} is neither a shipped lesson nor a file that can be read: ${error instanceof Error ? error.message : String(error)}`,
       {
         cause: error,

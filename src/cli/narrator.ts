@@ -2,8 +2,8 @@ import type { Scenario } from '../engine/world/scenario.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { importanceOf, narrate } from '../projection/narration/narrate.ts';
 import { plainText, type Language } from '../projection/narration/sentence.ts';
-import { newToldOnce } from '../projection/narration/told-once.ts';
-import { instant, printable, type Io } from '../kafka-tools/output.ts';
+import { newEventDeduplicator } from '../projection/narration/event-deduplicator.ts';
+import { formatTime, printable, type Io } from '../kafka-tools/output.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { serversOf } from '../engine/world/cluster-image.ts';
 
@@ -19,20 +19,22 @@ export interface NarratorOptions {
  * Creates a trace listener that narrates notable events and the outcome of the scenario's manually produced records.
  */
 export function newNarrator(options: NarratorOptions, io: Io): (record: TraceRecord, world: World) => void {
-  const told = newToldOnce();
-  const byHand = new Set(
+  const dedupe = newEventDeduplicator();
+  const manualValues = new Set(
     (options.scenario?.commands ?? []).flatMap(({ command }) =>
       command.type === 'produce' && command.value !== null ? [command.value] : [],
     ),
   );
   return ({ id, host, event }, world) => {
-    if (options.trace) io.out(`${instant(id.atUs)}  ${host} ${printable(JSON.stringify(event))}`);
+    if (options.trace) io.out(`${formatTime(id.atUs)}  ${host} ${printable(JSON.stringify(event))}`);
     const values =
       event.type === 'RecordsAcknowledged' || event.type === 'RecordsConsumed' || event.type === 'RecordsFailed'
-        ? event.values.filter((value) => byHand.has(value))
+        ? event.values.filter((value) => manualValues.has(value))
         : [];
-    if ((importanceOf(event) === 'quiet' && values.length === 0) || !told.isNews(event)) return;
+    if ((importanceOf(event) === 'quiet' && values.length === 0) || !dedupe.isFirstReport(event)) return;
     const sentence = plainText(narrate(serversOf(world), options.language, { event, host }));
-    io.out(`${instant(id.atUs)}  ${printable(values.length === 0 ? sentence : `${sentence} (${values.join(', ')})`)}`);
+    io.out(
+      `${formatTime(id.atUs)}  ${printable(values.length === 0 ? sentence : `${sentence} (${values.join(', ')})`)}`,
+    );
   };
 }

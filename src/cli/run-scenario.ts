@@ -1,15 +1,15 @@
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { claimWords } from '../scenario/claims/claim-words.ts';
-import { passed, playScenario, type JudgedClaim, type ScenarioRun } from '../runtime/in-process/play-scenario.ts';
+import { describeClaim } from '../scenario/claims/describe-claim.ts';
+import { passed, playScenario, type EvaluatedClaim, type ScenarioRun } from '../runtime/in-process/play-scenario.ts';
 import { ENGINE_VERSION } from '../scenario/engine-version.ts';
 import type { Language } from '../projection/narration/sentence.ts';
 import type { RunArguments } from './arguments.ts';
 import { describeGroupOf } from './describe-group.ts';
 import { checkDiskOut, writeDisks } from './disk-out.ts';
 import { newNarrator } from './narrator.ts';
-import { instant, printable, type ExitStatus, type Io } from '../kafka-tools/output.ts';
-import { RUN_WORDS } from './run-words.ts';
+import { formatTime, printable, type ExitStatus, type Io } from '../kafka-tools/output.ts';
+import { RUN_STRINGS } from './run-strings.ts';
 import { findScenario } from './scenario-file.ts';
 import { newTraceFile } from './trace-out.ts';
 import type { World } from '../engine/world/world-state.ts';
@@ -18,64 +18,64 @@ import type { World } from '../engine/world/world-state.ts';
  * Runs a scenario on this thread and prints the narration, the claim results and the trace hash. Returns 0 only if
  * everything holds.
  */
-export function runScenario(given: RunArguments, io: Io): ExitStatus {
-  const scenario = findScenario(given.scenario);
-  const { language } = given;
-  if (given.diskOut !== null) checkDiskOut(given.diskOut);
-  const untilMs = given.untilMs ?? scenario.untilMs;
-  printHead(scenario, { language, seed: given.seed ?? scenario.seed, untilMs }, io);
-  const narrator = newNarrator({ language, trace: given.trace, scenario }, io);
-  const traceFile = newTraceFile(given.traceOut);
+export function runScenario(args: RunArguments, io: Io): ExitStatus {
+  const scenario = findScenario(args.scenario);
+  const { language } = args;
+  if (args.diskOut !== null) checkDiskOut(args.diskOut);
+  const untilMs = args.untilMs ?? scenario.untilMs;
+  printHeader(scenario, { language, seed: args.seed ?? scenario.seed, untilMs }, io);
+  const narrator = newNarrator({ language, trace: args.trace, scenario }, io);
+  const traceFile = newTraceFile(args.traceOut);
   const onTrace = (record: TraceRecord, world: World): void => {
     narrator(record, world);
     traceFile.take(record);
   };
-  const run = playScenario(scenario, { ...(given.seed === null ? {} : { seed: given.seed }), untilMs, onTrace });
+  const run = playScenario(scenario, { ...(args.seed === null ? {} : { seed: args.seed }), untilMs, onTrace });
   traceFile.end();
   io.out('');
   printClaims(run.claims, language, io);
   io.out('');
-  if (given.diskOut !== null) writeDisks(run.world, given.diskOut, io);
-  if (given.describeGroup !== null)
-    for (const line of describeGroupOf(run.world, given.describeGroup)) io.out(printable(line));
+  if (args.diskOut !== null) writeDisks(run.world, args.diskOut, io);
+  if (args.describeGroup !== null)
+    for (const line of describeGroupOf(run.world, args.describeGroup)) io.out(printable(line));
   printVerdict(run, language, io);
   return passed(run) ? 0 : 1;
 }
 
-function printHead(
+function printHeader(
   scenario: Scenario,
   run: { readonly language: Language; readonly seed: number; readonly untilMs: number },
   io: Io,
 ): void {
   const { language, seed, untilMs } = run;
   io.out(`${printable(scenario.title[language])} (${scenario.name})`);
-  io.out(RUN_WORDS[language].heading({ seed, timing: scenario.cluster.timing, untilMs }));
+  io.out(RUN_STRINGS[language].heading({ seed, timing: scenario.cluster.timing, untilMs }));
   io.out('');
   for (const paragraph of scenario.text?.[language].split('\n') ?? []) io.out(printable(paragraph));
   if (scenario.text !== undefined) io.out('');
 }
 
-function printClaims(claims: readonly JudgedClaim[], language: Language, io: Io): void {
-  const words = RUN_WORDS[language];
+function printClaims(claims: readonly EvaluatedClaim[], language: Language, io: Io): void {
+  const words = RUN_STRINGS[language];
   io.out(claims.length === 0 ? words.noClaims : words.claims);
-  for (const { claim, judgement } of claims) {
+  for (const { claim, verdict: judgement } of claims) {
     const verdict = judgement === null ? words.later : judgement.holds ? words.holds : words.fails;
-    io.out(`  ${verdict}  ${printable(claimWords(claim)[language])}`);
+    io.out(`  ${verdict}  ${printable(describeClaim(claim)[language])}`);
     if (judgement?.holds === false) io.out(`         ${printable(words.found(judgement.found[language]))}`);
   }
 }
 
 function printVerdict(run: ScenarioRun, language: Language, io: Io): void {
-  const words = RUN_WORDS[language];
+  const words = RUN_STRINGS[language];
   for (const { atUs, command, reason } of run.unexpected)
-    io.out(`${instant(atUs)}  ${printable(words.refused(command, reason))}`);
-  for (const loss of run.losses) io.out(`${instant(loss.at.atUs)}  ${printable(words.lost(loss))}`);
-  for (const breach of run.breaches)
-    io.out(`${instant(breach.at.atUs)}  ${printable(words.broken(breach.invariant, breach.detail))}`);
-  if (run.breaches.length === 0) io.out(words.invariantsHold);
+    io.out(`${formatTime(atUs)}  ${printable(words.refused(command, reason))}`);
+  for (const loss of run.losses) io.out(`${formatTime(loss.at.atUs)}  ${printable(words.lost(loss))}`);
+  for (const breach of run.violations)
+    io.out(`${formatTime(breach.at.atUs)}  ${printable(words.broken(breach.invariant, breach.detail))}`);
+  if (run.violations.length === 0) io.out(words.invariantsHold);
   io.out(words.hash({ hash: run.traceHash, engineVersion: ENGINE_VERSION, stepCount: run.stepCount }));
   const count = (holds: boolean | undefined): number =>
-    run.claims.filter(({ judgement }) => judgement?.holds === holds).length;
+    run.claims.filter(({ verdict }) => verdict?.holds === holds).length;
   const total = words.total({ holding: count(true), failing: count(false), later: count(undefined) });
   io.out(run.unexpected.length === 0 ? total : `${total}; ${words.unexpected(run.unexpected.length)}`);
 }

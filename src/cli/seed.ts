@@ -19,10 +19,10 @@ function runSeeds(first: number, last: number, io: Io): ExitStatus {
 /**
  * Runs and narrates the random faults of one seed. Returns 0 if the cluster recovered and no invariant was violated.
  */
-export function runSeed(given: SeedArguments, io: Io): ExitStatus {
-  if (given.last !== null) return runSeeds(given.seed, given.last, io);
-  const report = playSeed(given.seed, {
-    onTrace: newNarrator({ language: given.language, trace: false, scenario: null }, io),
+export function runSeed(args: SeedArguments, io: Io): ExitStatus {
+  if (args.last !== null) return runSeeds(args.seed, args.last, io);
+  const report = playSeed(args.seed, {
+    onTrace: newNarrator({ language: args.language, trace: false, scenario: null }, io),
   });
   io.out('');
   for (const problem of report.problems) io.out(`PROBLEM ${printable(problem)}`);
@@ -34,8 +34,8 @@ export function runSeed(given: SeedArguments, io: Io): ExitStatus {
   io.out(`trace hash ${report.hash}`);
   io.out(
     report.problems.length === 0
-      ? `seed ${given.seed}: healed, and no invariant was broken`
-      : `seed ${given.seed}: ${report.problems.length} problems; npm run -s highwater -- seed ${given.seed} plays it again`,
+      ? `seed ${args.seed}: healed, and no invariant was broken`
+      : `seed ${args.seed}: ${report.problems.length} problems; npm run -s highwater -- seed ${args.seed} plays it again`,
   );
   return report.problems.length === 0 ? 0 : 1;
 }

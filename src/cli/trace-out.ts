@@ -1,9 +1,9 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { traceLine } from '../runtime/in-process/run-trace.ts';
-import { UsageProblem } from '../kafka-tools/output.ts';
+import { UsageError } from '../kafka-tools/output.ts';
 
-const LINES_AT_ONCE = 1000;
+const FLUSH_LINES = 1000;
 
 export interface TraceFile {
   take(record: TraceRecord): void;
@@ -22,7 +22,7 @@ export function newTraceFile(path: string | null): TraceFile {
   return {
     take: (record) => {
       lines.push(`${traceLine(record)}\n`);
-      if (lines.length === LINES_AT_ONCE) flush();
+      if (lines.length === FLUSH_LINES) flush();
     },
     end: () => {
       flush();
@@ -35,7 +35,7 @@ function openNew(path: string): number {
   try {
     return openSync(path, 'wx');
   } catch (error) {
-    throw new UsageProblem(`--trace-out ${path}: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new UsageError(`--trace-out ${path}: ${error instanceof Error ? error.message : String(error)}`, {
       cause: error,
     });
   }

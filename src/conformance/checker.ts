@@ -33,7 +33,7 @@ export class BadInput extends Error {
 }
 
 /** Runs one check, which fails if it returns a message or throws. */
-export function checkPlace(report: Report, place: string, check: () => string | null): void {
+export function runCheck(report: Report, place: string, check: () => string | null): void {
   let problem: string | null;
   try {
     problem = check();
@@ -57,9 +57,9 @@ function show(value: unknown): string {
   return JSON.stringify(value instanceof Uint8Array ? hexOf(value) : value) ?? 'nothing';
 }
 
-const SHOWN = 160;
+const MAX_SHOWN_LENGTH = 160;
 function shorten(text: string): string {
-  return text.length <= SHOWN ? text : `${text.slice(0, SHOWN)}... (${text.length} characters)`;
+  return text.length <= MAX_SHOWN_LENGTH ? text : `${text.slice(0, MAX_SHOWN_LENGTH)}... (${text.length} characters)`;
 }
 
 export function hexOf(bytes: Uint8Array): string {

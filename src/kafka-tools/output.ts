@@ -12,7 +12,7 @@ export interface Io {
 export type ExitStatus = 0 | 1 | 2;
 
 /** An error in the command line or an input file. Its message is one plain sentence. */
-export class UsageProblem extends Error {}
+export class UsageError extends Error {}
 
 /** Replaces control characters with U+FFFD so that text from a scenario cannot inject terminal escape sequences. */
 export function printable(text: string): string {
@@ -20,14 +20,14 @@ export function printable(text: string): string {
 }
 
 /** Formats a time as `12.345 s`, padded so that the decimal points line up. */
-export function instant(atUs: number): string {
+export function formatTime(atUs: number): string {
   return `${(atUs / 1_000_000).toFixed(3).padStart(9)} s`;
 }
 
-export function splitWords(
+export function splitArguments(
   words: readonly string[],
   known: { readonly withValue: readonly string[]; readonly without: readonly string[] },
-): Split {
+): SplitArguments {
   const plain: string[] = [];
   const options = new Map<string, string>();
   for (let i = 0; i < words.length; i++) {
@@ -38,17 +38,17 @@ export function splitWords(
     }
     const equals = word.indexOf('=');
     const name = equals < 0 ? word : word.slice(0, equals);
-    if (options.has(name)) throw new UsageProblem(`${name} is given twice`);
+    if (options.has(name)) throw new UsageError(`${name} is given twice`);
     if (known.without.includes(name)) {
-      if (equals >= 0) throw new UsageProblem(`${name} takes no value`);
+      if (equals >= 0) throw new UsageError(`${name} takes no value`);
       options.set(name, '');
     } else if (known.withValue.includes(name)) {
       const value = equals < 0 ? words[++i] : word.slice(equals + 1);
-      if (value === undefined || value === '') throw new UsageProblem(`${name} needs a value after it`);
+      if (value === undefined || value === '') throw new UsageError(`${name} needs a value after it`);
       options.set(name, value);
     } else {
       const all = [...known.withValue, ...known.without];
-      throw new UsageProblem(
+      throw new UsageError(
         `there is no option ${quoted(name)} here${all.length === 0 ? '' : `; there are ${all.join(', ')}`}`,
       );
     }
@@ -56,7 +56,7 @@ export function splitWords(
   return { plain, options };
 }
 
-interface Split {
+interface SplitArguments {
   readonly plain: readonly string[];
   readonly options: ReadonlyMap<string, string>;
 }

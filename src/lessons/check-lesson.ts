@@ -3,23 +3,23 @@ import type { View } from '../projection/view.ts';
 import { isAllReached, noneReached, reachedAfter, type Reached } from './goals.ts';
 import type { Lesson } from './format/lesson.ts';
 import { openedUsOf } from './lesson-run.ts';
-import { isWonBy, OUTAGES } from './outages.ts';
+import { isSolvedBy, OUTAGES } from './outages.ts';
 import { LessonPlayer } from './play-lesson.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 import { anchorIn, realAnchorOf, withSecondRecording } from './recorded/anchor.ts';
-import { neededForSolution, nextMove, NOTHING_GIVEN } from './solution.ts';
+import { solutionExpressions, nextMove, NO_PROGRESS } from './solution.ts';
 import { isOnStage } from './target.ts';
-import { neededFor, pointedAt, said, textsOf, type LessonText, type SaidAt } from './texts.ts';
+import { textExpressions, renderTarget, renderLessonText, textsOf, type LessonText, type TextTime } from './texts.ts';
 
 /** An error in a lesson and its location. */
-export interface LessonProblem {
+export interface LessonError {
   /** A path such as `explanation[1].holds`. */
   readonly place: string;
   readonly reason: string;
 }
 
 export interface CheckedLesson {
-  readonly problems: readonly LessonProblem[];
+  readonly problems: readonly LessonError[];
   /** The virtual seconds from the opening to the last goal, or null if it was not reached. */
   readonly solvedS: number | null;
 }
@@ -27,7 +27,7 @@ export interface CheckedLesson {
 /** The interval in the learner's time at which goals are checked and the solution's commands are issued. */
 const STEP_US = 100_000;
 /** The limit is in real seconds at the lesson's speed. */
-const LONGEST_SOLUTION_S = 60;
+const MAX_SOLUTION_S = 60;
 /** The time that a slow learner spends reading the task while the cluster runs. */
 const READING_S = 20;
 /** Matches an unresolved Korean particle or a non-finite number. */
@@ -51,17 +51,17 @@ export function checkLesson(lesson: Lesson, seed: number): CheckedLesson {
   const slow = seed === lesson.run.seed ? player.fork() : null;
   const shaken = seed === lesson.run.seed ? player.fork() : null;
   const texts = textsOf(lesson);
-  const problems = [...refusals(player, 'run.commands'), ...untrue(texts, player, 'opening')];
+  const problems = [...rejectionErrors(player, 'run.commands'), ...checkTexts(texts, player, 'opening')];
   const missed = missedGoals(solve(lesson, player));
-  problems.push(...refusals(player, 'solution'), ...missed);
+  problems.push(...rejectionErrors(player, 'solution'), ...missed);
   if (missed.length > 0) return { problems, solvedS: null };
-  problems.push(...untrue(texts, player, 'end'), ...wrongAnswers(lesson, player), ...looseAnchor(lesson, player));
-  problems.push(...reachedByNothing(lesson, idle, openedUsOf(lesson) + 2 * (player.nowUs - openedUsOf(lesson))));
+  problems.push(...checkTexts(texts, player, 'end'), ...checkAnswers(lesson, player), ...checkAnchor(lesson, player));
+  problems.push(...checkIdleRun(lesson, idle, openedUsOf(lesson) + 2 * (player.nowUs - openedUsOf(lesson))));
   // Skip the variants after an error, since they would only repeat it.
   if (slow !== null && problems.length === 0)
-    problems.push(...wrongWhenLate(lesson, slow, trueAnswers(lesson, player)));
+    problems.push(...checkSlowLearner(lesson, slow, trueAnswers(lesson, player)));
   if (shaken !== null && problems.length === 0)
-    problems.push(...wrongAfterOutage(lesson, shaken, trueAnswers(lesson, player)));
+    problems.push(...checkOutages(lesson, shaken, trueAnswers(lesson, player)));
   return { problems, solvedS: (player.nowUs - openedUsOf(lesson)) / 1_000_000 };
 }
 
@@ -69,14 +69,14 @@ export function checkLesson(lesson: Lesson, seed: number): CheckedLesson {
 export function solve(lesson: Lesson, player: LessonPlayer, lateS = 0): Reached {
   const secondUs = 1_000_000 * (lesson.run.speed ?? 1);
   const beginUs = openedUsOf(lesson) + lateS * secondUs;
-  const mostUs = beginUs + LONGEST_SOLUTION_S * secondUs;
-  const asked = [...lesson.task.goals.map(({ when }) => when), ...neededForSolution(lesson)];
+  const deadlineUs = beginUs + MAX_SOLUTION_S * secondUs;
+  const asked = [...lesson.task.goals.map(({ when }) => when), ...solutionExpressions(lesson)];
   let reached = noneReached(lesson.task);
-  let progress = NOTHING_GIVEN;
+  let progress = NO_PROGRESS;
   for (;;) {
     const values = player.read(asked);
     reached = reachedAfter(reached, lesson.task, values, player.nowUs);
-    if (isAllReached(reached) || player.nowUs >= mostUs) return reached;
+    if (isAllReached(reached) || player.nowUs >= deadlineUs) return reached;
     const next =
       player.nowUs < beginUs ? { progress, command: null } : nextMove(lesson, progress, values, player.nowUs);
     progress = next.progress;
@@ -85,15 +85,15 @@ export function solve(lesson: Lesson, player: LessonPlayer, lateS = 0): Reached 
   }
 }
 
-function missedGoals(reached: Reached): readonly LessonProblem[] {
-  const reason = `the solution does not reach it within ${LONGEST_SOLUTION_S} seconds of the learner's`;
+function missedGoals(reached: Reached): readonly LessonError[] {
+  const reason = `the solution does not reach it within ${MAX_SOLUTION_S} seconds of the learner's`;
   return reached.flatMap((one, i) => (one === null ? [{ place: `task.goals[${i}]`, reason }] : []));
 }
 
-function wrongWhenLate(lesson: Lesson, player: LessonPlayer, expected: readonly number[]): readonly LessonProblem[] {
+function checkSlowLearner(lesson: Lesson, player: LessonPlayer, expected: readonly number[]): readonly LessonError[] {
   const problems = [...missedGoals(solve(lesson, player, READING_S))];
   if (problems.length === 0) {
-    problems.push(...untrue(textsOf(lesson), player, 'end'));
+    problems.push(...checkTexts(textsOf(lesson), player, 'end'));
     if (trueAnswers(lesson, player).join() !== expected.join())
       problems.push({ place: 'prediction.answers', reason: 'not the same one comes true' });
   }
@@ -104,15 +104,15 @@ function wrongWhenLate(lesson: Lesson, player: LessonPlayer, expected: readonly 
 }
 
 /** An outage may reach the goals only if it makes the same answer and reply true as the solution does. */
-function wrongAfterOutage(lesson: Lesson, opened: LessonPlayer, expected: readonly number[]): readonly LessonProblem[] {
+function checkOutages(lesson: Lesson, opened: LessonPlayer, expected: readonly number[]): readonly LessonError[] {
   const replies = textsOf(lesson).filter(({ place }) =>
     expected.some((i) => place === `prediction.answers[${i}].reply`),
   );
   return OUTAGES.flatMap((outage) => {
     const player = opened.fork();
-    if (!isWonBy(outage, lesson.task, player)) return [];
+    if (!isSolvedBy(outage, lesson.task, player)) return [];
     const isTrue =
-      trueAnswers(lesson, player).join() === expected.join() && untrue(replies, player, 'end').length === 0;
+      trueAnswers(lesson, player).join() === expected.join() && checkTexts(replies, player, 'end').length === 0;
     return isTrue
       ? []
       : [
@@ -124,29 +124,30 @@ function wrongAfterOutage(lesson: Lesson, opened: LessonPlayer, expected: readon
   });
 }
 
-function refusals({ refusals: given }: LessonPlayer, place: string): LessonProblem[] {
+function rejectionErrors({ refusals: given }: LessonPlayer, place: string): LessonError[] {
   return given
     .splice(0)
     .map(({ command, reason }) => ({ place, reason: `${JSON.stringify(command)} is refused: ${reason}` }));
 }
 
 /** Returns errors for the texts of one phase that are false or refer to something missing. */
-function untrue(texts: readonly LessonText[], player: LessonPlayer, saidAt: SaidAt): readonly LessonProblem[] {
-  const those = texts.filter((text) => text.saidAt === saidAt);
-  const values = player.read(those.flatMap(neededFor));
+function checkTexts(texts: readonly LessonText[], player: LessonPlayer, refersTo: TextTime): readonly LessonError[] {
+  const those = texts.filter((text) => text.refersTo === refersTo);
+  const values = player.read(those.flatMap(textExpressions));
   const view = player.view();
-  return those.flatMap((text) => problemsOf(text, values, view));
+  return those.flatMap((text) => checkText(text, values, view));
 }
 
-function problemsOf(text: LessonText, values: Readonly<Record<string, Value>>, view: View): readonly LessonProblem[] {
+function checkText(text: LessonText, values: Readonly<Record<string, Value>>, view: View): readonly LessonError[] {
   const { place } = text;
-  if (said(text, 'en', values) === null) return [{ place: `${place}.holds`, reason: `does not hold: ${text.holds}` }];
-  const unknown = neededFor(text).filter((source) => values[source] === null);
-  const target = pointedAt(text, values);
+  if (renderLessonText(text, 'en', values) === null)
+    return [{ place: `${place}.holds`, reason: `does not hold: ${text.holds}` }];
+  const unknown = textExpressions(text).filter((source) => values[source] === null);
+  const target = renderTarget(text, values);
   return [
     ...unknown.map((source) => ({ place, reason: `says something that the run does not know: ${source}` })),
     ...(['en', 'ko'] as const).flatMap((language) => {
-      const left = UNFILLED.exec(said(text, language, values) ?? '')?.[0];
+      const left = UNFILLED.exec(renderLessonText(text, language, values) ?? '')?.[0];
       return left === undefined ? [] : [{ place: `${place}.${language}`, reason: `is said with ${left} in it` }];
     }),
     ...(target === null || isOnStage(target, view) ? [] : [{ place: `${place}.at`, reason: `there is no ${target}` }]),
@@ -159,7 +160,7 @@ export function trueAnswers({ prediction: { answers } }: Lesson, player: LessonP
   return answers.flatMap(({ holds }, i) => (values[holds] === true ? [i] : []));
 }
 
-function wrongAnswers(lesson: Lesson, player: LessonPlayer): readonly LessonProblem[] {
+function checkAnswers(lesson: Lesson, player: LessonPlayer): readonly LessonError[] {
   const came = trueAnswers(lesson, player);
   if (came.length === 1) return [];
   return [
@@ -170,8 +171,8 @@ function wrongAnswers(lesson: Lesson, player: LessonPlayer): readonly LessonProb
   ];
 }
 
-function looseAnchor(lesson: Lesson, player: LessonPlayer): readonly LessonProblem[] {
-  const loose = (place: string, shown: Lesson): readonly LessonProblem[] => {
+function checkAnchor(lesson: Lesson, player: LessonPlayer): readonly LessonError[] {
+  const loose = (place: string, shown: Lesson): readonly LessonError[] => {
     if (shown.anchor === undefined) return [];
     if (realAnchorOf(shown) === undefined)
       return [{ place: `${place}.real`, reason: 'is no deed of the recorded timeline' }];
@@ -183,7 +184,7 @@ function looseAnchor(lesson: Lesson, player: LessonPlayer): readonly LessonProbl
   return [...loose('anchor', lesson), ...(second === null ? [] : loose('alsoRecorded.anchor', second))];
 }
 
-function reachedByNothing(lesson: Lesson, player: LessonPlayer, untilUs: InstantUs): readonly LessonProblem[] {
+function checkIdleRun(lesson: Lesson, player: LessonPlayer, untilUs: InstantUs): readonly LessonError[] {
   const { task } = lesson;
   let reached = noneReached(task);
   while (player.nowUs < untilUs) {

@@ -1,11 +1,11 @@
-import type { Lesson, Words } from './format/lesson.ts';
-import { expressionsIn } from '../runtime/expressions/words.ts';
+import type { Lesson, LocalizedText } from './format/lesson.ts';
+import { expressionsIn } from '../runtime/expressions/template.ts';
 import { textsOf } from './texts.ts';
 
 /** A lesson's statement about its run, and the expressions that must hold for it. */
 export interface LessonClaim {
   readonly place: string;
-  readonly words: Words;
+  readonly words: LocalizedText;
   readonly holds: readonly string[];
 }
 

@@ -1,11 +1,11 @@
-import type { Words } from './format/lesson.ts';
+import type { LocalizedText } from './format/lesson.ts';
 
 /** One lesson in the class plan, with its duration and instructions for the teacher. */
 export interface ClassStep {
   readonly minutes: number;
   /** The lesson's id. */
   readonly lesson: string;
-  readonly does: Words;
+  readonly does: LocalizedText;
 }
 
 /** The duration of a class. */

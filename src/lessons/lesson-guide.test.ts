@@ -149,8 +149,8 @@ test("resumes later steps with the learner's commands but without the reload's p
   const { guide, runs, open, predict, reachAll } = opened();
   predict();
   guide.resume(open(), RELOADED);
-  expect(runs.at(-1)).toMatchObject({ commands: [CUT], momentUs: RELOAD.atUs, traceHash: null, standsStill: false });
+  expect(runs.at(-1)).toMatchObject({ commands: [CUT], momentUs: RELOAD.atUs, traceHash: null, startsPaused: false });
   reachAll();
   guide.resume(open(), RELOADED);
-  expect(runs.at(-1)).toMatchObject({ commands: [CUT], standsStill: true });
+  expect(runs.at(-1)).toMatchObject({ commands: [CUT], startsPaused: true });
 });

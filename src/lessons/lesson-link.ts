@@ -1,12 +1,12 @@
 import { packJson, unpackJson } from '../scenario/links/packed-link.ts';
-import { LinkProblem } from '../scenario/links/shared-run.ts';
+import { LinkParseError } from '../scenario/links/shared-run.ts';
 import { lessonOf } from './course/course.ts';
 import type { Lesson } from './format/lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 
 /** `open-page.tsx` also checks for this prefix to decide whether to load this module. */
 const HEAD = '#/1/lesson/';
-const GREATEST_SEED = 4_294_967_295;
+const MAX_SEED = 4_294_967_295;
 
 /** Seeds to hand out in class. Every course lesson is verified on them as well as on its own. */
 export const CLASS_SEEDS: readonly number[] = [1, 2, 3, 4];
@@ -26,27 +26,27 @@ export function encodeLessonLink(lesson: Lesson, seed: number): string {
 export function decodeLessonLink(link: string): DecodedLessonLink {
   const [which = '', ...query] = link.slice(HEAD.length).split('?');
   try {
-    const lesson = which.startsWith('~') ? ownLesson(which.slice(1)) : lessonOf(which);
+    const lesson = which.startsWith('~') ? unpackLesson(which.slice(1)) : lessonOf(which);
     if (lesson === undefined)
-      throw new LinkProblem(HEAD.length, `there is no lesson named ${JSON.stringify(which.slice(0, 60))}`);
+      throw new LinkParseError(HEAD.length, `there is no lesson named ${JSON.stringify(which.slice(0, 60))}`);
     return { ok: true, lesson, seed: seedIn(query.join('?'), HEAD.length + which.length + 1) ?? lesson.run.seed };
   } catch (error) {
-    if (error instanceof LinkProblem) return { ok: false, position: error.position, reason: error.message };
+    if (error instanceof LinkParseError) return { ok: false, position: error.position, reason: error.message };
     throw error;
   }
 }
 
-function ownLesson(packed: string): Lesson {
+function unpackLesson(packed: string): Lesson {
   const start = HEAD.length + 1;
   const parsed = parseLesson(unpackJson(packed, start));
   if (parsed.ok) return parsed.lesson;
-  throw new LinkProblem(start, parsed.problems.map(({ place, reason }) => `${place} ${reason}`).join('; '));
+  throw new LinkParseError(start, parsed.problems.map(({ place, reason }) => `${place} ${reason}`).join('; '));
 }
 
 function seedIn(query: string, start: number): number | null {
   if (query === '') return null;
   const digits = /^seed=(\d{1,10})$/.exec(query)?.[1];
-  if (digits === undefined || Number(digits) > GREATEST_SEED)
-    throw new LinkProblem(start, `expected seed= and a number up to ${GREATEST_SEED}`);
+  if (digits === undefined || Number(digits) > MAX_SEED)
+    throw new LinkParseError(start, `expected seed= and a number up to ${MAX_SEED}`);
   return Number(digits);
 }

@@ -32,7 +32,7 @@ export function runOfLesson(lesson: Lesson, seed: number = lesson.run.seed): Sha
     traceHash: null,
     branch: null,
     look: lesson.look ?? {},
-    standsStill: true,
+    startsPaused: true,
   };
 }
 

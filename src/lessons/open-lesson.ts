@@ -5,9 +5,9 @@ import { isAllReached, noneReached, reachedAfter, type Reached } from './goals.t
 import type { Lesson } from './format/lesson.ts';
 import { openedUsOf } from './lesson-run.ts';
 import type { Value } from '../runtime/expressions/value.ts';
-import { neededForSolution, nextMove, NOTHING_GIVEN, type Progress } from './solution.ts';
-import { partOf, stepsOf, type Part, type Step } from './steps.ts';
-import { neededFor, textsOf } from './texts.ts';
+import { solutionExpressions, nextMove, NO_PROGRESS, type Progress } from './solution.ts';
+import { phaseOfStep, stepsOf, type LessonPhase, type Step } from './steps.ts';
+import { textExpressions, textsOf } from './texts.ts';
 
 /** A lesson in progress. */
 export interface OpenLesson {
@@ -42,22 +42,22 @@ export function openLesson(lesson: Lesson, seed: number): OpenLesson {
     reached: noneReached(lesson.task),
     end: null,
     hints: 0,
-    progress: NOTHING_GIVEN,
+    progress: NO_PROGRESS,
     isShowing: false,
   };
 }
 
-export function partAt({ steps, at }: OpenLesson): Part {
-  return partOf(steps[at] ?? { kind: 'task' });
+export function currentPhase({ steps, at }: OpenLesson): LessonPhase {
+  return phaseOfStep(steps[at] ?? { kind: 'task' });
 }
 
-export function firstStepOf({ steps }: OpenLesson, part: Part): number {
-  return steps.findIndex((step) => partOf(step) === part);
+export function firstStepOf({ steps }: OpenLesson, part: LessonPhase): number {
+  return steps.findIndex((step) => phaseOfStep(step) === part);
 }
 
 /** Returns the values used by the current step's texts. */
 export function valuesAt(open: OpenLesson): OpenLesson['values'] {
-  return partAt(open) === 'after' ? (open.end ?? open.values) : open.values;
+  return currentPhase(open) === 'after' ? (open.end ?? open.values) : open.values;
 }
 
 export function atPrediction(open: OpenLesson): OpenLesson {
@@ -68,7 +68,7 @@ export function atPrediction(open: OpenLesson): OpenLesson {
 export function expressionsOf(lesson: Lesson): readonly string[] {
   const { prediction, task } = lesson;
   const conditions = [...prediction.answers.map(({ holds }) => holds), ...task.goals.map(({ when }) => when)];
-  return [...new Set([...textsOf(lesson).flatMap(neededFor), ...conditions, ...neededForSolution(lesson)])];
+  return [...new Set([...textsOf(lesson).flatMap(textExpressions), ...conditions, ...solutionExpressions(lesson)])];
 }
 
 /**
@@ -80,8 +80,8 @@ export function withReadings(
   { values, atUs }: Readings,
 ): { readonly open: OpenLesson; readonly command: Command | null } {
   const { lesson } = open;
-  if (atUs === openedUsOf(lesson)) return { open: { ...begunAgain(open), values }, command: null };
-  if (partAt(open) === 'before') return { open: { ...atPrediction(open), values }, command: null };
+  if (atUs === openedUsOf(lesson)) return { open: { ...resetProgress(open), values }, command: null };
+  if (currentPhase(open) === 'before') return { open: { ...atPrediction(open), values }, command: null };
   if (open.end !== null) return { open: { ...open, values }, command: null };
   const reached = reachedAfter(open.reached, lesson.task, values, atUs);
   if (isAllReached(reached))
@@ -93,9 +93,9 @@ export function withReadings(
 }
 
 /** Resets the progress for a run that is back at its opening time. */
-function begunAgain(open: OpenLesson): OpenLesson {
-  const at = partAt(open) === 'before' ? open.at : atPrediction(open).at;
-  return { ...open, at, reached: noneReached(open.lesson.task), end: null, progress: NOTHING_GIVEN, isShowing: false };
+function resetProgress(open: OpenLesson): OpenLesson {
+  const at = currentPhase(open) === 'before' ? open.at : atPrediction(open).at;
+  return { ...open, at, reached: noneReached(open.lesson.task), end: null, progress: NO_PROGRESS, isShowing: false };
 }
 
 /** Returns the next move of the solution if it was requested and is due. */
@@ -109,7 +109,7 @@ export function withNextMove(
 }
 
 /** Returns the index of the correct answer once it is known. */
-export function cameTrue({ lesson, end }: OpenLesson): number | null {
+export function correctAnswerIndex({ lesson, end }: OpenLesson): number | null {
   if (end === null) return null;
   const index = lesson.prediction.answers.findIndex(({ holds }) => end[holds] === true);
   return index < 0 ? null : index;

@@ -7,7 +7,7 @@ import type { LessonPlayer } from './play-lesson.ts';
 export interface Outage {
   readonly name: string;
   /** The command groups, each with the virtual seconds to wait after it. */
-  readonly blows: (
+  readonly faultSteps: (
     hosts: readonly string[],
   ) => readonly { readonly commands: readonly Command[]; readonly thenS: number }[];
 }
@@ -24,16 +24,16 @@ const brokersOf = (hosts: readonly string[]): readonly string[] => hosts.filter(
 export const OUTAGES: readonly Outage[] = [
   {
     name: 'all brokers are killed and started at once',
-    blows: (hosts) => downAndUp('killProcess', brokersOf(hosts), SHORT_S),
+    faultSteps: (hosts) => downAndUp('killProcess', brokersOf(hosts), SHORT_S),
   },
   {
     name: 'all brokers are powered off and started later',
-    blows: (hosts) => downAndUp('powerOff', brokersOf(hosts), LONG_S),
+    faultSteps: (hosts) => downAndUp('powerOff', brokersOf(hosts), LONG_S),
   },
-  { name: 'everything is killed and started later', blows: (hosts) => downAndUp('killProcess', hosts, LONG_S) },
+  { name: 'everything is killed and started later', faultSteps: (hosts) => downAndUp('killProcess', hosts, LONG_S) },
   {
     name: 'the whole site loses power',
-    blows: () => [{ commands: [{ type: 'siteReload', flushSequences: {} }], thenS: AFTERWARDS_S }],
+    faultSteps: () => [{ commands: [{ type: 'siteReload', flushSequences: {} }], thenS: AFTERWARDS_S }],
   },
 ];
 
@@ -41,7 +41,7 @@ function downAndUp(
   type: 'killProcess' | 'powerOff',
   hosts: readonly string[],
   downS: number,
-): ReturnType<Outage['blows']> {
+): ReturnType<Outage['faultSteps']> {
   return [
     { commands: hosts.map((machine) => ({ type, machine })), thenS: downS },
     { commands: hosts.map((machine) => ({ type: 'start', machine })), thenS: AFTERWARDS_S },
@@ -49,10 +49,10 @@ function downAndUp(
 }
 
 /** Returns whether the outage reaches all goals, leaving the player at that point. */
-export function isWonBy({ blows }: Outage, task: Task, player: LessonPlayer): boolean {
+export function isSolvedBy({ faultSteps }: Outage, task: Task, player: LessonPlayer): boolean {
   const asked = task.goals.map(({ when }) => when);
   let reached = noneReached(task);
-  for (const { commands, thenS } of blows(player.hosts)) {
+  for (const { commands, thenS } of faultSteps(player.hosts)) {
     for (const command of commands) player.give(command);
     const untilUs = player.nowUs + thenS * 1_000_000;
     while (player.nowUs < untilUs) {

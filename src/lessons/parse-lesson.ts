@@ -1,9 +1,9 @@
 import { SPEEDS, type Speed } from '../runtime/api/session.ts';
 import { jsonProblem } from '../scenario/format/json-problem.ts';
 import { commandParser, instantMs } from '../scenario/format/parse-command.ts';
-import { clusterParser, MOST_COMMANDS, MOST_SCENARIO_CHARS, timedCommand } from '../scenario/format/parse-scenario.ts';
+import { clusterParser, MAX_COMMANDS, MAX_SCENARIO_CHARS, timedCommand } from '../scenario/format/parse-scenario.ts';
 import {
-  demanding,
+  refine,
   fieldPath,
   flag,
   integer,
@@ -19,8 +19,8 @@ import {
   parseWith,
 } from '../scenario/format/schema.ts';
 import { LINK_LIMITS } from '../scenario/links/shared-run.ts';
-import { lookParser } from '../scenario/links/look-parser.ts';
-import type { LessonProblem } from './check-lesson.ts';
+import { uiStateParser } from '../scenario/links/ui-state-parser.ts';
+import type { LessonError } from './check-lesson.ts';
 import type {
   Anchor,
   Answer,
@@ -31,39 +31,39 @@ import type {
   Prediction,
   Statement,
   Task,
-  Words,
+  LocalizedText,
 } from './format/lesson.ts';
 import { parseExpression } from '../runtime/expressions/expression.ts';
-import { patternIn } from '../runtime/expressions/pattern.ts';
-import { textProblem } from '../runtime/expressions/words.ts';
+import { parseEventPattern } from '../runtime/expressions/pattern.ts';
+import { validateTemplate } from '../runtime/expressions/template.ts';
 import { RECORDED_NAMES } from './recorded/recorded.ts';
 
-const MOST_CHARS = 1000;
+const MAX_CHARS = 1000;
 
 /** A text that may contain expressions. */
-const speaking: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (said) =>
-  problemAt(textProblem(said)),
+const templateText: Parser<string> = refine(text({ least: 1, most: MAX_CHARS }), (source) =>
+  rootError(validateTemplate(source)),
 );
 /** A text without expressions. */
-const plain: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (said) =>
-  /[{}]/.test(said) ? { path: '', reason: 'may have no expressions: it is read before there is a run' } : null,
+const plain: Parser<string> = refine(text({ least: 1, most: MAX_CHARS }), (source) =>
+  /[{}]/.test(source) ? { path: '', reason: 'may have no expressions: it is read before there is a run' } : null,
 );
-const expression: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (source) => {
+const expression: Parser<string> = refine(text({ least: 1, most: MAX_CHARS }), (source) => {
   const parsed = parseExpression(source);
   return parsed.ok ? null : { path: '', reason: parsed.reason };
 });
-const event: Parser<string> = demanding(text({ least: 1, most: MOST_CHARS }), (source) => {
-  const pattern = patternIn(source);
-  return problemAt(typeof pattern === 'string' ? pattern : null);
+const event: Parser<string> = refine(text({ least: 1, most: MAX_CHARS }), (source) => {
+  const pattern = parseEventPattern(source);
+  return rootError(typeof pattern === 'string' ? pattern : null);
 });
-const plainWords: Parser<Words> = object({ en: plain, ko: plain });
-const inBoth = { en: speaking, ko: speaking } as const;
-const words: Parser<Words> = object(inBoth);
+const plainLocalized: Parser<LocalizedText> = object({ en: plain, ko: plain });
+const inBoth = { en: templateText, ko: templateText } as const;
+const words: Parser<LocalizedText> = object(inBoth);
 const statement: Parser<Statement> = object({
   ...inBoth,
   holds: optional(expression),
   general: optional(flag),
-  at: optional(speaking),
+  at: optional(templateText),
 });
 const answer: Parser<Answer> = object({ ...inBoth, holds: expression, reply: statement });
 const goal: Parser<Goal> = object({ ...inBoth, when: expression });
@@ -72,14 +72,14 @@ const move: Parser<Move> = object({ when: optional(expression), afterMs: optiona
 const run: Parser<LessonRun> = object({
   seed: integer({ least: 0, most: 4_294_967_295 }),
   cluster: clusterParser,
-  commands: list(timedCommand, MOST_COMMANDS),
+  commands: list(timedCommand, MAX_COMMANDS),
   // The opening time must fit in a link.
   openMs: real({ least: 0, most: LINK_LIMITS.momentUs / 1000 }),
   speed: optional<Speed>(oneOf(...SPEEDS)),
 });
 const prediction: Parser<Prediction> = object({ question: words, answers: list(answer, 5, 2) });
 /** The third hint is the next move of the solution, so a lesson provides exactly two. */
-const twoHints = list(words, 2, 2) as Parser<readonly [Words, Words]>;
+const twoHints = list(words, 2, 2) as Parser<readonly [LocalizedText, LocalizedText]>;
 
 const task: Parser<Task> = object({
   ...inBoth,
@@ -97,35 +97,35 @@ export const LESSON_FIELDS: {
   readonly [Name in keyof Lesson]-?: Parser<NonNullable<Lesson[Name]>> | Optional<NonNullable<Lesson[Name]>>;
 } = {
   format: oneOf(1),
-  id: demanding(text({ least: 1, most: 60 }), (id) =>
+  id: refine(text({ least: 1, most: 60 }), (id) =>
     /^[a-z0-9]+(-[a-z0-9]+)*$/.test(id)
       ? null
       : { path: '', reason: 'has small letters, digits and single hyphens between them' },
   ),
-  title: plainWords,
-  question: plainWords,
+  title: plainLocalized,
+  question: plainLocalized,
   run,
-  look: optional(lookParser),
+  look: optional(uiStateParser),
   situation: list(statement, 5, 1),
   prediction,
   task,
   solution: list(move, 50),
   explanation: list(statement, 8, 1),
-  remember: plainWords,
-  simplified: optional(plainWords),
+  remember: plainLocalized,
+  simplified: optional(plainLocalized),
   documentation: list(text({ least: 1, most: 200 }), 20),
   recorded: optional(oneOf(...RECORDED_NAMES)),
   anchor: optional(anchor),
-  alsoRecorded: optional(object({ title: plainWords, recorded: oneOf(...RECORDED_NAMES), anchor })),
+  alsoRecorded: optional(object({ title: plainLocalized, recorded: oneOf(...RECORDED_NAMES), anchor })),
 };
 
 export type ParsedLesson =
-  { readonly ok: true; readonly lesson: Lesson } | { readonly ok: false; readonly problems: readonly LessonProblem[] };
+  { readonly ok: true; readonly lesson: Lesson } | { readonly ok: false; readonly problems: readonly LessonError[] };
 
 /** Parses an untrusted lesson without playing it, and reports the first error in each field. */
 export function parseLesson(value: unknown): ParsedLesson {
   if (!isObject(value)) return { ok: false, problems: [{ place: '', reason: 'a lesson is an object' }] };
-  const problems: LessonProblem[] = Object.keys(value)
+  const problems: LessonError[] = Object.keys(value)
     .filter((name) => name !== '$schema' && !Object.hasOwn(LESSON_FIELDS, name))
     .map((name) => ({ place: fieldPath('', name), reason: 'is no field of a lesson' }));
   const entries: [string, unknown][] = [];
@@ -146,10 +146,10 @@ export function parseLesson(value: unknown): ParsedLesson {
 
 /** Parses the text of a lesson file. */
 export function parseLessonText(source: string): ParsedLesson {
-  if (source.length > MOST_SCENARIO_CHARS)
+  if (source.length > MAX_SCENARIO_CHARS)
     return {
       ok: false,
-      problems: [{ place: '', reason: `has ${source.length} characters, at most ${MOST_SCENARIO_CHARS} are allowed` }],
+      problems: [{ place: '', reason: `has ${source.length} characters, at most ${MAX_SCENARIO_CHARS} are allowed` }],
     };
   const problem = jsonProblem(source);
   if (problem !== null)
@@ -162,6 +162,6 @@ export function parseLessonText(source: string): ParsedLesson {
   return parseLesson(JSON.parse(source));
 }
 
-function problemAt(reason: string | null): { readonly path: string; readonly reason: string } | null {
+function rootError(reason: string | null): { readonly path: string; readonly reason: string } | null {
   return reason === null ? null : { path: '', reason };
 }

@@ -4,33 +4,38 @@ import type { Command } from '../engine/world/command.ts';
 import type { TimedCommand } from '../engine/world/scenario.ts';
 import { issueCommand, newWorld } from '../engine/world/world.ts';
 import { codecs } from '../runtime/compression/loaded-codecs.ts';
-import { Line } from '../runtime/history/line.ts';
+import { BranchHistory } from '../runtime/history/branch-history.ts';
 import { SAMPLE_US } from '../projection/metrics/recorder.ts';
 import type { View } from '../projection/view.ts';
 import { RecordedRun } from '../runtime/history/recorded-run.ts';
-import { ShownLine } from '../runtime/history/shown-line.ts';
+import { BranchView } from '../runtime/history/branch-view.ts';
 import type { Lesson } from './format/lesson.ts';
 import { openedUsOf, scenarioOf } from './lesson-run.ts';
-import { RunReader } from '../runtime/expressions/run-reader.ts';
+import { RunEvaluator } from '../runtime/expressions/run-evaluator.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 
 /** Runs a lesson's cluster in this thread, recording and evaluating it as the page does. */
 export class LessonPlayer {
   readonly refusals: { readonly command: Command; readonly reason: string }[] = [];
-  private readonly shown: ShownLine;
-  private readonly reader: RunReader;
+  private readonly shown: BranchView;
+  private readonly reader: RunEvaluator;
   /** The lesson's scripted commands that have not run yet. */
   private readonly pending: TimedCommand[];
 
-  private constructor(line: Line, recorded: RecordedRun, openedUs: InstantUs, pending: readonly TimedCommand[]) {
-    this.shown = new ShownLine(line, recorded);
-    this.reader = new RunReader(this.shown, openedUs);
+  private constructor(
+    line: BranchHistory,
+    recorded: RecordedRun,
+    openedUs: InstantUs,
+    pending: readonly TimedCommand[],
+  ) {
+    this.shown = new BranchView(line, recorded);
+    this.reader = new RunEvaluator(this.shown, openedUs);
     this.pending = pending.slice();
   }
 
   /** Returns a player at the lesson's opening time. */
   static open(lesson: Lesson, seed: number): LessonPlayer {
-    const line = new Line(newWorld(scenarioOf(lesson), seed, { codecs }));
+    const line = new BranchHistory(newWorld(scenarioOf(lesson), seed, { codecs }));
     const commands = lesson.run.commands.toSorted((a, b) => a.atMs - b.atMs);
     const player = new LessonPlayer(line, new RecordedRun(line, null), openedUsOf(lesson), commands);
     player.runTo(openedUsOf(lesson));

@@ -1,7 +1,7 @@
 import type { InstantUs } from '../engine/kernel/units.ts';
 import type { Command } from '../engine/world/command.ts';
 import type { Lesson, Move } from './format/lesson.ts';
-import { expressionsIn, fillIn } from '../runtime/expressions/words.ts';
+import { expressionsIn, renderTemplate } from '../runtime/expressions/template.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 
 /** How much of a lesson's solution has been played. */
@@ -12,10 +12,10 @@ export interface Progress {
   readonly readyUs: InstantUs | null;
 }
 
-export const NOTHING_GIVEN: Progress = { given: 0, readyUs: null };
+export const NO_PROGRESS: Progress = { given: 0, readyUs: null };
 
 /** Returns the expressions that the solution uses. */
-export function neededForSolution({ solution }: Lesson): readonly string[] {
+export function solutionExpressions({ solution }: Lesson): readonly string[] {
   return solution.flatMap(({ when, command }) => [
     ...(when === undefined ? [] : [when]),
     ...textsIn(command).flatMap(expressionsIn),
@@ -40,7 +40,7 @@ export function nextMove(
   const since = readyUs ?? (isReady(move, values) ? nowUs : null);
   if (since === null || nowUs < since + (move.afterMs ?? 0) * 1000)
     return { progress: { given, readyUs: since }, command: null };
-  return { progress: { given: given + 1, readyUs: null }, command: filled(move.command, values) };
+  return { progress: { given: given + 1, readyUs: null }, command: resolveTemplates(move.command, values) };
 }
 
 function isReady({ when }: Move, values: Readonly<Record<string, Value>>): boolean {
@@ -48,11 +48,11 @@ function isReady({ when }: Move, values: Readonly<Record<string, Value>>): boole
 }
 
 /** Replaces the expressions in all strings of a value, at any depth. */
-export function filled<T>(part: T, values: Readonly<Record<string, Value>>): T {
-  if (typeof part === 'string') return fillIn(part, 'en', (source) => values[source] ?? null) as T;
-  if (Array.isArray(part)) return part.map((item: unknown) => filled(item, values)) as T;
+export function resolveTemplates<T>(part: T, values: Readonly<Record<string, Value>>): T {
+  if (typeof part === 'string') return renderTemplate(part, 'en', (source) => values[source] ?? null) as T;
+  if (Array.isArray(part)) return part.map((item: unknown) => resolveTemplates(item, values)) as T;
   if (typeof part !== 'object' || part === null) return part;
   return Object.fromEntries(
-    Object.entries(part).map(([name, value]: [string, unknown]) => [name, filled(value, values)]),
+    Object.entries(part).map(([name, value]: [string, unknown]) => [name, resolveTemplates(value, values)]),
   ) as T;
 }

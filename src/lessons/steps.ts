@@ -7,7 +7,7 @@ export type Step =
   | { readonly kind: 'prediction' | 'task' | 'reply' | 'remember' };
 
 /** `before`: the run is paused. `doing`: the learner works on the task. `after`: the goals are reached. */
-export type Part = 'before' | 'doing' | 'after';
+export type LessonPhase = 'before' | 'doing' | 'after';
 
 export function stepsOf(lesson: Lesson): readonly Step[] {
   const texts = textsOf(lesson);
@@ -23,6 +23,6 @@ export function stepsOf(lesson: Lesson): readonly Step[] {
   ];
 }
 
-export function partOf({ kind }: Step): Part {
+export function phaseOfStep({ kind }: Step): LessonPhase {
   return kind === 'situation' || kind === 'prediction' ? 'before' : kind === 'task' ? 'doing' : 'after';
 }

@@ -1,7 +1,7 @@
 import type { View } from '../projection/view.ts';
 
 /** The resolved target of a lesson text. */
-export type PointedAt =
+export type ResolvedTarget =
   | { readonly kind: 'machine'; readonly host: string }
   | { readonly kind: 'zookeeper' }
   /** `host` selects one replica; null means all of them. */
@@ -9,7 +9,7 @@ export type PointedAt =
   | { readonly kind: 'group'; readonly groupId: string };
 
 /** Resolves a target, or returns null if it is not on the stage. */
-export function targetIn(target: string, view: View): PointedAt | null {
+export function resolveTarget(target: string, view: View): ResolvedTarget | null {
   if (target === 'zookeeper') return { kind: 'zookeeper' };
   if (target.startsWith('group:')) {
     const groupId = target.slice('group:'.length);
@@ -32,11 +32,11 @@ export function targetIn(target: string, view: View): PointedAt | null {
 }
 
 export function isOnStage(target: string, view: View): boolean {
-  return targetIn(target, view) !== null;
+  return resolveTarget(target, view) !== null;
 }
 
 /** Expands a partition into its replicas and a group into its consumers. */
-export function partsOf(target: PointedAt, view: View): readonly PointedAt[] {
+export function expandTarget(target: ResolvedTarget, view: View): readonly ResolvedTarget[] {
   if (target.kind === 'group')
     return view.consumers
       .filter(({ group }) => group === target.groupId)

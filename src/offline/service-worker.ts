@@ -4,31 +4,32 @@ declare const PRECACHED_VERSION: string;
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 /** The cache name includes the scope, because one host may serve several copies of Highwater. */
-const OWN = `highwater ${worker.registration.scope} `;
-const KEPT = OWN + PRECACHED_VERSION;
+const CACHE_PREFIX = `highwater ${worker.registration.scope} `;
+const CACHE_NAME = CACHE_PREFIX + PRECACHED_VERSION;
 
-worker.addEventListener('install', (event) => event.waitUntil(keepFiles()));
-worker.addEventListener('activate', (event) => event.waitUntil(forgetOthers()));
+worker.addEventListener('install', (event) => event.waitUntil(cacheFiles()));
+worker.addEventListener('activate', (event) => event.waitUntil(deleteOldCaches()));
 worker.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method === 'GET' && new URL(request.url).origin === worker.location.origin)
-    event.respondWith(answer(request));
+    event.respondWith(respond(request));
 });
 
-async function keepFiles(): Promise<void> {
-  const cache = await caches.open(KEPT);
+async function cacheFiles(): Promise<void> {
+  const cache = await caches.open(CACHE_NAME);
   // Bypass the HTTP cache, which may hold an older version.
   await cache.addAll(PRECACHED_FILES.map((file) => new Request(file, { cache: 'reload' })));
 }
 
 /** Deletes older caches. It runs once no tab of an older version is open. */
-async function forgetOthers(): Promise<void> {
-  for (const name of await caches.keys()) if (name.startsWith(OWN) && name !== KEPT) await caches.delete(name);
+async function deleteOldCaches(): Promise<void> {
+  for (const name of await caches.keys())
+    if (name.startsWith(CACHE_PREFIX) && name !== CACHE_NAME) await caches.delete(name);
   await worker.clients.claim();
 }
 
-async function answer(request: Request): Promise<Response> {
-  const cache = await caches.open(KEPT);
+async function respond(request: Request): Promise<Response> {
+  const cache = await caches.open(CACHE_NAME);
   const isFolder = request.url.split(/[?#]/)[0] === worker.registration.scope;
   return (await cache.match(isFolder ? 'index.html' : request, { ignoreSearch: true })) ?? fetch(request);
 }

@@ -2,9 +2,9 @@ import { emptyTree } from '../engine/kernel/files.ts';
 import { emptyDisk } from '../engine/machine/disk-state.ts';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { applyDelta, wholeView } from './apply-delta.ts';
+import { applyDelta, fullViewDelta } from './apply-delta.ts';
 import { diffViews } from './diff-view.ts';
-import { patched, patchOf } from './patch.ts';
+import { applyPatch, patchOf } from './patch.ts';
 import { share } from './share.ts';
 import { EMPTY_VIEW, type BrokerView, type View } from './view.ts';
 
@@ -72,7 +72,7 @@ describe('view deltas', () => {
       fc.property(data, data, (before, after) => {
         const copy = structuredClone(before);
         const patch = patchOf(before, after);
-        expect(patch === undefined ? copy : patched(copy, structuredClone(patch))).toEqual(after);
+        expect(patch === undefined ? copy : applyPatch(copy, structuredClone(patch))).toEqual(after);
         expect(copy).toStrictEqual(before);
       }),
       { numRuns: 2000, seed: 1 },
@@ -120,7 +120,7 @@ describe('view deltas', () => {
   });
 
   test('rebuilds a view from its full delta', () => {
-    expect(applyDelta(EMPTY_VIEW, wholeView(TWO))).toEqual(TWO);
+    expect(applyDelta(EMPTY_VIEW, fullViewDelta(TWO))).toEqual(TWO);
   });
 });
 

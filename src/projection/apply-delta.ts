@@ -1,7 +1,7 @@
 import { required } from '../engine/kernel/assert.ts';
-import { patched } from './patch.ts';
+import { applyPatch } from './patch.ts';
 import { share } from './share.ts';
-import { ROW_KEYS, type Grown, type RowKey, type Rows, type View, type ViewDelta } from './view.ts';
+import { ROW_KEYS, type ListDelta, type RowKey, type RowsDelta, type View, type ViewDelta } from './view.ts';
 
 /**
  * Returns the view with a delta applied. Unchanged parts keep their identity, so that selectors do not trigger a
@@ -10,42 +10,42 @@ import { ROW_KEYS, type Grown, type RowKey, type Rows, type View, type ViewDelta
 export function applyDelta(view: View, delta: ViewDelta): View {
   return {
     nowUs: delta.nowUs,
-    run: section(view.run, delta.run),
-    quorum: section(view.quorum, delta.quorum),
-    metadata: section(view.metadata, delta.metadata),
-    topics: section(view.topics, delta.topics),
-    partitions: rows(view.partitions, delta.partitions, ROW_KEYS.partitions),
-    brokers: rows(view.brokers, delta.brokers, ROW_KEYS.machines),
-    producers: rows(view.producers, delta.producers, ROW_KEYS.machines),
-    consumers: rows(view.consumers, delta.consumers, ROW_KEYS.machines),
-    groups: rows(view.groups, delta.groups, ROW_KEYS.groups),
-    admins: section(view.admins, delta.admins),
-    links: section(view.links, delta.links),
-    messages: rows(view.messages, delta.messages, ROW_KEYS.messages),
+    run: applySection(view.run, delta.run),
+    quorum: applySection(view.quorum, delta.quorum),
+    metadata: applySection(view.metadata, delta.metadata),
+    topics: applySection(view.topics, delta.topics),
+    partitions: applyRows(view.partitions, delta.partitions, ROW_KEYS.partitions),
+    brokers: applyRows(view.brokers, delta.brokers, ROW_KEYS.machines),
+    producers: applyRows(view.producers, delta.producers, ROW_KEYS.machines),
+    consumers: applyRows(view.consumers, delta.consumers, ROW_KEYS.machines),
+    groups: applyRows(view.groups, delta.groups, ROW_KEYS.groups),
+    admins: applySection(view.admins, delta.admins),
+    links: applySection(view.links, delta.links),
+    messages: applyRows(view.messages, delta.messages, ROW_KEYS.messages),
     unseenMessageCount: delta.unseenMessageCount ?? view.unseenMessageCount,
-    events: grown(view.events, delta.events),
-    invariants: section(view.invariants, delta.invariants),
+    events: applyListDelta(view.events, delta.events),
+    invariants: applySection(view.invariants, delta.invariants),
     lostRecordCount: delta.lostRecordCount ?? view.lostRecordCount,
     hasLostToOldBug: delta.hasLostToOldBug ?? view.hasLostToOldBug,
-    losses: section(view.losses, delta.losses),
-    configs: section(view.configs, delta.configs),
+    losses: applySection(view.losses, delta.losses),
+    configs: applySection(view.configs, delta.configs),
   };
 }
 
-function section<T>(previous: T, next: T | undefined): T {
+function applySection<T>(previous: T, next: T | undefined): T {
   return next === undefined ? previous : share(previous, next);
 }
 
-function rows<Row>(
+function applyRows<Row>(
   previous: readonly Row[],
-  delta: Rows<Row> | undefined,
+  delta: RowsDelta<Row> | undefined,
   keyOf: (row: Row) => RowKey,
 ): readonly Row[] {
   if (delta === undefined) return previous;
   const known = new Map(previous.map((row) => [keyOf(row), row]));
   for (const row of delta.whole) known.set(keyOf(row), share(known.get(keyOf(row)), row));
   for (const [key, patch] of delta.patches)
-    known.set(key, patched(required(known.get(key), 'the row that a patch was made from'), patch));
+    known.set(key, applyPatch(required(known.get(key), 'the row that a patch was made from'), patch));
   const order = delta.order ?? previous.map(keyOf);
   const next: Row[] = [];
   for (const key of order) {
@@ -56,25 +56,25 @@ function rows<Row>(
   return same ? previous : next;
 }
 
-function grown<T>(previous: readonly T[], delta: Grown<T> | undefined): readonly T[] {
+function applyListDelta<T>(previous: readonly T[], delta: ListDelta<T> | undefined): readonly T[] {
   if (delta === undefined || (delta.keep === previous.length && delta.added.length === 0)) return previous;
   return [...previous.slice(0, delta.keep), ...delta.added];
 }
 
 /** Returns a delta that turns `EMPTY_VIEW` into `view`. */
-export function wholeView(view: View): ViewDelta {
+export function fullViewDelta(view: View): ViewDelta {
   return {
     ...view,
-    partitions: wholeRows(view.partitions, ROW_KEYS.partitions),
-    brokers: wholeRows(view.brokers, ROW_KEYS.machines),
-    producers: wholeRows(view.producers, ROW_KEYS.machines),
-    consumers: wholeRows(view.consumers, ROW_KEYS.machines),
-    groups: wholeRows(view.groups, ROW_KEYS.groups),
-    messages: wholeRows(view.messages, ROW_KEYS.messages),
+    partitions: fullRowsDelta(view.partitions, ROW_KEYS.partitions),
+    brokers: fullRowsDelta(view.brokers, ROW_KEYS.machines),
+    producers: fullRowsDelta(view.producers, ROW_KEYS.machines),
+    consumers: fullRowsDelta(view.consumers, ROW_KEYS.machines),
+    groups: fullRowsDelta(view.groups, ROW_KEYS.groups),
+    messages: fullRowsDelta(view.messages, ROW_KEYS.messages),
     events: { keep: 0, added: view.events },
   };
 }
 
-function wholeRows<Row>(all: readonly Row[], keyOf: (row: Row) => RowKey): Rows<Row> {
+function fullRowsDelta<Row>(all: readonly Row[], keyOf: (row: Row) => RowKey): RowsDelta<Row> {
   return { order: all.map(keyOf), whole: all, patches: [] };
 }

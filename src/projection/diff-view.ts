@@ -1,5 +1,5 @@
 import { patchOf, type Patch } from './patch.ts';
-import { ROW_KEYS, type RowKey, type Rows, type View, type ViewDelta } from './view.ts';
+import { ROW_KEYS, type RowKey, type RowsDelta, type View, type ViewDelta } from './view.ts';
 
 /**
  * Returns the delta between two views. Identical objects are skipped without comparison, and equal values are omitted.
@@ -7,38 +7,38 @@ import { ROW_KEYS, type RowKey, type Rows, type View, type ViewDelta } from './v
 export function diffViews(previous: View, next: View): ViewDelta {
   return {
     nowUs: next.nowUs,
-    ...changed('run', previous, next),
-    ...changed('quorum', previous, next),
-    ...changed('metadata', previous, next),
-    ...changed('topics', previous, next),
-    ...changed('admins', previous, next),
-    ...changed('links', previous, next),
-    ...changed('unseenMessageCount', previous, next),
-    ...changed('invariants', previous, next),
-    ...changed('lostRecordCount', previous, next),
-    ...changed('hasLostToOldBug', previous, next),
-    ...changed('losses', previous, next),
-    ...changed('configs', previous, next),
-    ...rows('partitions', previous.partitions, next.partitions, ROW_KEYS.partitions),
-    ...rows('brokers', previous.brokers, next.brokers, ROW_KEYS.machines),
-    ...rows('producers', previous.producers, next.producers, ROW_KEYS.machines),
-    ...rows('consumers', previous.consumers, next.consumers, ROW_KEYS.machines),
-    ...rows('groups', previous.groups, next.groups, ROW_KEYS.groups),
-    ...rows('messages', previous.messages, next.messages, ROW_KEYS.messages),
-    ...grownEvents(previous, next),
+    ...diffSection('run', previous, next),
+    ...diffSection('quorum', previous, next),
+    ...diffSection('metadata', previous, next),
+    ...diffSection('topics', previous, next),
+    ...diffSection('admins', previous, next),
+    ...diffSection('links', previous, next),
+    ...diffSection('unseenMessageCount', previous, next),
+    ...diffSection('invariants', previous, next),
+    ...diffSection('lostRecordCount', previous, next),
+    ...diffSection('hasLostToOldBug', previous, next),
+    ...diffSection('losses', previous, next),
+    ...diffSection('configs', previous, next),
+    ...diffRows('partitions', previous.partitions, next.partitions, ROW_KEYS.partitions),
+    ...diffRows('brokers', previous.brokers, next.brokers, ROW_KEYS.machines),
+    ...diffRows('producers', previous.producers, next.producers, ROW_KEYS.machines),
+    ...diffRows('consumers', previous.consumers, next.consumers, ROW_KEYS.machines),
+    ...diffRows('groups', previous.groups, next.groups, ROW_KEYS.groups),
+    ...diffRows('messages', previous.messages, next.messages, ROW_KEYS.messages),
+    ...diffEvents(previous, next),
   };
 }
 
-function changed<Key extends keyof View>(key: Key, previous: View, next: View): Partial<Pick<View, Key>> {
+function diffSection<Key extends keyof View>(key: Key, previous: View, next: View): Partial<Pick<View, Key>> {
   return patchOf(previous[key], next[key]) === undefined ? {} : ({ [key]: next[key] } as unknown as Pick<View, Key>);
 }
 
-function rows<Name extends string, Row>(
+function diffRows<Name extends string, Row>(
   name: Name,
   previous: readonly Row[],
   next: readonly Row[],
   keyOf: (row: Row) => RowKey,
-): Partial<Record<Name, Rows<Row>>> {
+): Partial<Record<Name, RowsDelta<Row>>> {
   if (Object.is(previous, next)) return {};
   const known = new Map(previous.map((row) => [keyOf(row), row]));
   const whole: Row[] = [];
@@ -52,15 +52,15 @@ function rows<Name extends string, Row>(
   const order = next.map(keyOf);
   const isSameOrder = order.length === previous.length && previous.every((row, i) => keyOf(row) === order[i]);
   if (isSameOrder && patches.length === 0) return {};
-  const value: Rows<Row> = isSameOrder ? { whole, patches } : { order, whole, patches };
-  return { [name]: value } as Partial<Record<Name, Rows<Row>>>;
+  const value: RowsDelta<Row> = isSameOrder ? { whole, patches } : { order, whole, patches };
+  return { [name]: value } as Partial<Record<Name, RowsDelta<Row>>>;
 }
 
 /**
  * Diffs the event lists. Usually events were only appended, but after a branch switch the lists differ from the fork
  * point on.
  */
-function grownEvents({ events: previous }: View, { events: next }: View): Pick<ViewDelta, 'events'> {
+function diffEvents({ events: previous }: View, { events: next }: View): Pick<ViewDelta, 'events'> {
   if (Object.is(previous, next)) return {};
   const parting = next.findIndex((told, i) => told !== previous[i]);
   const keep = parting < 0 ? next.length : parting;

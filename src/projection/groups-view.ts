@@ -1,10 +1,10 @@
-import type { GroupState } from '../engine/broker/groups/charts.ts';
+import type { GroupState } from '../engine/broker/groups/transitions.ts';
 import type { ConsumerGroupState } from '../engine/broker/groups/consumer-group.ts';
 import type { BrokerId, HostName, Offset, PartitionId } from '../engine/kernel/units.ts';
 import type { PartitionKey } from './view.ts';
 
-export { GROUP_CHART, type GroupState } from '../engine/broker/groups/charts.ts';
-export { CONSUMER_GROUP_CHART, type ConsumerGroupState } from '../engine/broker/groups/consumer-group.ts';
+export { GROUP_TRANSITIONS, type GroupState } from '../engine/broker/groups/transitions.ts';
+export { CONSUMER_GROUP_TRANSITIONS, type ConsumerGroupState } from '../engine/broker/groups/consumer-group.ts';
 
 /** A consumer group with its members and offsets. */
 export interface GroupView {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { fixtureView } from '../testing/fixtures/fixture-view.ts';
 import type { BrokerView, ProcessView } from './view.ts';
-import { leadingReplica, standInOf, unreadOf, type ReplicaRow } from './leading-replica.ts';
+import { leadingReplica, offsetFallbackOf, consumerLagOf, type ReplicaRow } from './leading-replica.ts';
 
 const BROKER = fixtureView('failover', 0).brokers[0] as BrokerView;
 const REPLICA = BROKER.replicas[0];
@@ -33,10 +33,10 @@ describe('the replica that represents a partition', () => {
 
   test('is reported as a follower or a checkpoint while the leader is down', () => {
     const rows = [row(1, 'killed', 3), row(2, 'running', 6)];
-    expect(standInOf(rows, { leader: 1, isr: [1, 2] })).toBe('follower');
-    expect(standInOf(rows, { leader: 1, isr: [1] })).toBe('checkpoint');
-    expect(standInOf(rows, { leader: 2, isr: [2] })).toBeNull();
-    expect([[2], [1]].map((isr) => standInOf(rows, { leader: -1, isr }))).toEqual(['follower', null]);
+    expect(offsetFallbackOf(rows, { leader: 1, isr: [1, 2] })).toBe('follower');
+    expect(offsetFallbackOf(rows, { leader: 1, isr: [1] })).toBe('checkpoint');
+    expect(offsetFallbackOf(rows, { leader: 2, isr: [2] })).toBeNull();
+    expect([[2], [1]].map((isr) => offsetFallbackOf(rows, { leader: -1, isr }))).toEqual(['follower', null]);
   });
 
   test('determines consumer lag by isolation level, even if the last fetch reported less', () => {
@@ -49,8 +49,8 @@ describe('the replica that represents a partition', () => {
       brokers: [{ ...BROKER, brokerId: 1, process: 'running' as const, replicas: [replica] }],
     };
     const at = { key: first.key, position: 13, committed: null, lag: 0, isPaused: false, highWatermark: 13, leader: 1 };
-    expect(unreadOf(cluster, { isolation: 'read_uncommitted', positions: [at] })).toBe(2);
-    expect(unreadOf(cluster, { isolation: 'read_committed', positions: [at] })).toBe(1);
-    expect(unreadOf(cluster, { isolation: 'read_uncommitted', positions: [{ ...at, position: null }] })).toBe(0);
+    expect(consumerLagOf(cluster, { isolation: 'read_uncommitted', positions: [at] })).toBe(2);
+    expect(consumerLagOf(cluster, { isolation: 'read_committed', positions: [at] })).toBe(1);
+    expect(consumerLagOf(cluster, { isolation: 'read_uncommitted', positions: [{ ...at, position: null }] })).toBe(0);
   });
 });

@@ -1,5 +1,5 @@
 import type { ConsumerView } from './machines-view.ts';
-import { partitionsByKey, replicaOn } from './look-up.ts';
+import { partitionsByKey, replicaOn } from './lookup.ts';
 import type { BrokerOutline, BrokerView, PartitionKey, PartitionView, ReplicaView, View } from './view.ts';
 
 export interface ReplicaRow {
@@ -30,7 +30,7 @@ export function leadingReplica(
  * Returns where `leadingReplica` takes its offsets from while the leader is down or removed. Returns null if the leader
  * is up or no replica is available.
  */
-export function standInOf(
+export function offsetFallbackOf(
   rows: readonly ReplicaRow[],
   partition: Pick<PartitionView, 'leader' | 'isr'>,
 ): 'follower' | 'checkpoint' | null {
@@ -66,7 +66,7 @@ export function leadingReplicaOf(
  * Returns a consumer's lag, including records committed since its last fetch. With `read_committed`, it counts only up
  * to the last stable offset.
  */
-export function unreadOf(
+export function consumerLagOf(
   view: Pick<View, 'partitions' | 'brokers'>,
   { isolation, positions }: Pick<ConsumerView, 'isolation' | 'positions'>,
 ): number {

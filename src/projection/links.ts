@@ -1,10 +1,10 @@
 import { arrayForEach, arrayGet } from '../engine/kernel/persistent-array.ts';
 import type { LinkState } from '../engine/machine/contract.ts';
 import type { Runner } from '../engine/machine/runner.ts';
-import { isGone } from '../engine/world/client-machines.ts';
+import { isRemoved } from '../engine/world/client-machines.ts';
 import { isCut } from '../engine/world/commands.ts';
 import type { World } from '../engine/world/world-state.ts';
-import { remember } from './remember.ts';
+import { memoize } from './memoize.ts';
 import type { LinkView } from './view.ts';
 
 interface UnusualLink {
@@ -16,7 +16,7 @@ interface UnusualLink {
  * A machine's links that are cut, slowed or holding packets. The result is cached because it is nearly always empty,
  * while every machine has a link to every other.
  */
-const unusualLinks = remember((runner: Runner, links: Runner['state']['links']): readonly UnusualLink[] => {
+const unusualLinks = memoize((runner: Runner, links: Runner['state']['links']): readonly UnusualLink[] => {
   const found: UnusualLink[] = [];
   arrayForEach(links, (link, to) => {
     if (link !== null && (link.cut || link.held.length > 0 || isSlow(runner, link))) found.push({ to, link });
@@ -40,7 +40,7 @@ export function linksOf({ runners }: World): LinkView[] {
 }
 
 function linkBetween(a: Runner | undefined, b: Runner | undefined): LinkView[] {
-  if (a === undefined || b === undefined || isGone(a) || isGone(b)) return [];
+  if (a === undefined || b === undefined || isRemoved(a) || isRemoved(b)) return [];
   const there = isCut(a, b);
   const back = isCut(b, a);
   const link = arrayGet(a.state.links, b.environment.spec.rank);

@@ -120,7 +120,7 @@ test('shows compacted offsets as holes, also after the broker is killed', () => 
   });
   const holes = (atMs: number): readonly { readonly count: number; readonly kept: number }[] => {
     playUntil(player, atMs);
-    const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+    const view = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
     return view.brokers.map((broker) => {
       const replica = broker.replicas.find((row) => row.key === 'prices-0');
       const count = replica?.holes.count ?? -1;

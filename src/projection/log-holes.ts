@@ -10,7 +10,7 @@ import {
   type BatchList,
   type SealedChunk,
 } from '../engine/log/batch-list.ts';
-import type { DamagedStretch } from '../engine/log/damage.ts';
+import type { CorruptRange } from '../engine/log/corruption.ts';
 import { readRecords, recordCount } from '../engine/protocol/record-batch.ts';
 import type { HolesView, OffsetRange } from './view.ts';
 
@@ -22,7 +22,7 @@ export const NO_HOLES: HolesView = { count: 0, newest: [] };
 /** The fields needed from a segment or from a parsed `.log` file. */
 export interface LogPart {
   readonly batches: BatchList;
-  readonly damaged: readonly DamagedStretch[];
+  readonly damaged: readonly CorruptRange[];
 }
 
 /**
@@ -40,10 +40,10 @@ export function holesOf(parts: readonly LogPart[], range: OffsetRange, codecs: C
   for (const { from, end } of damaged) count -= end - from;
   if (count <= 0) return NO_HOLES;
   const newest = newestHoles(parts, range, codecs);
-  return { count, newest: damaged.length === 0 ? newest : damaged.reduce(without, newest) };
+  return { count, newest: damaged.length === 0 ? newest : damaged.reduce(subtractRange, newest) };
 }
 
-function without(holes: readonly OffsetRange[], taken: OffsetRange): readonly OffsetRange[] {
+function subtractRange(holes: readonly OffsetRange[], taken: OffsetRange): readonly OffsetRange[] {
   return holes
     .flatMap(({ from, end }) => [
       { from, end: Math.min(end, taken.from) },
@@ -68,7 +68,7 @@ function countFrom(batches: BatchList, from: Offset, codecs: Codecs): number {
  * Caches the number of records from the start of a segment to the end of each sealed chunk. Sealed chunks and their
  * predecessors are immutable, so each frame counts only new batches.
  */
-const COUNTED = new WeakMap<SealedChunk, number>();
+const CHUNK_RECORD_COUNTS = new WeakMap<SealedChunk, number>();
 
 function countBefore(batches: BatchList, index: number): number {
   const chunks = Math.floor(index / CHUNK_BATCHES);
@@ -79,20 +79,20 @@ function countBefore(batches: BatchList, index: number): number {
 
 function countOfChunks(batches: BatchList, chunks: number): number {
   let known = chunks;
-  while (known > 0 && countedOf(batches, known) === undefined) known -= 1;
-  let count = known === 0 ? 0 : (countedOf(batches, known) ?? 0);
+  while (known > 0 && cachedCount(batches, known) === undefined) known -= 1;
+  let count = known === 0 ? 0 : (cachedCount(batches, known) ?? 0);
   for (; known < chunks; known++) {
     const chunk = arrayGet(batches.sealed, known);
     if (chunk === undefined) break;
     for (const bytes of chunk.bytes) count += recordCount(bytes);
-    COUNTED.set(chunk, count);
+    CHUNK_RECORD_COUNTS.set(chunk, count);
   }
   return count;
 }
 
-function countedOf(batches: BatchList, chunks: number): number | undefined {
+function cachedCount(batches: BatchList, chunks: number): number | undefined {
   const chunk = arrayGet(batches.sealed, chunks - 1);
-  return chunk === undefined ? undefined : COUNTED.get(chunk);
+  return chunk === undefined ? undefined : CHUNK_RECORD_COUNTS.get(chunk);
 }
 
 /** Lists the holes in the last `NEWEST_OFFSETS` offsets by scanning backwards. */
@@ -108,7 +108,7 @@ function newestHoles(parts: readonly LogPart[], { from, end }: OffsetRange, code
     const batches = parts[part]?.batches;
     for (let i = (batches?.length ?? 0) - 1; batches !== undefined && i >= 0 && above > lowest; i--) {
       const batch = batchAt(batches, i);
-      if (isWhole(batch)) seen(batch.baseOffset, batch.lastOffset + 1);
+      if (isUncompacted(batch)) seen(batch.baseOffset, batch.lastOffset + 1);
       else for (const offset of offsetsOf(batch, codecs).toReversed()) seen(offset, offset + 1);
     }
   }
@@ -116,13 +116,13 @@ function newestHoles(parts: readonly LogPart[], { from, end }: OffsetRange, code
   return holes.reverse();
 }
 
-function isWhole(batch: BatchEntry): boolean {
+function isUncompacted(batch: BatchEntry): boolean {
   return recordCount(batch.bytes) === batch.lastOffset - batch.baseOffset + 1;
 }
 
 /** Returns the offsets of a batch's remaining records, or its full offset range if it cannot be decoded. */
 function offsetsOf(batch: BatchEntry, codecs: Codecs): readonly Offset[] {
-  if (!isWhole(batch)) {
+  if (!isUncompacted(batch)) {
     const read = readRecords(batch.bytes, codecs);
     if (read.ok) return read.records.map((record) => record.offset);
   }

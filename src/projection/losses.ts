@@ -1,14 +1,14 @@
-import type { Forfeit } from '../engine/invariants/invariant.ts';
-import { plainName } from '../engine/invariants/own-topics.ts';
+import type { PermittedLoss } from '../engine/invariants/invariant.ts';
+import { plainName } from '../engine/invariants/topic-identities.ts';
 import type { EventView, LossView } from './view.ts';
 
 const NO_LOSSES: readonly LossView[] = [];
 
 /** Returns the lost acknowledged records, grouped by partition. */
-export function lossesOf(lost: readonly Forfeit[], events: readonly EventView[]): readonly LossView[] {
+export function lossesOf(lost: readonly PermittedLoss[], events: readonly EventView[]): readonly LossView[] {
   if (lost.length === 0) return NO_LOSSES;
   const rows = new Map<string, LossView>();
-  for (const { partition, fromOffset, recordCount } of stillCounted(lost, events)) {
+  for (const { partition, fromOffset, recordCount } of withoutDeletedTopics(lost, events)) {
     const key = plainName(partition);
     const before = rows.get(key) ?? { fromOffset, recordCount: 0 };
     rows.set(key, {
@@ -21,7 +21,10 @@ export function lossesOf(lost: readonly Forfeit[], events: readonly EventView[])
 }
 
 /** Drops the losses of deleted topics, so that they are not attributed to a new topic with the same name. */
-export function stillCounted(lost: readonly Forfeit[], events: readonly EventView[]): readonly Forfeit[] {
+export function withoutDeletedTopics(
+  lost: readonly PermittedLoss[],
+  events: readonly EventView[],
+): readonly PermittedLoss[] {
   const deletedAtUs = new Map<string, number>();
   for (const { event, atUs } of events) if (event.type === 'TopicDeleted') deletedAtUs.set(event.topic, atUs);
   return lost.filter(({ at, partition, recordCount }) => {

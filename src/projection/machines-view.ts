@@ -23,7 +23,7 @@ export interface ProducerView {
    * because the list would change with every record.
    */
   readonly waitsFor: readonly BrokerId[];
-  readonly leaders: readonly BelievedLeader[];
+  readonly leaders: readonly CachedLeader[];
   readonly acknowledgedCount: number;
   readonly failedCount: number;
   /** The Kafka error that put an idempotent or transactional producer into an abortable or fatal state. */
@@ -41,7 +41,7 @@ export interface CompressionView {
   readonly cpuUs: number;
 }
 
-export interface BelievedLeader {
+export interface CachedLeader {
   readonly key: PartitionKey;
   readonly leader: BrokerId;
   readonly leaderEpoch: LeaderEpoch;

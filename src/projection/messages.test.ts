@@ -3,7 +3,7 @@ import { emptyArray } from '../engine/kernel/persistent-array.ts';
 import type { Packet } from '../engine/machine/contract.ts';
 import type { WireMessage } from '../engine/protocol/wire.ts';
 import type { World } from '../engine/world/world-state.ts';
-import { messagesOf, withMessagesOfAdmins } from './messages.ts';
+import { messagesOf, withAdminMessagesOnly } from './messages.ts';
 import { EMPTY_VIEW } from './view.ts';
 
 const HOSTS = ['b1', 'b2', 'producer-1', 'consumer-1', 'admin'];
@@ -77,7 +77,7 @@ describe('in-flight messages', () => {
     const others = Array.from({ length: 510 }, () => metadata('b2', 'b1'));
     const all = messagesOf(worldWith(...others, metadata('admin', 'b2'), metadata('b1', 'admin')));
     expect([all.messages.length, all.unseenMessageCount]).toEqual([502, 10]);
-    const thin = withMessagesOfAdmins({
+    const thin = withAdminMessagesOnly({
       ...EMPTY_VIEW,
       ...all,
       admins: [{ host: 'admin', name: 'admin', process: 'running' }],

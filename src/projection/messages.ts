@@ -5,12 +5,12 @@ import type { ZooKeeperMessage } from '../engine/protocol/zookeeper-messages.ts'
 import { programOf } from '../engine/machine/runner.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { unusualLinksOf } from './links.ts';
-import { remember } from './remember.ts';
+import { memoize } from './memoize.ts';
 import { messageCountOf, type MessageKind, type MessageView, type View } from './view.ts';
 
 const MESSAGE_LIMIT = 500;
 /** ZooKeeper pings, which are too frequent to draw. */
-const QUIET: readonly ZooKeeperMessage['kind'][] = ['zkPing', 'zkPong', 'zabPing', 'zabPong'];
+const PING_KINDS: readonly ZooKeeperMessage['kind'][] = ['zkPing', 'zkPong', 'zabPing', 'zabPong'];
 const SEQUENCE_SPAN = 4294967296;
 
 export interface Messages {
@@ -26,7 +26,8 @@ export function messagesOf(world: World): Messages {
     const message = shownMessageOf(packet);
     if (message === null) return;
     count += 1;
-    if (found.length < MESSAGE_LIMIT || isOfAdmin(world, packet)) found.push(messageOf(world, packet, message, held));
+    if (found.length < MESSAGE_LIMIT || isAdminPacket(world, packet))
+      found.push(messageOf(world, packet, message, held));
   };
   for (const runner of world.runners) {
     for (const event of runner.heap.items) if (event.input.type === 'packet') add(event.input.packet, false);
@@ -38,24 +39,24 @@ export function messagesOf(world: World): Messages {
 
 /** Returns a packet's message, or null if it is not drawn. */
 export function shownMessageOf({ message, from, to }: Packet): WireMessage | null {
-  return message === null || from === to || isQuiet(message) ? null : message;
+  return message === null || from === to || isPing(message) ? null : message;
 }
 
 /**
  * Returns a view that lists only admin client messages and counts the rest. Dialogs use those messages to show what a
  * command is waiting for.
  */
-export function withMessagesOfAdmins(view: View): View {
+export function withAdminMessagesOnly(view: View): View {
   const messages = view.messages.filter(({ from, to }) => view.admins.some(({ host }) => host === from || host === to));
   return { ...view, messages, unseenMessageCount: messageCountOf(view) - messages.length };
 }
 
-function isOfAdmin({ runners }: World, { from, to }: Packet): boolean {
+function isAdminPacket({ runners }: World, { from, to }: Packet): boolean {
   return [runners[from], runners[to]].some((runner) => runner !== undefined && programOf(runner).kind === 'admin');
 }
 
-function isQuiet(message: WireMessage): boolean {
-  return message.kind !== 'request' && message.kind !== 'response' && QUIET.includes(message.kind);
+function isPing(message: WireMessage): boolean {
+  return message.kind !== 'request' && message.kind !== 'response' && PING_KINDS.includes(message.kind);
 }
 
 /** Returns an id that is stable across frames and unique within a run. */
@@ -77,7 +78,7 @@ export function messageOf(world: World, packet: Packet, message: WireMessage, he
 }
 
 /** Cached per packet, because a packet stays in flight for many frames. */
-const messageBetween = remember(
+const messageBetween = memoize(
   (
     packet: Packet,
     message: WireMessage,
@@ -117,20 +118,20 @@ export function kindBetween(world: World, packet: Pick<Packet, 'from' | 'to'>): 
   return 'control';
 }
 
-interface Told {
+interface MessageDescription {
   readonly kind: MessageKind;
   readonly label: string;
   readonly api: string;
 }
 
-function describe(message: WireMessage): Told {
+function describe(message: WireMessage): MessageDescription {
   if (message.kind === 'request') return describeRequest(message);
   if (message.kind === 'response') return describeResponse(message);
   return { kind: 'zk', label: zooKeeperLabel(message), api: message.kind };
 }
 
-function describeRequest(frame: RequestFrame): Told {
-  const told = (kind: MessageKind, label: string): Told => ({ kind, label, api: frame.api });
+function describeRequest(frame: RequestFrame): MessageDescription {
+  const told = (kind: MessageKind, label: string): MessageDescription => ({ kind, label, api: frame.api });
   switch (frame.api) {
     case 'Produce':
       return told(
@@ -151,8 +152,8 @@ function describeRequest(frame: RequestFrame): Told {
   }
 }
 
-function describeResponse(frame: ResponseFrame): Told {
-  const told = (kind: MessageKind, label: string): Told => ({ kind, label, api: frame.api });
+function describeResponse(frame: ResponseFrame): MessageDescription {
+  const told = (kind: MessageKind, label: string): MessageDescription => ({ kind, label, api: frame.api });
   switch (frame.api) {
     case 'Produce':
       return told(

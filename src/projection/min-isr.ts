@@ -8,7 +8,7 @@ const NAME = 'min.insync.replicas';
  * Returns the effective `min.insync.replicas`. In order of precedence: the topic's, the leader's dynamic config, the
  * cluster default, server.properties, and Kafka's default.
  */
-export function minIsrInForce(topic: ConfigTexts | undefined, leader: BrokerConfigSources | undefined): number {
+export function effectiveMinIsr(topic: ConfigTexts | undefined, leader: BrokerConfigSources | undefined): number {
   return Number(
     topic?.[NAME] ??
       leader?.dynamicBrokerConfigs[NAME] ??
@@ -24,5 +24,5 @@ export function minIsrOf(
   { topic, leader }: Pick<PartitionView, 'topic' | 'leader'>,
 ): number {
   const broker = configs.brokers.find(({ brokerId }) => brokerId === leader) ?? configs.brokers[0];
-  return minIsrInForce(topics.find((row) => row.topic === topic)?.configs, broker?.sources);
+  return effectiveMinIsr(topics.find((row) => row.topic === topic)?.configs, broker?.sources);
 }

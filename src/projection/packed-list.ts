@@ -64,7 +64,7 @@ export class PackedList<T> {
     this.held ??= new Set();
   }
 
-  letGo(): void {
+  endDrag(): void {
     this.held = null;
   }
 

@@ -43,14 +43,14 @@ function patchOfFields(previous: Parts, next: Parts): Patch | undefined {
 }
 
 /** Applies a patch that was computed from data equal to `previous`. Unchanged parts keep their identity. */
-export function patched<T>(previous: T, patch: Patch): T {
+export function applyPatch<T>(previous: T, patch: Patch): T {
   if (patch === null || typeof patch !== 'object') return patch as T;
-  if (isWhole(patch)) return share(previous, patch[0] as T);
+  if (isReplacement(patch)) return share(previous, patch[0] as T);
   const next = (Array.isArray(previous) ? previous.slice() : { ...previous }) as Record<string, unknown>;
-  for (const [part, inner] of Object.entries(patch)) next[part] = patched(next[part], inner);
+  for (const [part, inner] of Object.entries(patch)) next[part] = applyPatch(next[part], inner);
   return next as T;
 }
 
-function isWhole(patch: readonly [unknown] | PatchOfParts): patch is readonly [unknown] {
+function isReplacement(patch: readonly [unknown] | PatchOfParts): patch is readonly [unknown] {
   return Array.isArray(patch);
 }

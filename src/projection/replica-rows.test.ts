@@ -17,7 +17,7 @@ test("shows a starting broker's logs from disk before it receives LeaderAndIsr",
   });
   playUntil(player, KILLED_MS);
   const replicaOf = () => {
-    const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+    const view = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
     const broker = view.brokers.find((row) => row.brokerId === 1);
     return { broker, replica: broker?.replicas.find((row) => row.key === 'orders-0') };
   };
@@ -39,7 +39,7 @@ test('shows the replicas of a failed log directory, and reads every log director
   const player = newPlayer(oneDiskOfTwo);
   const rolesAt = (atMs: number): unknown => {
     playUntil(player, atMs);
-    const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+    const view = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
     const replicas = view.brokers.find((row) => row.brokerId === 1)?.replicas ?? [];
     expect(replicas.map((row) => row.key)).toEqual(
       view.partitions.flatMap(({ key }) => (replicas.some((row) => row.key === key) ? [key] : [])),
@@ -65,7 +65,11 @@ test('reports segment base offsets that match the log files, also after the brok
   });
   for (const atMs of [39_999, 40_001]) {
     playUntil(player, atMs);
-    const [broker] = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] }).brokers;
+    const [broker] = projectView({
+      world: player.world,
+      checkerState: player.checker.checkerState,
+      events: [],
+    }).brokers;
     const files =
       player.world.runners.find(({ environment }) => environment.spec.host === 'b1')?.state.disk.cache ?? emptyTree();
     const named = listPaths(files, 'orders-0/').flatMap((path) => /(\d+)\.log$/.exec(path)?.[1] ?? []);

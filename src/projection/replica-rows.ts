@@ -7,7 +7,7 @@ import { isOffline, type BrokerState } from '../engine/broker/state/broker-state
 import type { LogDir } from '../engine/broker/contract/log-dirs.ts';
 import { leaderOf, type Partition } from '../engine/broker/partition/partition.ts';
 import { batchAt, emptyBatches, lastOffsetAt, positionAt } from '../engine/log/batch-list.ts';
-import { NO_DAMAGE } from '../engine/log/damage.ts';
+import { NO_CORRUPT_RANGES } from '../engine/log/corruption.ts';
 import { decodeEpochCheckpoint, readOffsetCheckpoint, readText } from '../engine/log/checkpoint-files.ts';
 import {
   LEADER_EPOCH_CHECKPOINT,
@@ -24,7 +24,7 @@ import { emptyIndex } from '../engine/log/segment-index.ts';
 import { findPartition } from '../engine/broker/metadata/metadata-cache.ts';
 import type { DiskState } from '../engine/machine/contract.ts';
 import { holesOf, NEWEST_OFFSETS, NO_HOLES, type LogPart } from './log-holes.ts';
-import { remember } from './remember.ts';
+import { memoize } from './memoize.ts';
 import type { DiskView, EpochSpan, FollowerView, PartitionView, ReplicaView } from './view.ts';
 
 /** The files and codecs from which a broker's replicas are read. */
@@ -45,7 +45,7 @@ export function replicasOfRunning(
 ): ReplicaView[] {
   const readFiles = readerOfFiles(source, broker.config.logDirs);
   const rows: ReplicaView[] = [];
-  for (const committed of mayBeOn(broker, order)) {
+  for (const committed of candidatePartitions(broker, order)) {
     const partition = mapGet(broker.partitions, committed.key);
     if (partition !== undefined) {
       rows.push(replicaOf(broker, partition, source));
@@ -64,13 +64,13 @@ export function replicasOfRunning(
  * Returns the partitions that may have a replica on the broker: the assigned ones, or all if it may have other logs on
  * disk.
  */
-function mayBeOn(broker: BrokerState, order: readonly PartitionView[]): readonly PartitionView[] {
+function candidatePartitions(broker: BrokerState, order: readonly PartitionView[]): readonly PartitionView[] {
   if (broker.idleLogs.size > 0 || broker.logDirs.offline.length > 0) return order;
   const assigned = assignedTo(broker.identity, order);
   return hostsNoOther(broker.partitions, assigned) ? assigned : order;
 }
 
-const assignedTo = remember(({ brokerId }: BrokerState['identity'], order: readonly PartitionView[]) =>
+const assignedTo = memoize(({ brokerId }: BrokerState['identity'], order: readonly PartitionView[]) =>
   order.filter((committed) => committed.replicas.includes(brokerId)),
 );
 
@@ -85,14 +85,14 @@ function replicaOf(broker: BrokerState, partition: Partition, { device, codecs }
   const isr =
     role.kind === 'leader'
       ? role.committedIsr
-      : (findPartition(broker.metadata, topic, partition.partition)?.isr ?? NOBODY);
+      : (findPartition(broker.metadata, topic, partition.partition)?.isr ?? NO_BROKERS);
   return replicaRow(partition, broker.identity.brokerId, flushedOffset(log, device), codecs, isr);
 }
 
-const NOBODY: readonly number[] = [];
+const NO_BROKERS: readonly number[] = [];
 
 /** Memoized because most partitions do not change in a given frame. */
-const replicaRow = remember(
+const replicaRow = memoize(
   (
     partition: Partition,
     brokerId: BrokerId,
@@ -112,7 +112,7 @@ const replicaRow = remember(
       lastStableOffset: lastStableOffset(log),
       logEndOffset: log.logEndOffset,
       holes: holesOfLog(log, codecs),
-      rolledAt: newestRolls(
+      rolledAt: newestSegmentStarts(
         segmentList(log).map((segment) => segment.baseOffset),
         log.logEndOffset,
       ),
@@ -130,11 +130,11 @@ const replicaRow = remember(
   },
 );
 
-const holesOfLog = remember((log: LogState, codecs: Codecs) =>
+const holesOfLog = memoize((log: LogState, codecs: Codecs) =>
   holesOf(segmentList(log), { from: log.logStartOffset, end: log.logEndOffset }, codecs),
 );
 
-function newestRolls(baseOffsets: readonly Offset[], logEndOffset: Offset): readonly Offset[] {
+function newestSegmentStarts(baseOffsets: readonly Offset[], logEndOffset: Offset): readonly Offset[] {
   return baseOffsets.filter((baseOffset, i) => i > 0 && baseOffset > logEndOffset - NEWEST_OFFSETS);
 }
 
@@ -159,7 +159,7 @@ function emptyReplica(key: string): ReplicaView {
 }
 
 /** Returns the end offset of the last batch that is fully on the device, with no unflushed batch before it. */
-const flushedOffset = remember((log: LogState, device: FileTree): number => {
+const flushedOffset = memoize((log: LogState, device: FileTree): number => {
   let flushed = log.logStartOffset;
   for (const segment of segmentList(log)) {
     const onDevice = mapGet(device, segment.paths.log)?.dataEnd ?? 0;
@@ -245,7 +245,7 @@ function replicaOfFiles(source: ReplicaSource, dir: ReadDir, committed: Partitio
     lastStableOffset: Math.min(Math.max(checkpointed, logStartOffset), logEndOffset),
     logEndOffset,
     holes: holesOf(segments, { from: logStartOffset, end: logEndOffset }, source.codecs),
-    rolledAt: newestRolls(
+    rolledAt: newestSegmentStarts(
       logs.map((path) => offsetOfFileName(path.slice(folder.length + 1)) ?? 0),
       logEndOffset,
     ),
@@ -266,15 +266,15 @@ function endOf(parts: readonly LogPart[], logStartOffset: number): number {
   return end;
 }
 
-const NO_FILE: LogPart = { batches: emptyBatches(), damaged: NO_DAMAGE };
+const NO_FILE: LogPart = { batches: emptyBatches(), damaged: NO_CORRUPT_RANGES };
 
 /** Caches parsed log files by their immutable `FileImage`. */
-const READ_FILES = new WeakMap<FileImage, LogPart>();
+const PARSED_LOGS = new WeakMap<FileImage, LogPart>();
 
 function readLog(files: FileTree, path: string): LogPart {
   const image = mapGet(files, path);
   if (image === undefined) return NO_FILE;
-  const known = READ_FILES.get(image);
+  const known = PARSED_LOGS.get(image);
   if (known !== undefined) return known;
   const { batches, damaged } = scanBatches(
     readFile(files, path) ?? EMPTY_BYTES,
@@ -282,11 +282,11 @@ function readLog(files: FileTree, path: string): LogPart {
     emptyIndex(),
   );
   const read = { batches: sharedWithFile(batches, image), damaged };
-  READ_FILES.set(image, read);
+  PARSED_LOGS.set(image, read);
   return read;
 }
 
-const bytesOnDevice = remember((device: FileTree): number =>
+const bytesOnDevice = memoize((device: FileTree): number =>
   mapValues(device).reduce((sum, file) => sum + file.dataEnd, 0),
 );
 

@@ -1,13 +1,13 @@
 import type { InstantUs } from '../engine/kernel/units.ts';
 import type { Packet } from '../engine/machine/contract.ts';
 import { shownMessageOf } from './messages.ts';
-import { SENT_STRETCH_US, type Grown } from './view.ts';
+import { SENT_BUCKET_US, type ListDelta } from './view.ts';
 
 /** Counts the drawn messages that a branch sent in each `SENT_BUCKET_US` interval since time zero. */
 export class SentCounts {
   private readonly counts: number[];
   /** The buckets before this index have not changed since the last delta. */
-  private toldUntil = 0;
+  private publishedUntil = 0;
 
   constructor(counts: number[] = []) {
     this.counts = counts;
@@ -17,27 +17,27 @@ export class SentCounts {
     const { counts } = this;
     for (const packet of packets) {
       if (shownMessageOf(packet) === null) continue;
-      const stretch = Math.floor(packet.sentUs / SENT_STRETCH_US);
+      const stretch = Math.floor(packet.sentUs / SENT_BUCKET_US);
       while (counts.length <= stretch) counts.push(0);
       counts[stretch] = (counts[stretch] ?? 0) + 1;
-      if (stretch < this.toldUntil) this.toldUntil = stretch;
+      if (stretch < this.publishedUntil) this.publishedUntil = stretch;
     }
   }
 
   /** Returns the counts for a new branch, keeping the buckets that were complete at `atUs`. */
   fork(atUs: InstantUs): SentCounts {
-    return new SentCounts(this.counts.slice(0, Math.floor(atUs / SENT_STRETCH_US)));
+    return new SentCounts(this.counts.slice(0, Math.floor(atUs / SENT_BUCKET_US)));
   }
 
   /** Returns the changes since the last call. */
-  news(): Grown<number> {
-    const keep = this.toldUntil;
-    this.toldUntil = this.counts.length;
+  news(): ListDelta<number> {
+    const keep = this.publishedUntil;
+    this.publishedUntil = this.counts.length;
     return { keep, added: this.counts.slice(keep) };
   }
 
   /** Makes the next delta include all buckets. */
   tellAnew(): void {
-    this.toldUntil = 0;
+    this.publishedUntil = 0;
   }
 }

@@ -278,18 +278,20 @@ export interface LinksHealed {
  * A leader election. `removalEpoch` is the epoch in which the old leader was removed, if that happened too recently for
  * the user to have noticed.
  */
-export type Elected = Extract<TraceEvent, { readonly type: 'LeaderElected' }> & { readonly removalEpoch?: number };
+export type ElectionEvent = Extract<TraceEvent, { readonly type: 'LeaderElected' }> & {
+  readonly removalEpoch?: number;
+};
 
 /** An event shown to the user: a trace event, or a summary of several. */
-export type ToldEvent =
-  Exclude<TraceEvent, { readonly type: 'LeaderElected' }> | Elected | SiteReloaded | LinksCut | LinksHealed;
+export type DisplayEvent =
+  Exclude<TraceEvent, { readonly type: 'LeaderElected' }> | ElectionEvent | SiteReloaded | LinksCut | LinksHealed;
 
 export interface EventView {
   /** Ascending in event order, and never reused within a run. */
   readonly id: number;
   readonly atUs: InstantUs;
   readonly host: HostName;
-  readonly event: ToldEvent;
+  readonly event: DisplayEvent;
 }
 
 export interface InvariantView {
@@ -318,7 +320,7 @@ export interface ConfigsView {
 }
 
 /** A change to an append-only list, which may first be truncated (after seeking backwards). */
-export interface Grown<T> {
+export interface ListDelta<T> {
   /** The number of existing items to keep. */
   readonly keep: number;
   readonly added: readonly T[];
@@ -335,7 +337,7 @@ export const ROW_KEYS = {
 } as const;
 
 /** A change to a keyed table. A row is sent in full once, and as patches after that. */
-export interface Rows<Row> {
+export interface RowsDelta<Row> {
   /** The new key order. It is omitted unless rows were added, removed or reordered. */
   readonly order?: readonly RowKey[];
   readonly whole: readonly Row[];
@@ -349,16 +351,16 @@ export interface ViewDelta {
   readonly quorum?: QuorumView;
   readonly metadata?: MetadataView;
   readonly topics?: readonly TopicView[];
-  readonly partitions?: Rows<PartitionView>;
-  readonly brokers?: Rows<BrokerView>;
-  readonly producers?: Rows<ProducerView>;
-  readonly consumers?: Rows<ConsumerView>;
-  readonly groups?: Rows<GroupView>;
+  readonly partitions?: RowsDelta<PartitionView>;
+  readonly brokers?: RowsDelta<BrokerView>;
+  readonly producers?: RowsDelta<ProducerView>;
+  readonly consumers?: RowsDelta<ConsumerView>;
+  readonly groups?: RowsDelta<GroupView>;
   readonly admins?: readonly AdminView[];
   readonly links?: readonly LinkView[];
-  readonly messages?: Rows<MessageView>;
+  readonly messages?: RowsDelta<MessageView>;
   readonly unseenMessageCount?: number;
-  readonly events?: Grown<EventView>;
+  readonly events?: ListDelta<EventView>;
   readonly invariants?: readonly InvariantView[];
   readonly lostRecordCount?: number;
   readonly hasLostToOldBug?: boolean;
@@ -367,7 +369,7 @@ export interface ViewDelta {
 }
 
 /** The bucket size of the message histogram on the timeline. */
-export const SENT_STRETCH_US = 250_000;
+export const SENT_BUCKET_US = 250_000;
 
 /** Selects which in-flight messages a view lists. */
 export type MessagesWatch = 'all' | 'ofAdmins';

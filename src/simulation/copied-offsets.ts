@@ -1,8 +1,8 @@
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { give, playUntil, type Player } from '../runtime/in-process/player.ts';
 import { isTransactional } from './fault-generator.ts';
-import { LASTING } from './operator.ts';
-import { PAYER, transactionStateOf } from './producers.ts';
+import { STABLE_TOPIC } from './operator.ts';
+import { TRANSACTIONAL_PRODUCER, transactionStateOf } from './producers.ts';
 
 /**
  * The group whose offsets are committed in transactions to check exactly-once delivery. Each offset in a run is unique,
@@ -19,21 +19,21 @@ function copiesOffsets(seed: number): boolean {
  * Returns the function that advances a seed's run. For some seeds it adds an offset to each transaction and restarts
  * the producer after fencing, as an application would.
  */
-export function copyingPlay(player: Player, seed: number): (untilMs: number) => void {
+export function createSeedPlayer(player: Player, seed: number): (untilMs: number) => void {
   let stateBefore: string | undefined;
   return (untilMs) => {
     const firstMs = (Math.floor(player.world.nowUs / 1000 / EVERY_MS) + 1) * EVERY_MS;
     for (let atMs = firstMs; copiesOffsets(seed) && atMs < untilMs; atMs += EVERY_MS) {
       playUntil(player, atMs);
-      const state = transactionStateOf(player.world, PAYER);
-      if (state === 'FATAL_ERROR') give(player, { type: 'killProcess', machine: PAYER });
-      else if (stateBefore === 'FATAL_ERROR') give(player, { type: 'start', machine: PAYER });
+      const state = transactionStateOf(player.world, TRANSACTIONAL_PRODUCER);
+      if (state === 'FATAL_ERROR') give(player, { type: 'killProcess', machine: TRANSACTIONAL_PRODUCER });
+      else if (stateBefore === 'FATAL_ERROR') give(player, { type: 'start', machine: TRANSACTIONAL_PRODUCER });
       else if (state === 'IN_TRANSACTION' && stateBefore !== state)
         give(player, {
           type: 'sendOffsetsToTransaction',
-          client: PAYER,
+          client: TRANSACTIONAL_PRODUCER,
           group: GROUP,
-          offsets: [{ topic: LASTING, partition: 0, offset: atMs / EVERY_MS }],
+          offsets: [{ topic: STABLE_TOPIC, partition: 0, offset: atMs / EVERY_MS }],
         });
       stateBefore = state;
     }
@@ -48,7 +48,7 @@ export interface CopiedOffsets {
   readonly counted: number[];
 }
 
-export function noteCopiedOffsets({ open, aborted, counted }: CopiedOffsets, { event }: TraceRecord): void {
+export function trackCopiedOffsets({ open, aborted, counted }: CopiedOffsets, { event }: TraceRecord): void {
   if (event.type === 'TransactionBegun') open.length = 0;
   else if (event.type === 'TransactionOffsetsSent') open.push(...event.offsets.map(({ offset }) => offset));
   else if (event.type === 'TransactionAborted') aborted.push(...open);
@@ -56,7 +56,7 @@ export function noteCopiedOffsets({ open, aborted, counted }: CopiedOffsets, { e
     counted.push(...event.offsets.map(({ offset }) => offset));
 }
 
-export function wronglyCounted({ aborted, counted }: CopiedOffsets): string[] {
+export function abortedButCommitted({ aborted, counted }: CopiedOffsets): string[] {
   return aborted
     .filter((offset) => counted.includes(offset))
     .map((offset) => `offset ${offset} of group ${GROUP} counts, though its transaction was aborted`);

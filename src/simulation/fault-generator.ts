@@ -4,13 +4,13 @@ import type { Command } from '../engine/world/command.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { groupOf } from './members.ts';
-import { FLEETING, LASTING, type Dice } from './operator.ts';
-import { PAYER } from './producers.ts';
+import { CHURNED_TOPIC, STABLE_TOPIC, type Prng } from './operator.ts';
+import { TRANSACTIONAL_PRODUCER } from './producers.ts';
 import { rolesOf } from '../engine/machine/runner.ts';
 import type { ConsumerSpec, ProducerSpec } from '../engine/world/command-fields.ts';
 
 /** The time at which fault injection starts. The seed determines both the cluster and its faults. */
-export const TROUBLE_STARTS_MS = 22_000;
+export const FAULTS_START_MS = 22_000;
 const BROKERS = ['b1', 'b2', 'b3'];
 
 /** Returns all servers, including added ones. Client faults are in `members.ts` and `producers.ts`. */
@@ -24,16 +24,16 @@ function brokersOf(world: World): readonly string[] {
   return world.surroundings.hosts.filter((_, rank) => rolesOf(world.surroundings, rank).includes('broker'));
 }
 
-export function troubledScenario(seed: number, features: FeatureSwitches = {}): Scenario {
+export function faultScenario(seed: number, features: FeatureSwitches = {}): Scenario {
   const producer = (acks: string, topic: string) => ({
-    configs: { acks, 'compression.type': codecOf(seed), ...SOON_HEARS_OF_PARTITIONS },
+    configs: { acks, 'compression.type': codecOf(seed), ...FAST_METADATA_REFRESH },
     topic,
     recordsPerSecond: 3,
     keyCount: 6,
     valueBytes: 20,
   });
   const consumer = (topic: string) => ({
-    configs: { 'auto.offset.reset': 'earliest', ...SOON_HEARS_OF_PARTITIONS },
+    configs: { 'auto.offset.reset': 'earliest', ...FAST_METADATA_REFRESH },
     topic,
   });
   return {
@@ -46,30 +46,35 @@ export function troubledScenario(seed: number, features: FeatureSwitches = {}): 
       zookeeperServers: 3,
       brokers: BROKERS.map((_, i) => ({ brokerId: i + 1 })),
       brokerConfigs: {
-        ...FETCHES_LESS_THAN_A_SEGMENT,
+        ...SMALL_REPLICA_FETCH,
         ...(hasTwoDisks(seed) ? { 'log.dirs': LOG_DIRS.join(',') } : {}),
-        ...(seed % 9 === 4 ? CLIENTS_CREATE_TOPICS : {}),
+        ...(seed % 9 === 4 ? AUTO_CREATE_CONFIGS : {}),
       },
       timing: seed % 5 === 0 ? 'kafka' : 'classroom',
       features,
       epochMs: 1_700_000_000_000,
       topics: [
-        { topic: LASTING, partitionCount: 3, replicationFactor: 3, configs: topicConfigs(seed) },
-        ...(seed % 2 === 0 ? [] : [{ topic: FLEETING, partitionCount: 2, replicationFactor: 2 }]),
+        { topic: STABLE_TOPIC, partitionCount: 3, replicationFactor: 3, configs: topicConfigs(seed) },
+        ...(seed % 2 === 0 ? [] : [{ topic: CHURNED_TOPIC, partitionCount: 2, replicationFactor: 2 }]),
       ],
       producers: [
-        { name: 'all', config: producer('all', LASTING) },
+        { name: 'all', config: producer('all', STABLE_TOPIC) },
         // For odd seeds, this producer writes to the topic that is repeatedly deleted and recreated.
         {
           name: 'other',
-          config: seed % 2 === 0 ? producer('1', LASTING) : producer(seed % 4 === 1 ? 'all' : '1', FLEETING),
+          config: seed % 2 === 0 ? producer('1', STABLE_TOPIC) : producer(seed % 4 === 1 ? 'all' : '1', CHURNED_TOPIC),
         },
-        ...(isTransactional(seed) ? [{ name: PAYER, config: payer(producer('all', LASTING)) }] : []),
+        ...(isTransactional(seed)
+          ? [{ name: TRANSACTIONAL_PRODUCER, config: transactionalProducer(producer('all', STABLE_TOPIC)) }]
+          : []),
       ],
       consumers: [
-        { name: 'reader', config: isTransactional(seed) ? committedOnly(consumer(LASTING)) : consumer(LASTING) },
-        ...(seed % 8 === 3 ? [{ name: 'other-reader', config: consumer(FLEETING) }] : []),
-        ...groupOf(seed, SOON_HEARS_OF_PARTITIONS, features.consumerGroupProtocol === true ? 'consumer' : 'classic'),
+        {
+          name: 'reader',
+          config: isTransactional(seed) ? committedOnly(consumer(STABLE_TOPIC)) : consumer(STABLE_TOPIC),
+        },
+        ...(seed % 8 === 3 ? [{ name: 'other-reader', config: consumer(CHURNED_TOPIC) }] : []),
+        ...groupOf(seed, FAST_METADATA_REFRESH, features.consumerGroupProtocol === true ? 'consumer' : 'classic'),
       ],
     },
     commands: [],
@@ -83,7 +88,7 @@ export function isTransactional(seed: number): boolean {
   return seed % 3 === 1;
 }
 
-function payer(config: ProducerSpec): ProducerSpec {
+function transactionalProducer(config: ProducerSpec): ProducerSpec {
   const configs = { ...config.configs, 'transactional.id': 'payer', 'transaction.timeout.ms': '20000' };
   return { ...config, configs, transaction: { recordCount: 5, abortEvery: 3 } };
 }
@@ -93,19 +98,19 @@ function committedOnly(config: ConsumerSpec): ConsumerSpec {
 }
 
 /** By default, a client without errors discovers new partitions only every five minutes. */
-const SOON_HEARS_OF_PARTITIONS = { 'metadata.max.age.ms': '15000' };
+const FAST_METADATA_REFRESH = { 'metadata.max.age.ms': '15000' };
 
 /**
  * A follower that receives more than `segment.bytes` at once fails permanently (RecordBatchTooLargeException in
  * UnifiedLog.append).
  */
-const FETCHES_LESS_THAN_A_SEGMENT = { 'replica.fetch.max.bytes': '1000' };
+const SMALL_REPLICA_FETCH = { 'replica.fetch.max.bytes': '1000' };
 
 /**
  * A producer recreates a topic that is deleted while in use. These defaults also suit the stable topic if it is
  * auto-created.
  */
-const CLIENTS_CREATE_TOPICS = {
+const AUTO_CREATE_CONFIGS = {
   'auto.create.topics.enable': 'true',
   'num.partitions': '3',
   'default.replication.factor': '3',
@@ -144,13 +149,13 @@ function hasTwoDisks(seed: number): boolean {
 }
 
 /** Returns the next random fault, or null if the chosen one does not apply now. */
-export function nextTrouble(world: World, dice: Dice): Command | null {
+export function nextFault(world: World, prng: Prng): Command | null {
   const machines = machinesOf(world);
-  const machine = machines[dice.below(machines.length)] as string;
-  const other = machines[dice.below(machines.length)] as string;
+  const machine = machines[prng.below(machines.length)] as string;
+  const other = machines[prng.below(machines.length)] as string;
   const status = runnerOf(world, machine)?.state.process.status;
   const down = status === 'killed' || status === 'exited' || status === 'off';
-  switch (dice.below(10)) {
+  switch (prng.below(10)) {
     case 0:
     case 1:
       return down ? { type: 'start', machine } : { type: 'killProcess', machine };
@@ -166,23 +171,23 @@ export function nextTrouble(world: World, dice: Dice): Command | null {
           ? { type: 'resumeProcess', machine }
           : { type: 'start', machine };
     case 6:
-      return other === machine ? null : { type: 'cutLink', from: machine, to: other, oneWay: dice.below(3) === 0 };
+      return other === machine ? null : { type: 'cutLink', from: machine, to: other, oneWay: prng.below(3) === 0 };
     case 7:
-      return healOne(world, dice);
+      return healOne(world, prng);
     case 8:
-      return other === machine ? null : { type: 'slowLink', from: machine, to: other, latencyMs: 50 + dice.below(900) };
+      return other === machine ? null : { type: 'slowLink', from: machine, to: other, latencyMs: 50 + prng.below(900) };
     default:
       return down
         ? { type: 'start', machine }
         : hasTwoDisks(world.scenario.seed) && brokersOf(world).includes(machine)
-          ? breakOrHeal(world, machine, dice)
+          ? toggleDiskFailure(world, machine, prng)
           : null;
   }
 }
 
 /** Fails or heals one of a broker's disks. The broker uses a healed disk only after a restart. */
-function breakOrHeal(world: World, machine: string, dice: Dice): Command {
-  const dir = LOG_DIRS[dice.below(LOG_DIRS.length)] as string;
+function toggleDiskFailure(world: World, machine: string, prng: Prng): Command {
+  const dir = LOG_DIRS[prng.below(LOG_DIRS.length)] as string;
   return { type: failedDirs(world, machine).includes(dir) ? 'healDisk' : 'failDisk', machine, dir };
 }
 
@@ -191,17 +196,17 @@ function failedDirs(world: World, machine: string): readonly string[] {
 }
 
 /** Returns whether a broker is running with an offline log dir. */
-function lacksDir(world: World, machine: string): boolean {
+function hasOfflineDir(world: World, machine: string): boolean {
   const process = runnerOf(world, machine)?.state.process.state;
   return process?.kind === 'kafka' && (process.state.broker?.logDirs.offline.length ?? 0) > 0;
 }
 
-function healOne(world: World, dice: Dice): Command | null {
+function healOne(world: World, prng: Prng): Command | null {
   const machines = machinesOf(world);
   const cut = machines.flatMap((from) =>
     machines.filter((to) => isLinkCut(world, from, to)).map((to) => ({ from, to })),
   );
-  const chosen = cut[dice.below(Math.max(1, cut.length))];
+  const chosen = cut[prng.below(Math.max(1, cut.length))];
   return chosen === undefined ? null : { type: 'healLink', ...chosen };
 }
 
@@ -211,7 +216,7 @@ function isLinkCut(world: World, from: string, to: string): boolean {
 }
 
 /** Returns the commands that heal all faults and restart all servers. */
-export function healing(world: World): Command[] {
+export function healAll(world: World): Command[] {
   const commands: Command[] = [];
   const machines = machinesOf(world);
   machines.forEach((from, i) => {
@@ -225,7 +230,7 @@ export function healing(world: World): Command[] {
   for (const machine of machines) {
     const status = runnerOf(world, machine)?.state.process.status;
     if (status === 'paused') commands.push({ type: 'resumeProcess', machine });
-    else if (status === 'running' && lacksDir(world, machine)) commands.push({ type: 'stopProcess', machine });
+    else if (status === 'running' && hasOfflineDir(world, machine)) commands.push({ type: 'stopProcess', machine });
     else if (status !== 'running' && status !== 'starting') commands.push({ type: 'start', machine });
   }
   return commands;

@@ -2,7 +2,7 @@ import { mapValues } from '../engine/kernel/persistent-map.ts';
 import { isCut } from '../engine/world/commands.ts';
 import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
-import { LASTING, type Dice } from './operator.ts';
+import { STABLE_TOPIC, type Prng } from './operator.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import type { ConsumerSpec } from '../engine/world/command-fields.ts';
@@ -36,7 +36,7 @@ export function groupOf(
   return Array.from({ length: 2 + (seed % 2) }, (_, i) => ({
     name: `member-${i + 1}`,
     config: {
-      topic: LASTING,
+      topic: STABLE_TOPIC,
       group: GROUP,
       configs: {
         'auto.offset.reset': 'earliest',
@@ -57,12 +57,12 @@ export function membersOf(world: World): readonly string[] {
 }
 
 /** Returns the next random fault for a member, or null if it does not apply now. */
-export function nextMemberTrouble(world: World, dice: Dice): Command | null {
+export function nextMemberFault(world: World, prng: Prng): Command | null {
   const members = membersOf(world);
-  const machine = members[dice.below(members.length)] as string;
+  const machine = members[prng.below(members.length)] as string;
   const status = runnerOf(world, machine)?.state.process.status;
-  const broker = brokerHost(1 + dice.below(3));
-  switch (dice.below(8)) {
+  const broker = brokerHost(1 + prng.below(3));
+  switch (prng.below(8)) {
     case 0:
     case 1:
       return status === 'running' ? { type: 'killProcess', machine } : { type: 'start', machine };
@@ -112,15 +112,15 @@ export function healMembers(world: World): Command[] {
  * that the existing assignment covers them (ConsumerCoordinator.onLeaderElected with skipAssignment), so they stay
  * unassigned.
  */
-export function forgetfulLeader(world: World): string | null {
+export function staleStaticLeader(world: World): string | null {
   const members = membersOf(world).flatMap((host) => {
     const process = runnerOf(world, host)?.state.process.state;
     return process?.kind === 'consumer' && process.state.group !== null ? [{ host, group: process.state.group }] : [];
   });
   const leader = members.find(({ group }) => group.isLeader && group.settings.instanceId !== null);
-  const given = members.flatMap(({ group }) => group.lastAssignment?.partitions ?? []);
+  const assigned = members.flatMap(({ group }) => group.lastAssignment?.partitions ?? []);
   const lacks = ([topic, partitionCount]: readonly [string, number]): boolean =>
-    given.filter((part) => part.topic === topic).length < partitionCount;
+    assigned.filter((part) => part.topic === topic).length < partitionCount;
   return leader?.group.assignedCounts?.some(lacks) === true ? leader.host : null;
 }
 

@@ -6,44 +6,44 @@ import { clusterImage } from '../engine/world/cluster-image.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 
 /** A pseudo-random number generator for one seed. */
-export interface Dice {
+export interface Prng {
   below(bound: number): number;
 }
 
-export function diceOf(seed: number, purpose: 'trouble' | 'operator' | 'members' | 'producers' = 'trouble'): Dice {
+export function createPrng(seed: number, purpose: 'trouble' | 'operator' | 'members' | 'producers' = 'trouble'): Prng {
   const key = streamKey({ seed, owner: 'fault-generator', purpose });
   let n = 0;
   return { below: (bound) => drawAt(key, n++) % bound };
 }
 
 /** The stable topic, which always exists with three replicas and is continuously written and read. */
-export const LASTING = 'orders';
+export const STABLE_TOPIC = 'orders';
 /** The churned topic, which is repeatedly deleted and recreated. */
-export const FLEETING = 'carts';
+export const CHURNED_TOPIC = 'carts';
 /** With six keys, each of four partitions gets at least one. */
-const MOST_PARTITIONS = 4;
+const MAX_PARTITIONS = 4;
 const ADDED_BROKER = 4;
 
 /** Returns the next random admin operation, or null if the chosen one does not apply now. */
-export function nextOperation(world: World, dice: Dice): Command | null {
+export function nextOperation(world: World, prng: Prng): Command | null {
   const { topics, partitions } = clusterImage(world);
-  const fleeting = topics.find((one) => one.topic === FLEETING);
-  const chosen = partitions[dice.below(Math.max(1, partitions.length))];
-  switch (dice.below(13)) {
+  const churned = topics.find((one) => one.topic === CHURNED_TOPIC);
+  const chosen = partitions[prng.below(Math.max(1, partitions.length))];
+  switch (prng.below(13)) {
     case 0:
     case 1:
     case 2:
     case 3:
-      return fleeting === undefined ? creation(dice) : { type: 'deleteTopic', topic: FLEETING };
+      return churned === undefined ? creation(prng) : { type: 'deleteTopic', topic: CHURNED_TOPIC };
     case 4:
     case 5:
     case 6:
-      return chosen === undefined ? null : reassignment(world, chosen, dice);
+      return chosen === undefined ? null : reassignment(world, chosen, prng);
     case 7:
       return cancellation(partitions);
     case 8: {
-      const topic = topics[dice.below(Math.max(1, topics.length))];
-      return topic === undefined || topic.partitionCount >= MOST_PARTITIONS
+      const topic = topics[prng.below(Math.max(1, topics.length))];
+      return topic === undefined || topic.partitionCount >= MAX_PARTITIONS
         ? null
         : { type: 'createPartitions', topic: topic.topic, totalCount: topic.partitionCount + 1 };
     }
@@ -53,11 +53,11 @@ export function nextOperation(world: World, dice: Dice): Command | null {
         : { type: 'electLeaders', electionType: 'PREFERRED', topic: chosen.topic, partition: chosen.partition };
     case 10:
       // Unclean elections are only requested for the topic whose records are expendable.
-      return chosen?.topic === FLEETING
-        ? { type: 'electLeaders', electionType: 'UNCLEAN', topic: FLEETING, partition: chosen.partition }
+      return chosen?.topic === CHURNED_TOPIC
+        ? { type: 'electLeaders', electionType: 'UNCLEAN', topic: CHURNED_TOPIC, partition: chosen.partition }
         : null;
     case 11:
-      return alteration(dice);
+      return alteration(prng);
     default:
       return world.seed % 4 === 1 && runnerOf(world, brokerHost(ADDED_BROKER)) === undefined
         ? { type: 'addBroker', brokerId: ADDED_BROKER }
@@ -66,8 +66,8 @@ export function nextOperation(world: World, dice: Dice): Command | null {
 }
 
 /** Returns the command that recreates the churned topic after healing, or null if it exists. */
-export function revival(world: World, dice: Dice): Command | null {
-  return clusterImage(world).topics.some((one) => one.topic === FLEETING) ? null : creation(dice);
+export function recreateChurnedTopic(world: World, prng: Prng): Command | null {
+  return clusterImage(world).topics.some((one) => one.topic === CHURNED_TOPIC) ? null : creation(prng);
 }
 
 /**
@@ -83,21 +83,21 @@ export function stuckDeletion(world: World): string | null {
   return moving?.replicas[0] === undefined ? null : brokerHost(moving.replicas[0]);
 }
 
-function creation(dice: Dice): Command {
+function creation(prng: Prng): Command {
   return {
     type: 'createTopic',
-    topic: FLEETING,
-    partitionCount: 1 + dice.below(2),
-    replicationFactor: 1 + dice.below(3),
+    topic: CHURNED_TOPIC,
+    partitionCount: 1 + prng.below(2),
+    replicationFactor: 1 + prng.below(3),
   };
 }
 
 /** Returns a reassignment to random brokers. The stable topic keeps three replicas. */
-function reassignment(world: World, { topic, partition }: PartitionView, dice: Dice): Command {
+function reassignment(world: World, { topic, partition }: PartitionView, prng: Prng): Command {
   const brokers = [1, 2, 3, ADDED_BROKER].filter((id) => runnerOf(world, brokerHost(id)) !== undefined);
   const replicas: number[] = [];
-  for (const count = topic === LASTING ? 3 : 1 + dice.below(3); replicas.length < count;)
-    replicas.push(...brokers.splice(dice.below(brokers.length), 1));
+  for (const count = topic === STABLE_TOPIC ? 3 : 1 + prng.below(3); replicas.length < count;)
+    replicas.push(...brokers.splice(prng.below(brokers.length), 1));
   return { type: 'alterPartitionReassignments', topic, partition, replicas };
 }
 
@@ -108,10 +108,10 @@ function cancellation(partitions: readonly PartitionView[]): Command | null {
     : { type: 'alterPartitionReassignments', topic: moving.topic, partition: moving.partition, replicas: null };
 }
 
-function alteration(dice: Dice): Command {
-  const topic = dice.below(2) === 0 ? LASTING : FLEETING;
-  const value = dice.below(2);
-  switch (dice.below(3)) {
+function alteration(prng: Prng): Command {
+  const topic = prng.below(2) === 0 ? STABLE_TOPIC : CHURNED_TOPIC;
+  const value = prng.below(2);
+  switch (prng.below(3)) {
     case 0:
       return { type: 'alterConfig', topic, set: { 'min.insync.replicas': String(1 + value) } };
     case 1:

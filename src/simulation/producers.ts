@@ -1,11 +1,11 @@
 import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { isLinkCut } from './members.ts';
-import type { Dice } from './operator.ts';
+import type { Prng } from './operator.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 
 /** The name of the transactional producer. */
-export const PAYER = 'payer';
+export const TRANSACTIONAL_PRODUCER = 'payer';
 
 function producersOf(world: World): readonly string[] {
   return (world.scenario.cluster.producers ?? []).map(({ name }) => name);
@@ -15,15 +15,15 @@ function producersOf(world: World): readonly string[] {
  * Returns the next random producer fault, or null if it does not apply now. The transactional producer is chosen as
  * often as the others together.
  */
-export function nextProducerTrouble(world: World, dice: Dice): Command | null {
+export function nextProducerFault(world: World, prng: Prng): Command | null {
   const producers = producersOf(world);
-  const chosen = producers.includes(PAYER) ? [...producers, PAYER] : producers;
-  const machine = chosen[dice.below(chosen.length)] as string;
+  const chosen = producers.includes(TRANSACTIONAL_PRODUCER) ? [...producers, TRANSACTIONAL_PRODUCER] : producers;
+  const machine = chosen[prng.below(chosen.length)] as string;
   const status = runnerOf(world, machine)?.state.process.status;
-  const broker = brokerHost(1 + dice.below(3));
+  const broker = brokerHost(1 + prng.below(3));
   if (status === 'paused') return { type: 'resumeProcess', machine };
   if (status !== 'running') return { type: 'start', machine };
-  switch (dice.below(8)) {
+  switch (prng.below(8)) {
     case 0:
     case 1:
       return { type: 'killProcess', machine };
@@ -34,7 +34,7 @@ export function nextProducerTrouble(world: World, dice: Dice): Command | null {
     default:
       return isLinkCut(world, machine, broker)
         ? { type: 'healLink', from: broker, to: machine }
-        : { type: 'cutLink', from: broker, to: machine, oneWay: dice.below(2) === 0 };
+        : { type: 'cutLink', from: broker, to: machine, oneWay: prng.below(2) === 0 };
   }
 }
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { playSeed } from './play-seed.ts';
-import { STORIES } from './regression-seeds.ts';
-import { complaintOf } from './test-seeds.ts';
+import { REGRESSION_SEEDS } from './regression-seeds.ts';
+import { failureMessage } from './test-seeds.ts';
 
-test.each(Object.entries(STORIES))('seed %s passes; it used to fail because %s', (seed) => {
-  expect(complaintOf(playSeed(Number(seed)))).toBe('');
+test.each(Object.entries(REGRESSION_SEEDS))('seed %s passes; it used to fail because %s', (seed) => {
+  expect(failureMessage(playSeed(Number(seed)))).toBe('');
 });

@@ -1,5 +1,5 @@
 /** The seeds that once failed, with the reason. They stay in the suite as regression tests. */
-export const STORIES: { readonly [seed: number]: string } = {
+export const REGRESSION_SEEDS: { readonly [seed: number]: string } = {
   6: 'a broker was still stopping when everything healed, and nobody started it afterwards',
   33: 'a leader lost its tail and went on in the same epoch; a longer follower failed for good',
   50: 'the same, but the followers fitted on: replicas differ in silence below the high watermark',
@@ -17,4 +17,4 @@ export const STORIES: { readonly [seed: number]: string } = {
 };
 
 /** These seeds were found before producer faults existed, and would be different runs with them. */
-export const SPARES_PRODUCERS: ReadonlySet<number> = new Set([6, 33, 50, 64, 77, 85, 139, 215, 234, 490]);
+export const SEEDS_WITHOUT_PRODUCER_FAULTS: ReadonlySet<number> = new Set([6, 33, 50, 64, 77, 85, 139, 215, 234, 490]);

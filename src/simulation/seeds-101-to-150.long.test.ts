@@ -1,3 +1,3 @@
-import { demandSeeds } from './test-seeds.ts';
+import { testSeeds } from './test-seeds.ts';
 
-demandSeeds(101, 150);
+testSeeds(101, 150);

@@ -1,3 +1,3 @@
-import { demandSeeds } from './test-seeds.ts';
+import { testSeeds } from './test-seeds.ts';
 
-demandSeeds(151, 200);
+testSeeds(151, 200);

@@ -1,3 +1,3 @@
-import { demandSeeds } from './test-seeds.ts';
+import { testSeeds } from './test-seeds.ts';
 
-demandSeeds(51, 100);
+testSeeds(51, 100);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { playSeed, type SeedReport } from './play-seed.ts';
-import { PAYER } from './producers.ts';
-import { STORIES } from './regression-seeds.ts';
+import { TRANSACTIONAL_PRODUCER } from './producers.ts';
+import { REGRESSION_SEEDS } from './regression-seeds.ts';
 
 /** Registers the tests for a range of seeds. The ranges are in separate files so that they run in parallel. */
-export function demandSeeds(from: number, to: number): void {
+export function testSeeds(from: number, to: number): void {
   const reports: SeedReport[] = [];
   testEachSeed(seedRange(from, to), (report) => reports.push(report));
 
@@ -33,7 +33,7 @@ export function demandSeeds(from: number, to: number): void {
       ]),
     );
     const commands = reports.flatMap((report) => report.commands);
-    for (const producer of ['all', 'other', PAYER]) {
+    for (const producer of ['all', 'other', TRANSACTIONAL_PRODUCER]) {
       expect(commands).toContainEqual({ type: 'killProcess', machine: producer });
       expect(commands).toContainEqual(expect.objectContaining({ type: 'cutLink', to: producer }));
     }
@@ -46,11 +46,11 @@ export function demandSeeds(from: number, to: number): void {
 }
 
 /** Returns a failure message with the replay command and the last trace lines, or an empty string on success. */
-export function complaintOf(report: SeedReport): string {
+export function failureMessage(report: SeedReport): string {
   if (report.problems.length === 0) return '';
-  const story = STORIES[report.seed];
+  const history = REGRESSION_SEEDS[report.seed];
   return [
-    `seed ${report.seed}${story === undefined ? '' : ` (once: ${story})`}:`,
+    `seed ${report.seed}${history === undefined ? '' : ` (once: ${history})`}:`,
     ...report.problems.map((problem) => `  ${problem}`),
     `play it again: npm run -s highwater -- seed ${report.seed}`,
     ...report.lastLines,
@@ -67,7 +67,7 @@ export function testEachSeed(seeds: readonly number[], onReport: (report: SeedRe
     const lastOfKind = new Map<string, TraceRecord>();
     const report = playSeed(seed, { onTrace: (record) => lastOfKind.set(record.event.type, record) });
     onReport(report);
-    expect(complaintOf(report)).toBe('');
+    expect(failureMessage(report)).toBe('');
     // Trace records must survive JSON, which the history and saved traces use.
     const records = [...lastOfKind.values()];
     expect(JSON.parse(JSON.stringify(records))).toEqual(records);

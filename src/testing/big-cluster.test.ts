@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { give } from '../runtime/in-process/player.ts';
-import { newBigCluster, playFor, REPLICATION_FACTOR, SMALL_SIZE, STANDS_MS, WHOLE_SIZE } from './big-cluster.ts';
+import { newBigCluster, playFor, REPLICATION_FACTOR, SMALL_SIZE, STARTUP_MS, FULL_SIZE } from './big-cluster.ts';
 
 /** `npm run test:scale` uses the full size. */
-const SIZE = import.meta.env.MODE === 'scale' ? WHOLE_SIZE : SMALL_SIZE;
+const SIZE = import.meta.env.MODE === 'scale' ? FULL_SIZE : SMALL_SIZE;
 const PARTITIONS = SIZE.topics * SIZE.partitionsPerTopic;
 /** The six-second session expires on a tick, and then leaders are elected for all of the broker's partitions. */
 const MISSED_MS = 12_000;
@@ -17,7 +17,7 @@ test(
     const others = (brokerIds: readonly number[]): number[] =>
       Array.from({ length: SIZE.brokers }, (_, i) => i + 1).filter((id) => !brokerIds.includes(id));
 
-    const first = playFor(cluster, STANDS_MS);
+    const first = playFor(cluster, STARTUP_MS);
     expect(first.metadata.liveBrokers).toEqual(others([]));
     expect(first.partitions).toHaveLength(PARTITIONS);
     expect(
@@ -53,6 +53,6 @@ test(
       third.partitions.filter((part) => part.leader === null || part.leader < 0 || part.isr.includes(controller)),
     ).toEqual([]);
     expect(counts.acknowledged).toBeGreaterThan(before + 100);
-    expect(third.breaches).toBe(0);
+    expect(third.violations).toBe(0);
   },
 );

@@ -1,4 +1,4 @@
-import { breachesOf } from '../engine/invariants/checker.ts';
+import { violationsOf } from '../engine/invariants/checker.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { newPlayer, playUntil, type Player, type PlayerOptions } from '../runtime/in-process/player.ts';
 import type { PartitionView, MetadataView } from '../projection/view.ts';
@@ -13,13 +13,13 @@ export interface ClusterSize {
 }
 
 /** The scale target for the in-process host (issue 5). */
-export const WHOLE_SIZE: ClusterSize = { zookeeperServers: 5, brokers: 50, topics: 4, partitionsPerTopic: 500 };
+export const FULL_SIZE: ClusterSize = { zookeeperServers: 5, brokers: 50, topics: 4, partitionsPerTopic: 500 };
 /** A reduced size that runs in a few seconds. */
 export const SMALL_SIZE: ClusterSize = { zookeeperServers: 5, brokers: 12, topics: 4, partitionsPerTopic: 60 };
 
 export const REPLICATION_FACTOR = 3;
 /** The virtual time until all topics exist and records flow. */
-export const STANDS_MS = 16_000;
+export const STARTUP_MS = 16_000;
 
 /**
  * Returns the scale scenario. It uses Kafka's default timing, except for a shorter session timeout so that failures are
@@ -89,13 +89,13 @@ export function newBigCluster(size: ClusterSize, options: PlayerOptions = {}): B
 export function playFor(
   cluster: BigCluster,
   ms: number,
-): { readonly metadata: MetadataView; readonly partitions: readonly PartitionView[]; readonly breaches: number } {
+): { readonly metadata: MetadataView; readonly partitions: readonly PartitionView[]; readonly violations: number } {
   const { player } = cluster;
   playUntil(player, player.world.nowUs / 1000 + ms);
   const { known, controller, controllerEpoch, liveBrokers, partitions } = clusterImage(player.world);
   return {
     metadata: { known, controller, controllerEpoch, liveBrokers },
     partitions,
-    breaches: breachesOf(player.checker).length,
+    violations: violationsOf(player.checker).length,
   };
 }

@@ -49,20 +49,20 @@ const STEPS: readonly (readonly [string, Command])[] = [
 ];
 
 test('matches the recorded tool output when topics are created, expanded, reassigned, described or rejected', () => {
-  const said: string[] = [];
+  const output: string[] = [];
   const player = newPlayer(SCENARIO, {
     onTrace: ({ event }) => {
-      if (event.type === 'CommandDone') said.push(event.text);
-      if (event.type === 'CommandRefused') said.push(`Error while executing topic command : ${event.message}`);
+      if (event.type === 'CommandDone') output.push(event.text);
+      if (event.type === 'CommandRefused') output.push(`Error while executing topic command : ${event.message}`);
     },
   });
   let atMs = 15_000;
   for (const [recorded, command] of STEPS) {
     playUntil(player, atMs);
-    said.length = 0;
+    output.length = 0;
     expect(give(player, command)).toBeNull();
     playUntil(player, (atMs += 5000));
-    const text = said.join('\n').replace(/TopicId: \S+/, 'TopicId: <id>');
+    const text = output.join('\n').replace(/TopicId: \S+/, 'TopicId: <id>');
     expect(text, JSON.stringify(command)).not.toBe('');
     if (recorded !== '') expect(RECORDED.get(recorded), recorded).toContain(text);
   }

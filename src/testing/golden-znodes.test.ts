@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { mapEntries } from '../engine/kernel/persistent-map.ts';
-import { compareTexts } from '../engine/kernel/order.ts';
+import { compareStrings } from '../engine/kernel/order.ts';
 import { statOf } from '../engine/control-plane/zookeeper/ensemble/znode-tree.ts';
 import type { Command } from '../engine/world/command.ts';
 import { issueCommand, newWorld, runUntil } from '../engine/world/world.ts';
@@ -75,7 +75,7 @@ function znodesOf(world: World): readonly string[] {
   });
 }
 
-const sorted = (lines: readonly string[] | undefined): readonly string[] => (lines ?? []).toSorted(compareTexts);
+const sorted = (lines: readonly string[] | undefined): readonly string[] => (lines ?? []).toSorted(compareStrings);
 
 test("matches a real cluster's znode paths, data, versions and kinds at first start and after each change", () => {
   const world = newWorld(SCENARIO, 1, { codecs });

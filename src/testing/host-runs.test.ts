@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { differenceOfHosts, HOST_SEEDS, hostRunOf, playHostRun, type HostReport } from './host-runs.ts';
+import { describeHostDivergence, HOST_SEEDS, hostRunOf, playHostRun, type HostReport } from './host-runs.ts';
 import { sampleOfTier } from './tiers.ts';
 
 const runs = HOST_SEEDS.map(hostRunOf);
@@ -32,10 +32,10 @@ describe('trace hashes are the same on every host', () => {
       const reference = playHostRun(run, { digests: true });
       expect(reference.taken).toBe(run.commands.length);
       expect(
-        differenceOfHosts(run, reference, playHostRun(run, { digests: true, cuts: 1, restored: true })),
+        describeHostDivergence(run, reference, playHostRun(run, { digests: true, cuts: 1, restored: true })),
       ).toBeNull();
       expect(
-        differenceOfHosts(run, reference, playHostRun(run, { digests: true, cuts: 2, eventByEvent: true })),
+        describeHostDivergence(run, reference, playHostRun(run, { digests: true, cuts: 2, eventByEvent: true })),
       ).toBeNull();
     });
   }
@@ -47,6 +47,6 @@ describe('trace hashes are the same on every host', () => {
       i < 3 ? mark : { ...mark, lanes: mark.lanes.map((lanes, rank) => (rank === 4 ? { a: 0, b: 0 } : lanes)) },
     );
     const spoilt: HostReport = { ...reference, marks };
-    expect(differenceOfHosts(run, reference, spoilt)).toBe('seed 1: b2 differs first, at the mark 16 s');
+    expect(describeHostDivergence(run, reference, spoilt)).toBe('seed 1: b2 differs first, at the mark 16 s');
   });
 });

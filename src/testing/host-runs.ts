@@ -1,5 +1,5 @@
 import { codecs } from '../runtime/compression/loaded-codecs.ts';
-import type { TraceLanes } from '../engine/kernel/hash.ts';
+import type { TraceHashState } from '../engine/kernel/hash.ts';
 import { combinedHash } from '../engine/kernel/hash.ts';
 import { drawAt, streamKey } from '../engine/kernel/random.ts';
 import type { InstantUs } from '../engine/kernel/units.ts';
@@ -14,8 +14,8 @@ import {
   type WorldSink,
 } from '../engine/world/world.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
-import { nextTrouble, troubledScenario } from '../simulation/fault-generator.ts';
-import { diceOf, LASTING, nextOperation, type Dice } from '../simulation/operator.ts';
+import { nextFault, faultScenario } from '../simulation/fault-generator.ts';
+import { createPrng, STABLE_TOPIC, nextOperation, type Prng } from '../simulation/operator.ts';
 import { worldDigest } from './world-digest.ts';
 
 /**
@@ -31,36 +31,36 @@ export interface HostRun {
 }
 
 /** A host's hashes at one sync point. */
-export interface MarkReport {
+export interface SyncPointReport {
   readonly atUs: InstantUs;
   readonly hash: string;
   /** Indexed by machine rank. */
-  readonly lanes: readonly TraceLanes[];
+  readonly lanes: readonly TraceHashState[];
   /** A hash of all machines' full state. Null if the host does not hold them in one thread. */
   readonly digest: string | null;
 }
 
 export interface HostReport {
-  readonly marks: readonly MarkReport[];
+  readonly marks: readonly SyncPointReport[];
   /** The number of commands that were accepted. */
   readonly taken: number;
 }
 
 export const HOST_SEEDS: readonly number[] = Array.from({ length: 24 }, (_, i) => i + 1);
-const MARK_EVERY_US = 4_000_000;
+const SYNC_INTERVAL_US = 4_000_000;
 
 /**
  * With Kafka's timing, link latency is 0.5 ms and a live run needs hundreds of windows per virtual second, so such runs
  * are kept short.
  */
 function lengthOf(scenario: Scenario): {
-  readonly troubleFromUs: number;
+  readonly faultsFromUs: number;
   readonly untilUs: number;
   readonly pauseUs: number;
 } {
   return scenario.cluster.timing === 'kafka'
-    ? { troubleFromUs: 9_000_000, untilUs: 24_000_000, pauseUs: 900_000 }
-    : { troubleFromUs: 11_000_000, untilUs: 44_000_000, pauseUs: 2_200_000 };
+    ? { faultsFromUs: 9_000_000, untilUs: 24_000_000, pauseUs: 900_000 }
+    : { faultsFromUs: 11_000_000, untilUs: 44_000_000, pauseUs: 2_200_000 };
 }
 
 /**
@@ -68,26 +68,26 @@ function lengthOf(scenario: Scenario): {
  * restart.
  */
 export function hostRunOf(seed: number): HostRun {
-  const scenario = troubledScenario(seed);
-  const { troubleFromUs, untilUs, pauseUs } = lengthOf(scenario);
-  const dice = diceOf(seed);
-  const operator = diceOf(seed, 'operator');
+  const scenario = faultScenario(seed);
+  const { faultsFromUs, untilUs, pauseUs } = lengthOf(scenario);
+  const dice = createPrng(seed);
+  const operator = createPrng(seed, 'operator');
   const world = newWorld(scenario, scenario.seed, { codecs });
   const commands: { atUs: InstantUs; command: Command }[] = [];
-  const give = (command: Command): void => {
+  const issue = (command: Command): void => {
     if (issueCommand(world, command).ok) commands.push({ atUs: world.nowUs, command });
   };
-  let atUs = troubleFromUs + dice.below(pauseUs);
+  let atUs = faultsFromUs + dice.below(pauseUs);
   for (let round = 0; atUs < untilUs - pauseUs; round++) {
     runUntil(world, atUs);
     for (const command of round % 4 === 1
-      ? certainTrouble(world, dice)
-      : [nextTrouble(world, dice), nextOperation(world, operator)])
-      if (command !== null) give(command);
+      ? powerCycleCommands(world, dice)
+      : [nextFault(world, dice), nextOperation(world, operator)])
+      if (command !== null) issue(command);
     atUs += 1 + dice.below(2 * pauseUs);
   }
   const marksUs: InstantUs[] = [];
-  for (let markUs = MARK_EVERY_US; markUs < untilUs; markUs += MARK_EVERY_US) marksUs.push(markUs);
+  for (let markUs = SYNC_INTERVAL_US; markUs < untilUs; markUs += SYNC_INTERVAL_US) marksUs.push(markUs);
   return { seed, scenario, commands, marksUs: [...marksUs, untilUs] };
 }
 
@@ -96,12 +96,12 @@ export function hostRunOf(seed: number): HostRun {
  * joins.
  */
 export function wideRun(): HostRun {
-  const { cluster, ...scenario } = troubledScenario(1000);
+  const { cluster, ...scenario } = faultScenario(1000);
   const brokers = Array.from({ length: 11 }, (_, i) => ({ brokerId: i + 1 }));
   const topics = [
-    { topic: LASTING, partitionCount: 24, replicationFactor: 3, configs: { 'min.insync.replicas': '2' } },
+    { topic: STABLE_TOPIC, partitionCount: 24, replicationFactor: 3, configs: { 'min.insync.replicas': '2' } },
   ];
-  const marksUs = Array.from({ length: 12 }, (_, i) => (i + 1) * MARK_EVERY_US);
+  const marksUs = Array.from({ length: 12 }, (_, i) => (i + 1) * SYNC_INTERVAL_US);
   return {
     seed: 1000,
     scenario: { ...scenario, name: 'wide-run', cluster: { ...cluster, timing: 'classroom', brokers, topics } },
@@ -115,13 +115,15 @@ export function wideRun(): HostRun {
 }
 
 /** Starts all powered-off machines, or else powers one off, usually a broker. */
-function certainTrouble(world: World, dice: Dice): Command[] {
-  const dark = ['b1', 'b2', 'b3', 'zk1', 'zk2', 'zk3'].filter((host) => runnerOf(world, host)?.state.power === 'off');
-  if (dark.length > 0) return dark.map((machine) => ({ type: 'start', machine }));
+function powerCycleCommands(world: World, dice: Prng): Command[] {
+  const poweredOff = ['b1', 'b2', 'b3', 'zk1', 'zk2', 'zk3'].filter(
+    (host) => runnerOf(world, host)?.state.power === 'off',
+  );
+  if (poweredOff.length > 0) return poweredOff.map((machine) => ({ type: 'start', machine }));
   return [{ type: 'powerOff', machine: dice.below(3) === 0 ? `zk${1 + dice.below(3)}` : `b${1 + dice.below(3)}` }];
 }
 
-export interface PlayHostRun {
+export interface PlayHostRunOptions {
   /** Ends each window at a random time, using this number as the seed. */
   readonly cuts?: number;
   readonly eventByEvent?: boolean;
@@ -132,12 +134,12 @@ export interface PlayHostRun {
 }
 
 /** Plays a run in this thread. */
-export function playHostRun(run: HostRun, options: PlayHostRun = {}): HostReport {
+export function playHostRun(run: HostRun, options: PlayHostRunOptions = {}): HostReport {
   let world = newWorld(run.scenario, run.scenario.seed, { codecs });
   const pending = run.commands.slice();
   const sink: WorldSink = options.eventByEvent === true ? { afterStep: () => undefined } : {};
-  const cut = options.cuts === undefined ? undefined : cutsOf(run.seed, options.cuts);
-  const marks: MarkReport[] = [];
+  const cut = options.cuts === undefined ? undefined : randomWindowEnds(run.seed, options.cuts);
+  const marks: SyncPointReport[] = [];
   let taken = 0;
   const middleUs = run.marksUs[run.marksUs.length >> 1];
   for (const markUs of run.marksUs) {
@@ -161,7 +163,7 @@ export function playHostRun(run: HostRun, options: PlayHostRun = {}): HostReport
 }
 
 /** Returns a function that picks random window ends. Some windows are only one microsecond long. */
-export function cutsOf(seed: number, which: number): (from: InstantUs, to: InstantUs) => InstantUs {
+export function randomWindowEnds(seed: number, which: number): (from: InstantUs, to: InstantUs) => InstantUs {
   const key = streamKey({ seed, owner: `cuts-${which}`, purpose: 'cuts' });
   let n = 0;
   return (from, to) => {
@@ -171,7 +173,7 @@ export function cutsOf(seed: number, which: number): (from: InstantUs, to: Insta
 }
 
 /** Describes the first divergence between two hosts' reports, or returns null. */
-export function differenceOfHosts(run: HostRun, expected: HostReport, actual: HostReport): string | null {
+export function describeHostDivergence(run: HostRun, expected: HostReport, actual: HostReport): string | null {
   for (const [i, mark] of expected.marks.entries()) {
     const other = actual.marks[i];
     const when = `at the mark ${mark.atUs / 1e6} s`;

@@ -68,10 +68,10 @@ function parse(source: string): ts.SourceFile {
   return ts.createSourceFile('source.ts', source, ts.ScriptTarget.ES2022, true, ts.ScriptKind.TS);
 }
 
-function walk(file: ts.SourceFile, problemOf: (node: ts.Node) => string | null): Finding[] {
+function walk(file: ts.SourceFile, violationOf: (node: ts.Node) => string | null): Finding[] {
   const findings: Finding[] = [];
   const visit = (node: ts.Node): void => {
-    const problem = problemOf(node);
+    const problem = violationOf(node);
     if (problem !== null)
       findings.push({ line: file.getLineAndCharacterOfPosition(node.getStart()).line + 1, problem });
     ts.forEachChild(node, visit);

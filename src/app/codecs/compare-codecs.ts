@@ -31,11 +31,11 @@ const MEASURE_MS = 60;
 const WARM_UP_MS = 60;
 /** Shorter texts are processed repeatedly up to this size, so that call overhead does not dominate. */
 const MEASURED_BYTES = 256 * 1024;
-const MOST_RUNS = 50;
-const LEAST_SAMPLE_MS = 4;
-const MOST_REPEATS = 4096;
+const MAX_RUNS = 50;
+const MIN_SAMPLE_MS = 4;
+const MAX_REPEATS = 4096;
 /** Text beyond this length is ignored. */
-export const MOST_COMPARED_CHARACTERS = 1_000_000;
+export const MAX_COMPARED_CHARACTERS = 1_000_000;
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 
@@ -49,13 +49,16 @@ export function compareCodecs(
   now: () => number,
 ): Comparison {
   const lines = text
-    .slice(0, MOST_COMPARED_CHARACTERS)
+    .slice(0, MAX_COMPARED_CHARACTERS)
     .split('\n')
     .filter((line) => line !== '');
   const batches: Uint8Array[] = [];
   for (let at = 0; at < lines.length; at += recordsPerBatch)
     batches.push(batchOf(lines.slice(at, at + recordsPerBatch), at));
-  return { recordCount: lines.length, results: CODEC_NAMES.map((codec) => tryCodec(codec, batches, { codecs, now })) };
+  return {
+    recordCount: lines.length,
+    results: CODEC_NAMES.map((codec) => measureCodec(codec, batches, { codecs, now })),
+  };
 }
 
 function batchOf(lines: readonly string[], baseOffset: number): Uint8Array {
@@ -68,7 +71,7 @@ function batchOf(lines: readonly string[], baseOffset: number): Uint8Array {
   return buildBatch(records, { baseOffset }, allocate);
 }
 
-function tryCodec(
+function measureCodec(
   codec: CodecName,
   batches: readonly Uint8Array[],
   { codecs, now }: { readonly codecs: Codecs; readonly now: () => number },
@@ -118,9 +121,9 @@ function medianMs(work: () => void, now: () => number): number {
     for (let i = 0; i < repeats; i++) work();
     const elapsedMs = now() - beganMs;
     // Browser clocks are coarse, so very short work is repeated.
-    if (elapsedMs < LEAST_SAMPLE_MS && repeats < MOST_REPEATS) repeats *= 2;
+    if (elapsedMs < MIN_SAMPLE_MS && repeats < MAX_REPEATS) repeats *= 2;
     else times.push(elapsedMs / repeats);
-  } while (times.length === 0 || (now() < endMs && times.length < MOST_RUNS));
+  } while (times.length === 0 || (now() < endMs && times.length < MAX_RUNS));
   times.sort((a, b) => a - b);
   return times[Math.floor(times.length / 2)] ?? 0;
 }

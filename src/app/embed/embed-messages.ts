@@ -1,17 +1,17 @@
 import type { Command } from '../../engine/world/command.ts';
 import { commandParser } from '../../scenario/format/parse-command.ts';
 import { integer, object, oneOf, tagged, type ParsedBy } from '../../scenario/format/schema.ts';
-import type { Standing } from '../../runtime/api/time.ts';
+import type { TimeMode } from '../../runtime/api/time.ts';
 
 const highwater = oneOf(1);
 /** One day of virtual time. */
-const MOST_US = 86_400_000_000;
+const MAX_US = 86_400_000_000;
 
 /** Parses the messages that the host page can send to the embedded page. */
 export const embedCommandParser = tagged('a message', {
   play: object({ highwater, type: oneOf('play') }),
   pause: object({ highwater, type: oneOf('pause') }),
-  seek: object({ highwater, type: oneOf('seek'), atUs: integer({ least: 0, most: MOST_US }) }),
+  seek: object({ highwater, type: oneOf('seek'), atUs: integer({ least: 0, most: MAX_US }) }),
   command: object({
     highwater,
     type: oneOf('command'),
@@ -27,7 +27,7 @@ export type ToEmbedded =
 /** A message from the embedded page to its host. */
 export type FromEmbedded = { readonly highwater: 1 } & (
   | { readonly type: 'ready'; readonly scenario: string }
-  | { readonly type: 'state'; readonly atUs: number; readonly playing: boolean; readonly standing: Standing }
+  | { readonly type: 'state'; readonly atUs: number; readonly playing: boolean; readonly standing: TimeMode }
   | ({ readonly type: 'answer'; readonly id: number } & (
       { readonly ok: true } | { readonly ok: false; readonly reason: string }
     ))

@@ -2,7 +2,7 @@ import type { Playground } from '../playground.ts';
 import { isObject, parseWith } from '../../scenario/format/schema.ts';
 import { embedCommandParser, type FromEmbedded, type ToEmbedded } from './embed-messages.ts';
 
-const LEAST_MS_BETWEEN_STATES = 250;
+const MIN_STATE_INTERVAL_MS = 250;
 
 /** The parts of `window` that embedding uses. */
 export interface EmbeddedWindow {
@@ -17,29 +17,29 @@ export interface EmbeddedWindow {
  */
 export function serveEmbedding(playground: Playground, window: EmbeddedWindow, origin: string | null): void {
   const { store, session } = playground;
-  const tell = (message: FromEmbedded): void => window.parent.postMessage(message, origin ?? '*');
-  let told = '';
+  const post = (message: FromEmbedded): void => window.parent.postMessage(message, origin ?? '*');
+  let lastPosted = '';
   let isReady = false;
   let isWaiting = false;
-  const tellState = (): void => {
+  const postState = (): void => {
     const { phase, view, time } = store.getState();
     if (phase === 'loading' || phase === 'failed') return;
-    if (!isReady) tell({ highwater: 1, type: 'ready', scenario: view.run.scenario });
+    if (!isReady) post({ highwater: 1, type: 'ready', scenario: view.run.scenario });
     isReady = true;
     const state = { type: 'state', atUs: view.nowUs, playing: phase === 'playing', standing: time.standing } as const;
     const text = JSON.stringify(state);
-    if (text !== told) tell({ highwater: 1, ...state });
-    told = text;
+    if (text !== lastPosted) post({ highwater: 1, ...state });
+    lastPosted = text;
   };
   store.subscribe(() => {
     if (isWaiting) return;
     isWaiting = true;
     window.setTimeout(() => {
       isWaiting = false;
-      tellState();
-    }, LEAST_MS_BETWEEN_STATES);
+      postState();
+    }, MIN_STATE_INTERVAL_MS);
   });
-  const obey = (message: ToEmbedded): void => {
+  const execute = (message: ToEmbedded): void => {
     switch (message.type) {
       case 'play':
         return session.play();
@@ -51,7 +51,7 @@ export function serveEmbedding(playground: Playground, window: EmbeddedWindow, o
         const { id } = message;
         void session
           .send(message.command)
-          .then((outcome) => tell({ highwater: 1, type: 'answer', id, ...(outcome.ok ? { ok: true } : outcome) }));
+          .then((outcome) => post({ highwater: 1, type: 'answer', id, ...(outcome.ok ? { ok: true } : outcome) }));
       }
     }
   };
@@ -61,7 +61,7 @@ export function serveEmbedding(playground: Playground, window: EmbeddedWindow, o
     // Other scripts also use postMessage.
     if (!isObject(data) || !('highwater' in data)) return;
     const parsed = parseWith(embedCommandParser, data);
-    if (parsed.ok) obey(parsed.value);
-    else tell({ highwater: 1, type: 'refused', reason: `${parsed.path} ${parsed.reason}`.trim() });
+    if (parsed.ok) execute(parsed.value);
+    else post({ highwater: 1, type: 'refused', reason: `${parsed.path} ${parsed.reason}`.trim() });
   });
 }

@@ -7,4 +7,4 @@ export function fileCodecs(): Promise<Codecs> {
 }
 
 /** Placeholder codecs used during loading, which leave compressed batches undecoded. */
-export const CODECS_ON_THE_WAY: Codecs = { compress: (_codec, records) => records, decompress: () => null };
+export const PLACEHOLDER_CODECS: Codecs = { compress: (_codec, records) => records, decompress: () => null };

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { GivenFile } from './dropped-file.ts';
+import type { InputFile } from './dropped-file.ts';
 import { LINE_LIMITS, readLines, readTextFile } from './read-lines.ts';
 
-function file(bytes: Uint8Array<ArrayBuffer>, size = bytes.length): GivenFile {
+function file(bytes: Uint8Array<ArrayBuffer>, size = bytes.length): InputFile {
   return { name: 'lines.txt', size, arrayBuffer: () => Promise.resolve(bytes.buffer) };
 }
 

@@ -1,4 +1,4 @@
-import type { GivenFile } from './dropped-file.ts';
+import type { InputFile } from './dropped-file.ts';
 
 /**
  * Limits on the lines that a producer replays. The lines are part of a command, so they must fit in a link even if they
@@ -6,11 +6,11 @@ import type { GivenFile } from './dropped-file.ts';
  */
 export const LINE_LIMITS = { bytes: 32 * 1024, count: 1000 } as const;
 
-export type LinesRefusal = 'tooLarge' | 'tooMany' | 'notText' | 'unreadable';
+export type LinesError = 'tooLarge' | 'tooMany' | 'notText' | 'unreadable';
 export type LinesRead =
-  { readonly ok: true; readonly lines: readonly string[] } | { readonly ok: false; readonly reason: LinesRefusal };
+  { readonly ok: true; readonly lines: readonly string[] } | { readonly ok: false; readonly reason: LinesError };
 export type TextRead =
-  { readonly ok: true; readonly text: string } | { readonly ok: false; readonly reason: LinesRefusal };
+  { readonly ok: true; readonly text: string } | { readonly ok: false; readonly reason: LinesError };
 
 /**
  * Splits lines as kafka-console-producer does, on LF, CR or CRLF. An empty line is a record with an empty value, but
@@ -26,11 +26,11 @@ export function readLines(text: string): LinesRead {
 }
 
 /** Returns a file's text if its lines can be replayed. An oversized file is not read. */
-export async function readTextFile(given: GivenFile): Promise<TextRead> {
-  if (given.size > LINE_LIMITS.bytes) return { ok: false, reason: 'tooLarge' };
+export async function readTextFile(file: InputFile): Promise<TextRead> {
+  if (file.size > LINE_LIMITS.bytes) return { ok: false, reason: 'tooLarge' };
   let bytes: ArrayBuffer;
   try {
-    bytes = await given.arrayBuffer();
+    bytes = await file.arrayBuffer();
   } catch {
     // It is a folder, or the file has been removed.
     return { ok: false, reason: 'unreadable' };

@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Playground } from '../playground.ts';
-import { changeLook, type StageMark } from '../store/playground-store.ts';
+import { setUiState, type StageMark } from '../store/playground-store.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { openedUsOf, runOfLesson } from '../../lessons/lesson-run.ts';
@@ -9,14 +9,14 @@ import {
   expressionsOf,
   firstStepOf,
   openLesson,
-  partAt,
+  currentPhase,
   valuesAt,
   withNextMove,
   withReadings,
   type OpenLesson,
 } from '../../lessons/open-lesson.ts';
-import { partsOf, targetIn } from '../../lessons/target.ts';
-import { pointedAt, said, textsOf, type LessonText } from '../../lessons/texts.ts';
+import { expandTarget, resolveTarget } from '../../lessons/target.ts';
+import { renderTarget, renderLessonText, textsOf, type LessonText } from '../../lessons/texts.ts';
 
 export interface LessonsState {
   readonly open: OpenLesson | null;
@@ -48,17 +48,17 @@ export interface LessonGuide {
 }
 
 /** Persists the finished lessons between visits. */
-export interface KeptProgress {
+export interface ProgressStorage {
   readonly read: () => readonly string[];
   readonly write: (finished: readonly string[]) => void;
 }
 
-export function lessonGuide(playground: Playground, kept: KeptProgress): LessonGuide {
+export function lessonGuide(playground: Playground, kept: ProgressStorage): LessonGuide {
   const store = createStore<LessonsState>(() => ({ open: null, finished: kept.read() }));
   const { session } = playground;
   const change = (to: OpenLesson): void => {
     store.setState({ open: to });
-    mark(playground, to);
+    updateStageMarks(playground, to);
   };
   const again = (): void => {
     const { open } = store.getState();
@@ -66,15 +66,15 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
   };
   const next = (): void => {
     const { open } = store.getState();
-    if (open === null || !canGoOn(open)) return;
-    change(stepped(open, 1));
+    if (open === null || !canAdvance(open)) return;
+    change(moveStep(open, 1));
     if (open.steps[open.at]?.kind !== 'prediction') return;
     session.setSpeed(open.lesson.run.speed ?? 1);
     session.play();
   };
   followRun(playground, kept, { store, change, next, again });
   const begin = (open: OpenLesson): void => {
-    changeLook(playground.store, { lesson: open.lesson.id });
+    setUiState(playground.store, { lesson: open.lesson.id });
     change(open);
     playground.watchReadings({ expressions: expressionsOf(open.lesson), openedUs: openedUsOf(open.lesson) });
   };
@@ -91,14 +91,14 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
     },
     choose: (answer) => {
       const { open } = store.getState();
-      if (open !== null && partAt(open) === 'before') change({ ...open, chosen: answer });
+      if (open !== null && currentPhase(open) === 'before') change({ ...open, chosen: answer });
     },
     next,
     previous: () => {
       const { open } = store.getState();
       if (open === null || open.at === 0) return;
-      if (partAt(open) === 'doing') again();
-      change(stepped(open, -1));
+      if (currentPhase(open) === 'doing') again();
+      change(moveStep(open, -1));
     },
     hint: () => {
       const { open } = store.getState();
@@ -111,16 +111,16 @@ export function lessonGuide(playground: Playground, kept: KeptProgress): LessonG
       session.play();
     },
     again,
-    leave: () => changeLook(playground.store, { lesson: null, marks: [] }),
+    leave: () => setUiState(playground.store, { lesson: null, marks: [] }),
   };
 }
 
-interface Guiding extends Pick<LessonGuide, 'store' | 'next' | 'again'> {
+interface GuideActions extends Pick<LessonGuide, 'store' | 'next' | 'again'> {
   readonly change: (to: OpenLesson) => void;
 }
 
 /** Updates the open lesson as its run progresses. */
-function followRun(playground: Playground, kept: KeptProgress, { store, change, next, again }: Guiding): void {
+function followRun(playground: Playground, kept: ProgressStorage, { store, change, next, again }: GuideActions): void {
   const { session } = playground;
   const finish = ({ lesson }: OpenLesson): void => {
     session.pause();
@@ -143,15 +143,15 @@ function followRun(playground: Playground, kept: KeptProgress, { store, change, 
       return;
     }
     const { open } = store.getState();
-    if (open !== null && partAt(open) === 'before' && phase === 'playing' && before.phase !== 'playing')
+    if (open !== null && currentPhase(open) === 'before' && phase === 'playing' && before.phase !== 'playing')
       return playedEarly(open);
-    const hasNews = readings !== null && readings !== before.readings;
+    const hasNewReadings = readings !== null && readings !== before.readings;
     // Readings arrive only on change, but a move may depend on time alone.
     const isDue = open?.isShowing === true && view.nowUs !== before.view.nowUs;
-    if (open === null || (!hasNews && !isDue)) return;
-    const { open: now, command } = hasNews ? withReadings(open, readings) : withNextMove(open, view.nowUs);
+    if (open === null || (!hasNewReadings && !isDue)) return;
+    const { open: now, command } = hasNewReadings ? withReadings(open, readings) : withNextMove(open, view.nowUs);
     change(now);
-    if (hasNews && partAt(open) === 'before' && readings.atUs > openedUsOf(open.lesson)) {
+    if (hasNewReadings && currentPhase(open) === 'before' && readings.atUs > openedUsOf(open.lesson)) {
       session.pause();
       again();
     }
@@ -162,7 +162,7 @@ function followRun(playground: Playground, kept: KeptProgress, { store, change, 
 
 /** Returns the run without the power loss that a page reload causes, since the learner did not cause it. */
 function runToResume(left: OpenLesson, run: SharedRun): SharedRun {
-  const part = partAt(left);
+  const part = currentPhase(left);
   if (part === 'before') return runOfLesson(left.lesson, left.seed);
   const scriptedUs = left.lesson.run.commands
     .filter(({ command }) => command.type === 'siteReload')
@@ -178,19 +178,19 @@ function runToResume(left: OpenLesson, run: SharedRun): SharedRun {
     momentUs: reloads[0]?.atUs ?? run.momentUs,
     traceHash: null,
     look: left.lesson.look ?? {},
-    standsStill: part === 'after',
+    startsPaused: part === 'after',
   };
 }
 
 /** Moves one step, skipping explanations that do not apply to this run. */
-function stepped(open: OpenLesson, by: 1 | -1): OpenLesson {
+function moveStep(open: OpenLesson, by: 1 | -1): OpenLesson {
   const moved = { ...open, at: open.at + by };
   const step = open.steps[moved.at];
-  return step?.kind === 'explanation' && !isSaid(moved, step.text) ? stepped(moved, by) : moved;
+  return step?.kind === 'explanation' && !appliesToRun(moved, step.text) ? moveStep(moved, by) : moved;
 }
 
 /** Returns whether the user can advance. The prediction needs an answer and the task needs its goals reached. */
-export function canGoOn(open: OpenLesson): boolean {
+export function canAdvance(open: OpenLesson): boolean {
   const step = open.steps[open.at];
   if (step?.kind === 'prediction') return open.chosen !== null;
   if (step?.kind === 'task') return open.end !== null;
@@ -199,28 +199,28 @@ export function canGoOn(open: OpenLesson): boolean {
 
 /** Returns the applicable texts of the current part, up to the current step. */
 export function textsAt(open: OpenLesson): readonly LessonText[] {
-  const part = partAt(open);
+  const part = currentPhase(open);
   const first = firstStepOf(open, part);
   const texts = open.steps.slice(first, open.at + 1).flatMap((step) => ('text' in step ? [step.text] : []));
   const reply =
     part === 'after' && open.chosen !== null
       ? textsOf(open.lesson).find(({ place }) => place === `prediction.answers[${open.chosen}].reply`)
       : undefined;
-  return (reply === undefined ? texts : [reply, ...texts]).filter((text) => isSaid(open, text));
+  return (reply === undefined ? texts : [reply, ...texts]).filter((text) => appliesToRun(open, text));
 }
 
-function isSaid(open: OpenLesson, text: LessonText): boolean {
-  return said(text, 'en', valuesAt(open)) !== null;
+function appliesToRun(open: OpenLesson, text: LessonText): boolean {
+  return renderLessonText(text, 'en', valuesAt(open)) !== null;
 }
 
 /** Marks the subject of each text on the stage with the text's number, and focuses its partition. */
-function mark(playground: Playground, open: OpenLesson): void {
+function updateStageMarks(playground: Playground, open: OpenLesson): void {
   const { view, look } = playground.store.getState();
   const values = valuesAt(open);
   const marks = textsAt(open).flatMap((text, i): readonly StageMark[] => {
-    const pointed = pointedAt(text, values);
-    const target = pointed === null ? null : targetIn(pointed, view);
-    return target === null ? [] : partsOf(target, view).map((one) => ({ number: i + 1, target: one }));
+    const pointed = renderTarget(text, values);
+    const target = pointed === null ? null : resolveTarget(pointed, view);
+    return target === null ? [] : expandTarget(target, view).map((one) => ({ number: i + 1, target: one }));
   });
-  if (JSON.stringify(marks) !== JSON.stringify(look.marks)) changeLook(playground.store, { marks });
+  if (JSON.stringify(marks) !== JSON.stringify(look.marks)) setUiState(playground.store, { marks });
 }

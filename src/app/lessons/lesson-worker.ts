@@ -1,4 +1,4 @@
-import type { LessonProblem } from '../../lessons/check-lesson.ts';
+import type { LessonError } from '../../lessons/check-lesson.ts';
 
 /** A progress message from a lesson check: the start of each seed, then its result. */
 export type FromLessonWorker =
@@ -6,7 +6,7 @@ export type FromLessonWorker =
   | {
       readonly type: 'played';
       readonly seed: number;
-      readonly problems: readonly LessonProblem[];
+      readonly problems: readonly LessonError[];
       readonly solvedS: number | null;
     }
   /** The lesson could not be played to the end. */

@@ -1,6 +1,6 @@
 import { assign, setup } from 'xstate';
 import type { SessionFailure, SessionStatus } from '../../runtime/api/session.ts';
-import type { Standing } from '../../runtime/api/time.ts';
+import type { TimeMode } from '../../runtime/api/time.ts';
 
 /**
  * The state machine of a session, which loads and then stays open until it fails. An open session is live (playing or
@@ -12,13 +12,13 @@ export const sessionLifecycle = setup({
     events: {} as
       | { readonly type: 'opened'; readonly status: SessionStatus }
       | { readonly type: 'status'; readonly status: SessionStatus }
-      | { readonly type: 'time'; readonly standing: Standing }
+      | { readonly type: 'time'; readonly standing: TimeMode }
       | { readonly type: 'failed'; readonly failure: SessionFailure }
       | { readonly type: 'reopen' },
   },
   guards: {
     playing: ({ context, event }) => ('status' in event ? event.status.playing : (context.status?.playing ?? false)),
-    standing: ({ event }, standing: Standing) => event.type === 'time' && event.standing === standing,
+    standing: ({ event }, standing: TimeMode) => event.type === 'time' && event.standing === standing,
   },
   actions: {
     keepStatus: assign(({ event }) =>

@@ -7,7 +7,7 @@ import type { FromRunWorker, FromViewPort, ToRunWorker, ToViewPort } from '../..
 import type { RunWorkers } from './page-workers.ts';
 import type { SessionListener } from '../../runtime/api/session.ts';
 import { liveSession } from './live-session.ts';
-import { AT_THE_BEGINNING } from '../../runtime/api/time.ts';
+import { INITIAL_TIME_STATUS } from '../../runtime/api/time.ts';
 
 const STATUS = {
   playing: false,
@@ -39,10 +39,10 @@ function openedAt(hash: string) {
     return { run: worker as unknown as Worker, conductor: new MessageChannel().port1, view: view.port1 };
   };
   const session = liveSession({
-    keepsRuns: true,
+    persistsRuns: true,
     link: hash === '' ? null : decodeLink(hash),
     loadScenarios: () => Promise.resolve(builtInScenarios),
-    forgetLink: () => told.push(['forgotLink', null]),
+    clearLink: () => told.push(['forgotLink', null]),
     takeWorkers,
     frames: { request: (callback) => frames.push(callback), cancel: () => undefined },
   });
@@ -148,7 +148,7 @@ test('ignores a seek before the run is open', () => {
 test('ends the comparison when switching to the compared branch', () => {
   const page = openedAt('#/1/first-look?t=9s');
   page.open();
-  const [first] = AT_THE_BEGINNING.branches;
+  const [first] = INITIAL_TIME_STATUS.branches;
   if (first === undefined) throw new Error('a run has a branch');
   const branches = [first, { ...first, id: 1, parent: 0 }];
   page.say({ type: 'branches', status: { openBranch: 1, branches, canUndo: false, canRedo: false } });
@@ -255,10 +255,10 @@ function pacedPage() {
     const data: FromViewPort = {
       type: 'looked',
       atUs: 0,
-      atEdge: false,
-      edgeUs: 9_000_000,
+      atHead: false,
+      headUs: 9_000_000,
       hash: '',
-      kept: AT_THE_BEGINNING.kept,
+      kept: INITIAL_TIME_STATUS.kept,
     };
     if (message.type === 'look') this.onmessage?.({ data } as MessageEvent);
   });
@@ -280,7 +280,7 @@ test('the run is moved on and shown as seldom as the page says while time moves,
   const { session, say, pass } = pacedPage();
   say({ type: 'status', status: { ...STATUS, playing: true, needsFrames: true } });
   expect(pass(0, 10).ofHistory).toHaveLength(10);
-  session.paceViews(100);
+  session.throttleViews(100);
   expect(pass(1000, 10)).toEqual({
     ofHistory: [{ type: 'want' }, { type: 'want' }],
     ofRun: [
@@ -295,8 +295,8 @@ test('the run is moved on and shown as seldom as the page says while time moves,
 test('throttles history replay without losing time', () => {
   const { session, pass } = pacedPage();
   session.seekTo(0);
-  session.watchAgain();
-  session.paceViews(110);
+  session.replayHistory();
+  session.throttleViews(110);
   const looks = pass(0, 13).ofHistory.flatMap((message) => (message.type === 'look' ? message.at : []));
   expect(looks).toEqual([0, 120_000, 240_000].map((atUs) => ({ kind: 'moment', atUs })));
 });

@@ -2,20 +2,20 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { NOT_STARTED } from '../../runtime/workers/not-started.ts';
 import { scenarioAsChosen } from '../../scenario/built-in/chosen-scenario.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
-import { OPENING_MOMENT_US } from '../../scenario/built-in/opening-moment.ts';
+import { OPENING_TIME_US } from '../../scenario/built-in/opening-time.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { DecodedLink, SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
-import { givenRun } from '../../runtime/api/given-run.ts';
-import type { GivenRun, RunChoice, RunStatus } from '../../runtime/api/messages.ts';
+import { toRunRequest } from '../../runtime/api/run-request.ts';
+import type { RunRequest, RunChoice, RunStatus } from '../../runtime/api/messages.ts';
 import type { PageWorkers, RunWorkers } from './page-workers.ts';
 import { runChannel, type RunChannel, type RunChannelOptions } from './run-channel.ts';
 import { liveTime, type LiveTime } from './live-time.ts';
 import { createFrameScheduler, type FrameSource } from './frame-scheduler.ts';
-import { scenarioShelf } from './scenario-shelf.ts';
+import { createScenarioCatalog } from './scenario-catalog.ts';
 import { viewChannel } from './view-channel.ts';
 import type {
-  LinkedMoment,
-  LinkRefusal,
+  LinkVerification,
+  LinkError,
   ScenarioChoice,
   Session,
   SessionFailure,
@@ -24,33 +24,33 @@ import type {
 } from '../../runtime/api/session.ts';
 
 /** The browser facilities that the session depends on. */
-export interface LiveSurroundings {
+export interface BrowserEnvironment {
   /** False when embedded. The run then stays in memory and no persisted run is resumed. */
-  readonly keepsRuns: boolean;
+  readonly persistsRuns: boolean;
   /** The decoded link from the URL, if any. */
   readonly link: DecodedLink | null;
   /** Loads all built-in scenarios. Only the default one is needed before the cluster runs. */
   readonly loadScenarios: () => Promise<readonly Scenario[]>;
   /** Removes the link from the URL, so that a reload resumes the run instead of reopening the link. */
-  forgetLink(): void;
+  clearLink(): void;
   readonly takeWorkers: PageWorkers['take'];
   readonly frames: FrameSource;
 }
 
 /** Creates the session that runs the engine, with a run Worker, a history Worker and one Worker per machine. */
-export function liveSession(surroundings: LiveSurroundings): Session {
+export function liveSession(environment: BrowserEnvironment): Session {
   let listener: SessionListener | null = null;
-  let choice: GivenRun | null = null;
+  let choice: RunRequest | null = null;
   /** The metadata of the link that opened this run, if any. */
-  let linked: LinkSays | null = null;
+  let linked: LinkMetadata | null = null;
   let isOpen = false;
   let lastStatus: RunStatus | null = null;
-  const shelf = scenarioShelf(surroundings.loadScenarios, () =>
+  const catalog = createScenarioCatalog(environment.loadScenarios, () =>
     lastStatus === null ? undefined : listener?.status(whole(lastStatus)),
   );
   const worker = runChannel({ told: (message) => onMessage(message), died: (message) => failed('worker', message) });
   const { post } = worker;
-  const frames = createFrameScheduler(surroundings.frames, (wallMs) => {
+  const frames = createFrameScheduler(environment.frames, (wallMs) => {
     const moves = isOpen && (lastStatus?.needsFrames === true || time.keeper.status.standing === 'replaying');
     time.frame(wallMs, lastStatus?.speed ?? 1);
     post({ type: 'frame', wallMs });
@@ -73,7 +73,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
   const requestRun = (): Promise<SharedRun> => worker.share(() => time.keeper.past);
   const whole = (status: RunStatus): SessionStatus => {
     lastStatus = status;
-    return { ...status, scenarios: shelf.titles() };
+    return { ...status, scenarios: catalog.titles() };
   };
   const failed = (where: string, message: string): void =>
     listener?.failed(ownFailure({ where, message, atUs: view.asking.presentUs() }));
@@ -84,8 +84,8 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     switch (message.type) {
       case 'opened':
         isOpen = true;
-        listener?.opened(whole(message.status), linkedMoment(linked, message.traceHash, message.passedOver));
-        return shelf.fill();
+        listener?.opened(whole(message.status), verifyLink(linked, message.traceHash, message.passedOver));
+        return catalog.fill();
       case 'status':
         return listener?.status(whole(message.status));
       case 'branches':
@@ -99,12 +99,12 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     }
   };
 
-  const start = (run: RunChoice, says: LinkSays | null, { inMemory = !surroundings.keepsRuns } = {}): void => {
-    shelf.forgetWish();
+  const start = (run: RunChoice, says: LinkMetadata | null, { inMemory = !environment.persistsRuns } = {}): void => {
+    catalog.cancelRequest();
     linked = says;
     choice = run.kind === 'given' ? run : run.otherwise;
     isOpen = false;
-    const workers = workersFor(surroundings, post);
+    const workers = workersFor(environment, post);
     if (workers === null) return worker.refuse();
     view.open(workers.view);
     worker.open(workers.run, { type: 'open', choice: run, historyPort: workers.conductor, inMemory });
@@ -112,30 +112,30 @@ export function liveSession(surroundings: LiveSurroundings): Session {
     frames.wake();
   };
 
-  const begin = (run: GivenRun): void => start({ kind: 'given', ...run }, null);
+  const begin = (run: RunRequest): void => start({ kind: 'given', ...run }, null);
 
   return {
     can: { seek: true, changeTiming: true },
     open: (to) => {
       listener = to;
-      const { choice: opening, refusal, says } = choiceOf(surroundings);
+      const { choice: opening, refusal, says } = choiceOf(environment);
       start(opening, says);
-      tellOfLink(to, refusal, says);
+      reportLink(to, refusal, says);
     },
     ...view.asking,
-    paceViews: frames.setMinInterval,
+    throttleViews: frames.setMinInterval,
     ...onceOpen(time.calls, () => isOpen),
     setSpeed: (wanted) => post({ type: 'speed', speed: wanted }),
-    send: (command) => worker.command(command, time.leaveForCommand()),
+    send: (command) => worker.command(command, time.forkTimeForCommand()),
     requestRun,
-    forgetLink: () => surroundings.forgetLink(),
+    clearLink: () => environment.clearLink(),
     openScenario: (wanted) => {
       view.leave();
-      void shelf
-        .take(wanted.name, ownScenario, (scenario) => begin(givenScenario(wanted, scenario)))
+      void catalog
+        .take(wanted.name, ownScenario, (scenario) => begin(scenarioRequest(wanted, scenario)))
         .catch((error: unknown) => failed('page', String(error)));
     },
-    openRun: (run) => begin(givenRun(run)),
+    openRun: (run) => begin(toRunRequest(run)),
     continueInMemory: () =>
       choice === null ? undefined : start({ kind: 'given', ...choice }, linked, { inMemory: true }),
     close: () => {
@@ -145,7 +145,7 @@ export function liveSession(surroundings: LiveSurroundings): Session {
   };
 }
 
-function tellOfLink(listener: SessionListener, refusal: LinkRefusal | null, says: LinkSays | null): void {
+function reportLink(listener: SessionListener, refusal: LinkError | null, says: LinkMetadata | null): void {
   if (refusal !== null) listener.linkRefused(refusal);
   if (says !== null) listener.linkLooksAt(says.look);
 }
@@ -165,13 +165,13 @@ function ownFailure(told: Pick<SessionFailure, 'where' | 'message' | 'atUs'>): S
 }
 
 /** Reclassifies failures that are not engine bugs. `opening` is the link that was being opened. */
-function withCause(failure: SessionFailure, opening: LinkSays | null): SessionFailure {
+function withCause(failure: SessionFailure, opening: LinkMetadata | null): SessionFailure {
   if (failure.message === NOT_STARTED) return { ...failure, kind: 'worker' };
   return opening !== null && isOtherEngine(opening) ? { ...failure, kind: 'otherEngine' } : failure;
 }
 
 /** Returns the Workers for a run, or null if the browser blocks Workers. */
-function workersFor({ takeWorkers }: LiveSurroundings, post: RunChannel['post']): RunWorkers | null {
+function workersFor({ takeWorkers }: BrowserEnvironment, post: RunChannel['post']): RunWorkers | null {
   try {
     return takeWorkers((message) => post({ type: 'historyDied', message }));
   } catch (error) {
@@ -181,45 +181,49 @@ function workersFor({ takeWorkers }: LiveSurroundings, post: RunChannel['post'])
 }
 
 /** Returns a request for a scenario at its opening time, with the user's overrides. */
-function givenScenario(wanted: ScenarioChoice, own: Scenario): GivenRun {
+function scenarioRequest(wanted: ScenarioChoice, own: Scenario): RunRequest {
   const scenario = scenarioAsChosen(own, wanted);
   return {
     scenario,
     seed: wanted.seed ?? scenario.seed,
     script: 'played',
     commands: [],
-    momentUs: OPENING_MOMENT_US,
+    momentUs: OPENING_TIME_US,
     traceHash: null,
     branch: null,
   };
 }
 
 /** The metadata of a link. */
-type LinkSays = Pick<SharedRun, 'engineVersion' | 'traceHash' | 'branch' | 'look'>;
+type LinkMetadata = Pick<SharedRun, 'engineVersion' | 'traceHash' | 'branch' | 'look'>;
 
-function linkedMoment(says: LinkSays | null, came: string, passedOver: readonly SharedCommand[]): LinkedMoment | null {
+function verifyLink(
+  says: LinkMetadata | null,
+  came: string,
+  passedOver: readonly SharedCommand[],
+): LinkVerification | null {
   return says === null
     ? null
     : { said: says.traceHash, came, otherEngine: isOtherEngine(says), branch: says.branch, passedOver };
 }
 
-function isOtherEngine({ engineVersion }: LinkSays): boolean {
+function isOtherEngine({ engineVersion }: LinkMetadata): boolean {
   return engineVersion !== null && engineVersion !== ENGINE_VERSION;
 }
 
 /** Chooses the run for the page's URL: the linked run, the persisted run or the default scenario. */
-function choiceOf(surroundings: LiveSurroundings): {
+function choiceOf(environment: BrowserEnvironment): {
   readonly choice: RunChoice;
-  readonly refusal: LinkRefusal | null;
-  readonly says: LinkSays | null;
+  readonly refusal: LinkError | null;
+  readonly says: LinkMetadata | null;
 } {
-  const first = givenScenario({ name: firstLook.name }, firstLook);
-  const otherwise: RunChoice = surroundings.keepsRuns
+  const first = scenarioRequest({ name: firstLook.name }, firstLook);
+  const otherwise: RunChoice = environment.persistsRuns
     ? { kind: 'resume', otherwise: first }
     : { kind: 'given', ...first };
-  const { link } = surroundings;
+  const { link } = environment;
   if (link === null) return { choice: otherwise, refusal: null, says: null };
   if (!link.ok) return { choice: otherwise, refusal: { position: link.position, reason: link.reason }, says: null };
-  surroundings.forgetLink();
-  return { choice: { kind: 'given', ...givenRun(link.run) }, refusal: null, says: link.run };
+  environment.clearLink();
+  return { choice: { kind: 'given', ...toRunRequest(link.run) }, refusal: null, says: link.run };
 }

@@ -1,12 +1,12 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { BranchesStatus, LookAt, ToRunWorker } from '../../runtime/api/messages.ts';
+import type { BranchesStatus, SeekTarget, ToRunWorker } from '../../runtime/api/messages.ts';
 import type { Session, SessionListener, Speed } from '../../runtime/api/session.ts';
 import type { TimeTravel } from '../../runtime/api/time.ts';
-import { TimeKeeper } from './time-keeper.ts';
+import { TimeTravelController } from './time-travel-controller.ts';
 
 interface LiveTimeOptions {
   readonly post: (message: ToRunWorker) => void;
-  readonly look: (at: LookAt) => void;
+  readonly look: (at: SeekTarget) => void;
   /** Restarts the frame loop, because time may advance. */
   readonly wake: () => void;
   /** The displayed time. */
@@ -15,26 +15,26 @@ interface LiveTimeOptions {
 }
 
 export interface LiveTime {
-  readonly keeper: TimeKeeper;
+  readonly keeper: TimeTravelController;
   /** In each frame, with the speed that the reader chose. */
   readonly frame: (wallMs: number, speed: Speed) => void;
   /** Returns the time at which a new command forks a branch, or null at the head. */
-  readonly leaveForCommand: () => InstantUs | null;
+  readonly forkTimeForCommand: () => InstantUs | null;
   /** Receives the branch status from the run Worker. */
   readonly branches: (status: BranchesStatus) => void;
   readonly calls: TimeTravel & Pick<Session, 'play' | 'pause'>;
 }
 
 /** The cap on a frame's duration. */
-const LONGEST_FRAME_MS = 200;
+const MAX_FRAME_MS = 200;
 
 /** Creates the time controls. At the head they drive the run Worker, and in the past only the history Worker. */
 export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOptions): LiveTime {
   let lastFrameMs: number | null = null;
-  const keeper = new TimeKeeper({
+  const keeper = new TimeTravelController({
     look,
     hold: () => post({ type: 'hold' }),
-    release: (playOn) => post({ type: 'release', playOn }),
+    release: (resumePlayback) => post({ type: 'release', resumePlayback }),
     runTo: (atUs) => post({ type: 'runTo', atUs }),
     tell: (status) => {
       wake();
@@ -50,10 +50,10 @@ export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOpti
   return {
     keeper,
     frame: (wallMs, speed) => {
-      keeper.passed(Math.min(LONGEST_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000 * speed);
+      keeper.passed(Math.min(MAX_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000 * speed);
       lastFrameMs = wallMs;
     },
-    leaveForCommand: () => {
+    forkTimeForCommand: () => {
       if (isLive() || keeper.status.standing === 'branching') return null;
       keeper.travel();
       return presentUs();
@@ -72,7 +72,7 @@ export function liveTime({ post, look, wake, presentUs, listener }: LiveTimeOpti
       stepToPreviousEvent: (of) => keeper.step('previousEvent', of),
       stepToNextEvent: (of) => (isLive() ? post({ type: 'stepToNextEvent', of }) : keeper.step('nextEvent', of)),
       returnToLive: () => keeper.returnToLive(true),
-      watchAgain: () => keeper.watchAgain(presentUs()),
+      replayHistory: () => keeper.replayHistory(presentUs()),
       openBranch: (id) => travel({ type: 'openBranch', id }),
       renameBranch: (id, name) => post({ type: 'renameBranch', id, name }),
       deleteBranch: (id) => post({ type: 'deleteBranch', id }),

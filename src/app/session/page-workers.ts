@@ -1,5 +1,5 @@
 import type { ToHistoryWorker } from '../../runtime/api/messages.ts';
-import { deathOf } from '../../runtime/workers/worker-port.ts';
+import { crashMessageOf } from '../../runtime/workers/worker-port.ts';
 
 /** The run Worker and the page's ends of the two channels to the history Worker. */
 export interface RunWorkers {
@@ -15,7 +15,7 @@ export interface PageWorkers {
 }
 
 /** A history Worker that does not respond in this time is busy with the previous run and is replaced. */
-const PATIENCE_MS = 300;
+const IDLE_TIMEOUT_MS = 300;
 
 /** Creates a new run Worker for each run but reuses the history Worker, whose compiled engine replays twice as fast. */
 export function pageWorkers(
@@ -26,7 +26,7 @@ export function pageWorkers(
   /** Reports a crash to the run that the history Worker serves, if any. */
   let died: ((message: string) => void) | null = null;
   let waiting: ReturnType<typeof setTimeout> | undefined;
-  let questionCount = 0;
+  let probeCount = 0;
   const newHistory = (): Worker => {
     history?.terminate();
     const worker = spawnHistory();
@@ -34,7 +34,7 @@ export function pageWorkers(
       if (history !== worker) return;
       history = null;
       worker.terminate();
-      const message = deathOf(event);
+      const message = crashMessageOf(event);
       died?.(message);
     });
     history = worker;
@@ -56,9 +56,12 @@ export function pageWorkers(
     clearTimeout(waiting);
     if (known === null) serve(newHistory());
     else {
-      const question = ++questionCount;
+      const question = ++probeCount;
       // Use two timers, so that a response that arrived while the page was busy is handled first.
-      waiting = setTimeout(() => (waiting = setTimeout(() => serve(newHistory()), PATIENCE_MS / 2)), PATIENCE_MS / 2);
+      waiting = setTimeout(
+        () => (waiting = setTimeout(() => serve(newHistory()), IDLE_TIMEOUT_MS / 2)),
+        IDLE_TIMEOUT_MS / 2,
+      );
       known.onmessage = ({ data }) => (history === known && data === question ? serve(known) : undefined);
       known.postMessage({ isFree: question } satisfies ToHistoryWorker);
     }

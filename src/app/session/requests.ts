@@ -1,13 +1,13 @@
 /** Correlates requests to a Worker with their responses by id. */
-export interface Requests<Answer> {
-  ask(send: (request: number) => void): Promise<Answer>;
-  answer(request: number, answer: Answer): void;
+export interface Requests<Result> {
+  ask(send: (request: number) => void): Promise<Result>;
+  answer(request: number, answer: Result): void;
   /** Resolves all pending requests with this value. */
-  end(answer: Answer): void;
+  end(answer: Result): void;
 }
 
-export function newRequests<Answer>(): Requests<Answer> {
-  const waiting = new Map<number, (answer: Answer) => void>();
+export function newRequests<Result>(): Requests<Result> {
+  const waiting = new Map<number, (answer: Result) => void>();
   let next = 1;
   return {
     ask: (send) =>

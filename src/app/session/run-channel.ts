@@ -3,16 +3,16 @@ import type { Command } from '../../engine/world/command.ts';
 import { NOT_STARTED } from '../../runtime/workers/not-started.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { FromRunWorker, ToRunWorker } from '../../runtime/api/messages.ts';
-import { deathOf } from '../../runtime/workers/worker-port.ts';
+import { crashMessageOf } from '../../runtime/workers/worker-port.ts';
 import type { CommandOutcome } from '../../runtime/api/session.ts';
 import { newRequests } from './requests.ts';
-import { RunGone, type GoneReason } from './run-gone.ts';
-import type { PastMoment } from './time-keeper.ts';
+import { RunUnavailableError, type UnavailableReason } from './run-unavailable.ts';
+import type { PastPosition } from './time-travel-controller.ts';
 
-type Answer = 'commandDone' | 'shared' | 'closed';
+type ResponseKind = 'commandDone' | 'shared' | 'closed';
 
 export interface RunChannelOptions {
-  readonly told: (message: Exclude<FromRunWorker, { type: Answer }>) => void;
+  readonly told: (message: Exclude<FromRunWorker, { type: ResponseKind }>) => void;
   readonly died: (message: string) => void;
 }
 
@@ -28,18 +28,18 @@ export interface RunChannel {
    * Returns the run up to the time from `past`, waiting for it to open if necessary. Rejects if the run becomes
    * unavailable.
    */
-  readonly share: (past: () => PastMoment | null) => Promise<SharedRun>;
+  readonly share: (past: () => PastPosition | null) => Promise<SharedRun>;
 }
 
 export function runChannel({ told, died }: RunChannelOptions): RunChannel {
   const commands = newRequests<CommandOutcome>();
-  const shares = newRequests<SharedRun | GoneReason>();
+  const shares = newRequests<SharedRun | UnavailableReason>();
   let worker: Worker | null = null;
   let isOpen = false;
-  let gone: GoneReason | null = null;
+  let gone: UnavailableReason | null = null;
   const waiting: (() => void)[] = [];
   const post = (message: ToRunWorker, transfer: Transferable[] = []): void => worker?.postMessage(message, transfer);
-  const endShares = (reason: GoneReason): void => {
+  const endShares = (reason: UnavailableReason): void => {
     gone = reason;
     waiting.length = 0;
     shares.end(reason);
@@ -72,7 +72,7 @@ export function runChannel({ told, died }: RunChannelOptions): RunChannel {
       worker.onerror = (event) => {
         commands.end({ ok: false, reason: 'The cluster does not run any more.' });
         endShares('died');
-        died(deathOf(event));
+        died(crashMessageOf(event));
       };
       post(message, [message.historyPort]);
     },
@@ -83,13 +83,13 @@ export function runChannel({ told, died }: RunChannelOptions): RunChannel {
     post: (message) => post(message),
     command: (command, pastUs) => commands.ask((request) => post({ type: 'command', request, command, pastUs })),
     share: async (past) => {
-      if (gone !== null) throw new RunGone(gone);
+      if (gone !== null) throw new RunUnavailableError(gone);
       const answer = await shares.ask((request) => {
         const ask = (): void => post({ type: 'share', request, past: past() });
         if (isOpen) ask();
         else waiting.push(ask);
       });
-      if (typeof answer === 'string') throw new RunGone(answer);
+      if (typeof answer === 'string') throw new RunUnavailableError(answer);
       return answer;
     },
   };

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { startPlayground } from '../playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
-import { changeLook } from '../store/playground-store.ts';
+import { setUiState } from '../store/playground-store.ts';
 
 test('views are paced for as long as the page’s own stage is a crowd', () => {
   const pauses: number[] = [];
   const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const { store } = startPlayground(
-    { ...session, paceViews: (pauseMs) => pauses.push(pauseMs) },
+    { ...session, throttleViews: (pauseMs) => pauses.push(pauseMs) },
     { language: 'en', theme: 'dark' },
   );
-  for (const look of [{ isCrowd: true }, { timelineZoom: 2 }, { isCrowd: false }]) changeLook(store, look);
+  for (const look of [{ isDense: true }, { timelineZoom: 2 }, { isDense: false }]) setUiState(store, look);
   expect(pauses).toEqual([80, 0]);
 });
 
@@ -21,9 +21,9 @@ test('beside a crowd the messages under way are asked for only while a panel lis
     { ...session, watchMessages: (which) => asked.push(which) },
     { language: 'en', theme: 'dark' },
   );
-  changeLook(playground.store, { isCrowd: true });
+  setUiState(playground.store, { isDense: true });
   const closePanel = playground.watchMessages();
   closePanel();
-  changeLook(playground.store, { isCrowd: false });
+  setUiState(playground.store, { isDense: false });
   expect(asked).toEqual(['ofAdmins', 'all', 'ofAdmins', 'all']);
 });

@@ -7,7 +7,7 @@ import type { FileContent, FilesWatch } from '../../projection/disk/files-view.t
 import type { MessagesWatch } from '../../projection/view.ts';
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ReadingsWatch } from '../../runtime/expressions/readings.ts';
-import type { FromViewPort, LookAt, ToViewPort } from '../../runtime/api/messages.ts';
+import type { FromViewPort, SeekTarget, ToViewPort } from '../../runtime/api/messages.ts';
 import type { SessionListener } from '../../runtime/api/session.ts';
 import { newRequests } from './requests.ts';
 
@@ -19,12 +19,12 @@ export interface ViewChannel {
   readonly leave: () => void;
   /** Polls for a view, which arrives once something has changed. */
   readonly want: () => void;
-  readonly look: (at: LookAt) => void;
-  readonly asking: Asking;
+  readonly look: (at: SeekTarget) => void;
+  readonly asking: ViewRequests;
 }
 
 /** The session methods that this channel implements. */
-interface Asking {
+interface ViewRequests {
   readonly presentUs: () => InstantUs;
   readonly watchMessages: (which: MessagesWatch) => void;
   readonly watchFiles: (watch: FilesWatch | null) => void;
@@ -78,7 +78,7 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
       case 'whyAnswered':
         return whys.answer(message.request, message.answer);
       default:
-        return tellPanel(listener(), message);
+        return dispatchPanelUpdate(listener(), message);
     }
   };
   const leave = (): void => {
@@ -113,12 +113,12 @@ export function viewChannel({ listener, heard, looked }: ViewChannelOptions): Vi
   };
 }
 
-type PanelNews = Extract<
+type PanelUpdate = Extract<
   FromViewPort,
   { type: 'compared' | 'course' | 'files' | 'znodes' | 'controllers' | 'clients' | 'metrics' | 'flow' | 'readings' }
 >;
 
-function tellPanel(listener: SessionListener | null, message: PanelNews): void {
+function dispatchPanelUpdate(listener: SessionListener | null, message: PanelUpdate): void {
   switch (message.type) {
     case 'compared':
       return listener?.compared(message.compared);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { becomeLow, closeLower, dockPanel, openPanels, showFiles, showPanel, showView } from './panels.ts';
-import { changeLook, createPlaygroundStore, type PlaygroundStore } from './playground-store.ts';
+import { enterShortViewport, closeLower, dockPanel, openPanels, showFiles, showPanel, showView } from './panels.ts';
+import { setUiState, createPlaygroundStore, type PlaygroundStore } from './playground-store.ts';
 
 const open = (store: PlaygroundStore): ReturnType<typeof openPanels> => openPanels(store.getState().look);
 
@@ -8,7 +8,7 @@ describe('panels', () => {
   test('in a short viewport, shows the flow in the centre and Files at the side unless docked elsewhere', () => {
     const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
     showPanel(store, 'flow');
-    changeLook(store, { isLow: true });
+    setUiState(store, { isShortViewport: true });
     expect(open(store)).toMatchObject({ lower: 'flow', isFull: true });
     showFiles(store, 'b1');
     expect(open(store)).toEqual({ beside: 'files', lower: 'flow', isFull: true });
@@ -21,9 +21,9 @@ describe('panels', () => {
   test('keeps Files visible when the viewport becomes short, even if the side panel was hidden', () => {
     for (const hasFiles of [false, true]) {
       const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
-      changeLook(store, { panelOpen: false });
+      setUiState(store, { panelOpen: false });
       if (hasFiles) showFiles(store, 'b1');
-      becomeLow(store);
+      enterShortViewport(store);
       expect([open(store).beside, store.getState().look.panelOpen]).toEqual(
         hasFiles ? ['files', true] : ['lens', false],
       );

@@ -1,19 +1,22 @@
 import { PANEL_TABS, type MainView, type PanelTab, type ShownClient } from '../../scenario/links/view-state.ts';
 import {
-  changeLook,
+  setUiState,
   type Dock,
-  type FilesLook,
-  type Look,
+  type FilesUiState,
+  type UiState,
   type PanelName,
   type PlaygroundStore,
 } from './playground-store.ts';
 
 /** The wide panels and their positions in a short viewport. The flow leaves the side free for message details. */
-const WHEN_LOW: Readonly<Partial<Record<PanelName, Dock>>> = { flow: 'full', files: 'right' };
+const SHORT_VIEWPORT_DOCKS: Readonly<Partial<Record<PanelName, Dock>>> = { flow: 'full', files: 'right' };
 
-export function dockOf({ docking, isLow }: Pick<Look, 'docking' | 'isLow'>, panel: PanelName): Dock {
-  const whenLow = WHEN_LOW[panel];
-  return docking.places[panel] ?? (whenLow === undefined ? 'right' : isLow ? whenLow : 'below');
+export function dockOf(
+  { docking, isShortViewport }: Pick<UiState, 'docking' | 'isShortViewport'>,
+  panel: PanelName,
+): Dock {
+  const shortDock = SHORT_VIEWPORT_DOCKS[panel];
+  return docking.places[panel] ?? (shortDock === undefined ? 'right' : isShortViewport ? shortDock : 'below');
 }
 
 /** The panel beside the stage, and the one below it or replacing it. */
@@ -24,7 +27,7 @@ export interface OpenPanels {
   readonly isFull: boolean;
 }
 
-export function openPanels(look: Look): OpenPanels {
+export function openPanels(look: UiState): OpenPanels {
   const { files, tab, lower, view } = look;
   const filesDock = files === null ? null : dockOf(look, 'files');
   if (filesDock === 'below' || filesDock === 'full')
@@ -34,17 +37,17 @@ export function openPanels(look: Look): OpenPanels {
   return {
     beside,
     lower,
-    isFull: lower !== null && (lower !== 'flow' || look.isLow) && dockOf(look, lower) === 'full',
+    isFull: lower !== null && (lower !== 'flow' || look.isShortViewport) && dockOf(look, lower) === 'full',
   };
 }
 
 /** Opens a panel in its dock, replacing only the panel in that dock. */
 export function showPanel(store: PlaygroundStore, panel: PanelTab): void {
-  changeLook(store, { menu: null, phonePart: panel, ...withPanel(store.getState().look, panel) });
+  setUiState(store, { menu: null, phonePart: panel, ...withPanel(store.getState().look, panel) });
 }
 
 /** Returns the UI state change that opens a panel in its dock. */
-export function withPanel(look: Look, panel: PanelTab): Partial<Look> {
+export function withPanel(look: UiState, panel: PanelTab): Partial<UiState> {
   const dock = dockOf(look, panel);
   const files = (dockOf(look, 'files') === 'right') === (dock === 'right') ? null : look.files;
   if (dock === 'right') return { tab: panel, panelOpen: true, files };
@@ -53,10 +56,10 @@ export function withPanel(look: Look, panel: PanelTab): Partial<Look> {
 }
 
 /** Opens the Files panel at the root of a machine's disk, or at a dropped file. */
-export function showFiles(store: PlaygroundStore, host: string, dropped: FilesLook['dropped'] = null): void {
+export function showFiles(store: PlaygroundStore, host: string, dropped: FilesUiState['dropped'] = null): void {
   const { look } = store.getState();
   const isBeside = dockOf(look, 'files') === 'right';
-  changeLook(store, {
+  setUiState(store, {
     menu: null,
     phonePart: 'files',
     ...(isBeside ? { panelOpen: true } : { view: 'stage' }),
@@ -65,24 +68,24 @@ export function showFiles(store: PlaygroundStore, host: string, dropped: FilesLo
 }
 
 /** Switches to the short viewport layout. An open Files panel moves beside the stage and stays visible. */
-export function becomeLow(store: PlaygroundStore): void {
+export function enterShortViewport(store: PlaygroundStore): void {
   const { look } = store.getState();
-  const isMoved = openPanels(look).beside !== openPanels({ ...look, isLow: true }).beside;
-  changeLook(store, { isLow: true, panelOpen: isMoved ? true : look.panelOpen });
+  const isMoved = openPanels(look).beside !== openPanels({ ...look, isShortViewport: true }).beside;
+  setUiState(store, { isShortViewport: true, panelOpen: isMoved ? true : look.panelOpen });
 }
 
 /** Closes the panel below the stage or replacing it. */
 export function closeLower(store: PlaygroundStore): void {
   const { look } = store.getState();
   const { lower } = openPanels(look);
-  changeLook(store, lower === 'files' ? { files: null } : { lower: null, view: 'stage' });
+  setUiState(store, lower === 'files' ? { files: null } : { lower: null, view: 'stage' });
 }
 
 /** Moves a panel to another dock and remembers the choice. */
 export function dockPanel(store: PlaygroundStore, panel: PanelName, dock: Dock): void {
   const { look } = store.getState();
   const docking = { ...look.docking, places: { ...look.docking.places, [panel]: dock } };
-  const left: Look = {
+  const left: UiState = {
     ...look,
     docking,
     view: panel === 'flow' ? 'stage' : look.view,
@@ -94,7 +97,7 @@ export function dockPanel(store: PlaygroundStore, panel: PanelName, dock: Dock):
       : (PANEL_TABS.find((name) => dockOf(left, name) === 'right') ?? 'lens');
   const opened =
     panel === 'files' ? { panelOpen: dock === 'right' ? true : look.panelOpen } : withPanel({ ...left, tab }, panel);
-  changeLook(store, { ...left, tab, ...opened });
+  setUiState(store, { ...left, tab, ...opened });
 }
 
 /** Shows the cluster or the message flow as the main view. */
@@ -102,7 +105,7 @@ export function showView(store: PlaygroundStore, view: MainView): void {
   const { look } = store.getState();
   const { lower, isFull } = openPanels(look);
   const leaves = isFull || (view === 'flow' && lower !== null);
-  changeLook(store, {
+  setUiState(store, {
     view,
     phonePart: view,
     ...(leaves ? { lower: null, files: lower === 'files' ? null : look.files } : {}),
@@ -113,7 +116,7 @@ export function showView(store: PlaygroundStore, view: MainView): void {
 export function showZnode(store: PlaygroundStore, path: string): void {
   const { host } = store.getState().look.znodes;
   showPanel(store, 'znodes');
-  changeLook(store, { znodes: { host, path } });
+  setUiState(store, { znodes: { host, path } });
 }
 
 /** Opens the Clients panel at a producer, a consumer's group or a standalone consumer. */
@@ -124,5 +127,5 @@ export function showClient(store: PlaygroundStore, host: string): void {
   const shown: ShownClient =
     group === null ? { kind: isProducer ? 'producer' : 'consumer', host } : { kind: 'group', group };
   showPanel(store, 'clients');
-  changeLook(store, { clients: { shown, record: look.clients.record } });
+  setUiState(store, { clients: { shown, record: look.clients.record } });
 }

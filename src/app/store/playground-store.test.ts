@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { PartitionView } from '../../projection/view.ts';
-import { applyView, changeLook, createPlaygroundStore, forgetView } from './playground-store.ts';
+import { applyView, setUiState, createPlaygroundStore, resetView } from './playground-store.ts';
 import { focusKey, focusPartition } from './selectors.ts';
 
 function partition(topic: string, number: number): PartitionView {
@@ -36,16 +36,16 @@ describe('playground store', () => {
   test('focuses the chosen partition, or else the first non-internal one', () => {
     const store = storeWith(partition('__consumer_offsets', 0), partition('orders', 0), partition('orders', 1));
     expect(focusKey(store.getState())).toBe('orders-0');
-    changeLook(store, { chosenPartition: 'orders-1' });
+    setUiState(store, { chosenPartition: 'orders-1' });
     expect(focusKey(store.getState())).toBe('orders-1');
-    changeLook(store, { chosenPartition: 'gone-7' });
+    setUiState(store, { chosenPartition: 'gone-7' });
     expect(focusKey(store.getState())).toBe('orders-0');
   });
 
   test('clears the view but keeps the open tab for a new run', () => {
     const store = storeWith(partition('orders', 0));
-    changeLook(store, { tab: 'events', chosenPartition: 'orders-0' });
-    forgetView(store);
+    setUiState(store, { tab: 'events', chosenPartition: 'orders-0' });
+    resetView(store);
     expect(store.getState().view.partitions).toEqual([]);
     expect(store.getState().look).toMatchObject({ tab: 'events', chosenPartition: null });
   });

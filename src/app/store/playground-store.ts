@@ -9,12 +9,12 @@ import type { MetricsView } from '../../projection/metrics/metrics-view.ts';
 import { EMPTY_VIEW, type EventView, type View, type ViewDelta } from '../../projection/view.ts';
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesView } from '../../projection/znodes/znodes-state.ts';
-import type { PointedAt } from '../../lessons/target.ts';
-import type { LinkedMoment, LinkRefusal, SessionFailure, SessionStatus } from '../../runtime/api/session.ts';
+import type { ResolvedTarget } from '../../lessons/target.ts';
+import type { LinkVerification, LinkError, SessionFailure, SessionStatus } from '../../runtime/api/session.ts';
 import type { Selected, PanelTab, MainView, ShownClient } from '../../scenario/links/view-state.ts';
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
-import { AT_THE_BEGINNING, type TimeStatus } from '../../runtime/api/time.ts';
+import { INITIAL_TIME_STATUS, type TimeStatus } from '../../runtime/api/time.ts';
 
 /** The displayed run and the user's UI state. */
 export interface PlaygroundState {
@@ -42,25 +42,25 @@ export interface PlaygroundState {
   /** The values of the open lesson's expressions, or null if there is no lesson or no update yet. */
   readonly readings: Readings | null;
   /** The latest "Why?" question, until the user closes it. */
-  readonly why: AskedWhy | null;
+  readonly why: WhyState | null;
   /**
    * The id of the last event before the user's latest command: -1 if there was no event, null if there was no command.
    */
-  readonly lastBeforeDeed: number | null;
+  readonly lastEventBeforeCommand: number | null;
   readonly phase: Phase;
   readonly status: SessionStatus | null;
   readonly failure: SessionFailure | null;
   /** The result of verifying the opened link, if any. */
-  readonly linkedMoment: LinkedMoment | null;
+  readonly linkVerification: LinkVerification | null;
   /** True from parsing the URL's link until its run is open. */
   readonly isOpeningLink: boolean;
   /** The link's parse error, until the user dismisses it. */
-  readonly linkRefusal: LinkRefusal | null;
+  readonly linkError: LinkError | null;
   readonly preferences: Preferences;
-  readonly look: Look;
+  readonly look: UiState;
 }
 
-export interface AskedWhy {
+export interface WhyState {
   readonly question: WhyQuestion;
   readonly isAnswered: boolean;
   /** Null while it is pending, or if the subject no longer exists. */
@@ -83,14 +83,14 @@ export interface Preferences {
 }
 
 /** The user's selections and the panel layout. */
-export interface Look {
+export interface UiState {
   /** The partition that the user chose to focus, or null for the default. */
   readonly chosenPartition: string | null;
   readonly selected: Selected | null;
   readonly tab: PanelTab;
   /** The main view: the cluster or the message flow. */
   readonly view: MainView;
-  readonly flow: FlowLook;
+  readonly flow: FlowUiState;
   /** The open menu and its target. */
   readonly menu: OpenMenu | null;
   readonly dialog: DialogName | null;
@@ -104,18 +104,18 @@ export interface Look {
   /** Whether a panel is shown to the left of the stage. */
   readonly hasLeft: boolean;
   /** Whether the viewport is too short for a panel below the stage. */
-  readonly isLow: boolean;
+  readonly isShortViewport: boolean;
   /**
    * Whether the stage uses the dense layout, with bars for replicas and a table for packets. It disables animations.
    */
-  readonly isCrowd: boolean;
+  readonly isDense: boolean;
   /** The panel below the stage or replacing it. The Files panel takes precedence there. */
   readonly lower: PanelTab | null;
   readonly docking: Docking;
   /** The Files panel's machine, file and offset, or null if it is closed. */
-  readonly files: FilesLook | null;
-  readonly znodes: ZnodesLook;
-  readonly clients: ClientsLook;
+  readonly files: FilesUiState | null;
+  readonly znodes: ZnodesUiState;
+  readonly clients: ClientsUiState;
   /** The subject of the Configs panel: `cluster`, `broker 1`, `topic orders` or `client producer-1`. */
   readonly configsOf: string;
   /** The id of the open lesson. */
@@ -126,16 +126,16 @@ export interface Look {
 
 export interface StageMark {
   readonly number: number;
-  readonly target: PointedAt;
+  readonly target: ResolvedTarget;
 }
 
 /** The display options of the message flow. */
-export interface FlowLook {
+export interface FlowUiState {
   /** The hosts whose columns are hidden. */
   readonly hidden: readonly string[];
   /** The hidden message groups. */
   readonly without: readonly FlowGroup[];
-  readonly serversApart: boolean;
+  readonly separatesServers: boolean;
   /** Includes messages about partitions other than the focused one. */
   readonly allPartitions: boolean;
   /** The zoom factor of the time axis. */
@@ -145,21 +145,21 @@ export interface FlowLook {
 }
 
 /** The selection in the Clients panel. */
-export interface ClientsLook {
+export interface ClientsUiState {
   /** Null means the selected machine, or else the first producer. */
   readonly shown: ShownClient | null;
   readonly record: RecordWatch | null;
 }
 
 /** The selection in the Znodes panel. */
-export interface ZnodesLook {
+export interface ZnodesUiState {
   /** Null means the first server. */
   readonly host: string | null;
   readonly path: string | null;
 }
 
 /** The selection in the Files panel. `dropped` is a user's file shown instead of a machine's. */
-export interface FilesLook {
+export interface FilesUiState {
   readonly host: string;
   readonly path: string | null;
   readonly from: number;
@@ -215,32 +215,32 @@ export type DialogName =
 
 /** A partition menu always refers to the focused partition. */
 export type OpenMenu =
-  | MachineMenuPlace
-  | { readonly kind: 'partition'; readonly at: WindowPlace }
-  | { readonly kind: 'ensemble'; readonly at: WindowPlace };
+  | MachineMenuTarget
+  | { readonly kind: 'partition'; readonly at: ViewportPoint }
+  | { readonly kind: 'ensemble'; readonly at: ViewportPoint };
 
-export interface MachineMenuPlace {
+export interface MachineMenuTarget {
   readonly kind: 'machine' | 'link';
   readonly host: string;
   /** The other end, for a link. */
   readonly peer: string | null;
-  readonly at: WindowPlace;
+  readonly at: ViewportPoint;
 }
 
 /** The position of a menu in viewport pixels. */
-export interface WindowPlace {
+export interface ViewportPoint {
   readonly x: number;
   readonly y: number;
 }
 
 export type PlaygroundStore = StoreApi<PlaygroundState>;
 
-const NOTHING_CHOSEN: Look = {
+const INITIAL_UI_STATE: UiState = {
   chosenPartition: null,
   selected: null,
   tab: 'lens',
   view: 'stage',
-  flow: { hidden: [], without: ['pulse'], serversApart: false, allPartitions: false, zoom: 1, unfolded: [] },
+  flow: { hidden: [], without: ['pulse'], separatesServers: false, allPartitions: false, zoom: 1, unfolded: [] },
   menu: null,
   dialog: null,
   given: '',
@@ -248,8 +248,8 @@ const NOTHING_CHOSEN: Look = {
   timelineZoom: 1,
   panelOpen: null,
   hasLeft: false,
-  isLow: false,
-  isCrowd: false,
+  isShortViewport: false,
+  isDense: false,
   lower: null,
   docking: { places: {}, width: null, height: null },
   files: null,
@@ -263,7 +263,7 @@ const NOTHING_CHOSEN: Look = {
 export function createPlaygroundStore(preferences: Preferences): PlaygroundStore {
   return createStore<PlaygroundState>(() => ({
     view: EMPTY_VIEW,
-    time: AT_THE_BEGINNING,
+    time: INITIAL_TIME_STATUS,
     course: null,
     compared: null,
     files: null,
@@ -274,15 +274,15 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     flow: null,
     readings: null,
     why: null,
-    lastBeforeDeed: null,
+    lastEventBeforeCommand: null,
     phase: 'loading',
     status: null,
     failure: null,
-    linkedMoment: null,
+    linkVerification: null,
     isOpeningLink: false,
-    linkRefusal: null,
+    linkError: null,
     preferences,
-    look: NOTHING_CHOSEN,
+    look: INITIAL_UI_STATE,
   }));
 }
 
@@ -292,10 +292,10 @@ export function applyView(store: PlaygroundStore, delta: ViewDelta): void {
 }
 
 /** Resets the store for another run. */
-export function forgetView(store: PlaygroundStore): void {
+export function resetView(store: PlaygroundStore): void {
   store.setState((state) => ({
     view: EMPTY_VIEW,
-    time: AT_THE_BEGINNING,
+    time: INITIAL_TIME_STATUS,
     course: null,
     compared: null,
     files: null,
@@ -306,20 +306,30 @@ export function forgetView(store: PlaygroundStore): void {
     flow: null,
     readings: null,
     why: null,
-    lastBeforeDeed: null,
+    lastEventBeforeCommand: null,
     failure: null,
-    linkedMoment: null,
+    linkVerification: null,
     isOpeningLink: false,
-    look: { ...NOTHING_CHOSEN, ...staying(state.look) },
+    look: { ...INITIAL_UI_STATE, ...uiStateAcrossRuns(state.look) },
   }));
 }
 
 /** Returns the UI state that carries over to another run. */
-function staying({ tab, lower, view, timelineZoom, panelOpen, hasLeft, isLow, isCrowd, docking }: Look): Partial<Look> {
-  return { tab, lower, view, timelineZoom, panelOpen, hasLeft, isLow, isCrowd, docking };
+function uiStateAcrossRuns({
+  tab,
+  lower,
+  view,
+  timelineZoom,
+  panelOpen,
+  hasLeft,
+  isShortViewport,
+  isDense,
+  docking,
+}: UiState): Partial<UiState> {
+  return { tab, lower, view, timelineZoom, panelOpen, hasLeft, isShortViewport, isDense, docking };
 }
 
-export function changeLook(store: PlaygroundStore, change: Partial<Look>): void {
+export function setUiState(store: PlaygroundStore, change: Partial<UiState>): void {
   store.setState((state) => ({ look: { ...state.look, ...change } }));
 }
 

@@ -1,5 +1,5 @@
-import { partitionsByKey } from '../../projection/look-up.ts';
-import { remember } from '../../projection/remember.ts';
+import { partitionsByKey } from '../../projection/lookup.ts';
+import { memoize } from '../../projection/memoize.ts';
 import {
   EMPTY_VIEW,
   type BrokerOutline,
@@ -28,7 +28,7 @@ export function focusPartition(state: PlaygroundState): PartitionView | null {
 }
 
 /** Returns whether the run is still waiting for its first view. */
-export function hasNoPicture({ phase, view }: Pick<PlaygroundState, 'phase' | 'view'>): boolean {
+export function isAwaitingFirstView({ phase, view }: Pick<PlaygroundState, 'phase' | 'view'>): boolean {
   return phase === 'loading' && view === EMPTY_VIEW;
 }
 
@@ -38,7 +38,7 @@ export function isChecked({ view }: Pick<PlaygroundState, 'view'>): boolean {
 }
 
 /** Returns whether time is advancing, either live or in a replay. */
-export function playsOn({ phase }: Pick<PlaygroundState, 'phase'>): boolean {
+export function isTimeAdvancing({ phase }: Pick<PlaygroundState, 'phase'>): boolean {
   return phase === 'playing' || phase === 'replaying';
 }
 
@@ -46,15 +46,15 @@ export function playsOn({ phase }: Pick<PlaygroundState, 'phase'>): boolean {
  * Returns whether the clock and the Partition panel update only once per second, as they do in the dense layout at 1×
  * or faster.
  */
-export function goesBySeconds(state: Pick<PlaygroundState, 'phase' | 'look' | 'status'>): boolean {
-  return state.look.isCrowd && playsOn(state) && (state.status?.speed ?? 1) >= 1;
+export function updatesOncePerSecond(state: Pick<PlaygroundState, 'phase' | 'look' | 'status'>): boolean {
+  return state.look.isDense && isTimeAdvancing(state) && (state.status?.speed ?? 1) >= 1;
 }
 
 export function brokerByHost(view: View, host: string): BrokerView | null {
   return view.brokers.find((broker) => broker.host === host) ?? null;
 }
 
-const outlinesOf = remember((_run: View['run'], brokers: readonly BrokerView[]): readonly BrokerOutline[] =>
+const outlinesOf = memoize((_run: View['run'], brokers: readonly BrokerView[]): readonly BrokerOutline[] =>
   brokers.map(({ host, brokerId, rack, process }) => ({ host, brokerId, rack, process })),
 );
 
@@ -73,7 +73,7 @@ export function linkBetween(view: View, a: string, b: string): View['links'][num
 }
 
 /** Returns the event with Kafka's response to a command, or null if there is none yet. */
-export function answerTo(events: readonly EventView[], commandId: number): EventView | null {
+export function findCommandResult(events: readonly EventView[], commandId: number): EventView | null {
   for (let i = events.length - 1; i >= 0; i--) {
     const told = events[i];
     if (

@@ -10,13 +10,13 @@ const CROWD_PAUSE_MS = 80;
  */
 export function thinCrowds(
   store: PlaygroundStore,
-  session: Pick<Session, 'paceViews' | 'watchMessages'>,
+  session: Pick<Session, 'throttleViews' | 'watchMessages'>,
 ): () => () => void {
   let listCount = 0;
-  const ask = (): void => session.watchMessages(store.getState().look.isCrowd && listCount === 0 ? 'ofAdmins' : 'all');
+  const ask = (): void => session.watchMessages(store.getState().look.isDense && listCount === 0 ? 'ofAdmins' : 'all');
   store.subscribe(({ look }, before) => {
-    if (look.isCrowd === before.look.isCrowd) return;
-    session.paceViews(look.isCrowd ? CROWD_PAUSE_MS : 0);
+    if (look.isDense === before.look.isDense) return;
+    session.throttleViews(look.isDense ? CROWD_PAUSE_MS : 0);
     ask();
   });
   const list = (by: 1 | -1): void => {

@@ -1,8 +1,8 @@
-import type { Grown } from '../../projection/view.ts';
+import type { ListDelta } from '../../projection/view.ts';
 
 /** The open branch's message counts per time bucket. They grow with every view, so they are kept outside the store. */
 export interface Traffic {
-  take(sent: Grown<number>): void;
+  take(sent: ListDelta<number>): void;
   /**
    * Returns the counts. The array is mutated as it grows, and replaced when the data is resent, for example for another
    * branch.

@@ -28,7 +28,7 @@ export function isCleanedLog({ path }: GoldenFile): boolean {
 /**
  * Runs our cleaner on the uncleaned log and checks that it produces the same segments and exactly this file's bytes.
  */
-export function cleanedAgain(file: GoldenFile): string | null {
+export function checkCleanedLog(file: GoldenFile): string | null {
   const [, stem = '', name = ''] = AFTER.exec(file.path) ?? [];
   const logs = file.beside().filter((path) => path.endsWith('.log'));
   const ours = cleanedFolder(folderBefore(file, `${stem}-before`), cleaningMs(file, logs));

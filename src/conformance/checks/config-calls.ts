@@ -1,5 +1,5 @@
-import { alterationsOf, alterConfigs, type AlterFacts } from '../../engine/broker/configs/alter-configs.ts';
-import { answerDescription } from '../../engine/broker/configs/answer-description.ts';
+import { alterationsOf, alterConfigs, type ConfigContext } from '../../engine/broker/configs/alter-configs.ts';
+import { buildDescribeConfigsResponse } from '../../engine/broker/configs/describe-configs-response.ts';
 import { exceptionName } from '../../engine/client/admin/exceptions.ts';
 import { errorMessage } from '../../engine/client/shared/error-messages.ts';
 import { effectiveBrokerConfigs, type BrokerConfigSources } from '../../engine/configs/broker-sources.ts';
@@ -21,7 +21,7 @@ import {
   incrementalAlterConfigsRequestAlterConfigsResource,
 } from '../../engine/protocol/generated/incremental-alter-configs-request.ts';
 import type { RequestFrameOf } from '../../engine/protocol/wire.ts';
-import { BadInput, checkPlace, firstDifference, type Checker } from '../checker.ts';
+import { BadInput, runCheck, firstDifference, type Checker } from '../checker.ts';
 
 /** An admin call with a real broker's response. The file's first line holds that broker's static configs. */
 interface RecordedCall {
@@ -32,9 +32,9 @@ interface RecordedCall {
   readonly configs?: Readonly<Record<string, string | null>>;
   readonly names?: readonly string[];
   readonly validateOnly?: boolean;
-  readonly answer: Answer;
+  readonly answer: CallResult;
 }
-type Answer = Readonly<Record<string, string | null>>;
+type CallResult = Readonly<Record<string, string | null>>;
 
 /** Replays `configs/calls.jsonl` in order, so that each call sees the effects of the earlier ones. */
 export const configCallsChecker: Checker = {
@@ -45,7 +45,7 @@ export const configCallsChecker: Checker = {
     if (server === undefined) throw new BadInput('the first line must tell the "server" of the recording');
     const broker = new ConfiguredBroker(server);
     lines.forEach((line, i) => {
-      checkPlace(report, `line ${i + 2}`, () => {
+      runCheck(report, `line ${i + 2}`, () => {
         const call = JSON.parse(line) as RecordedCall;
         const answer = broker.answer(call);
         const names = [...new Set([...Object.keys(call.answer), ...Object.keys(answer)])].sort();
@@ -68,7 +68,7 @@ class ConfiguredBroker {
     this.sources = { staticConfigs, dynamicDefaultConfigs: {}, dynamicBrokerConfigs: {} };
   }
 
-  answer(call: RecordedCall): Answer {
+  answer(call: RecordedCall): CallResult {
     switch (call.call) {
       case 'createTopic':
         return this.createTopic(call.topic ?? '', call.configs ?? {});
@@ -79,7 +79,7 @@ class ConfiguredBroker {
     }
   }
 
-  private get facts(): AlterFacts {
+  private get facts(): ConfigContext {
     return {
       brokerId: Number(this.sources.staticConfigs['broker.id']),
       sources: this.sources,
@@ -87,23 +87,23 @@ class ConfiguredBroker {
     };
   }
 
-  private createTopic(topic: string, configs: Readonly<Record<string, string | null>>): Answer {
+  private createTopic(topic: string, configs: Readonly<Record<string, string | null>>): CallResult {
     const nulls = Object.keys(configs).filter((name) => configs[name] === null);
     if (nulls.length > 0)
-      return refusal('INVALID_CONFIG', `Null value not supported for topic configs: ${nulls.join(',')}`);
+      return errorResult('INVALID_CONFIG', `Null value not supported for topic configs: ${nulls.join(',')}`);
     const problem = validateTopicConfigs(configs as ConfigTexts, effectiveBrokerConfigs(this.sources));
-    if (problem !== null) return refusal(problem.error, problem.message);
+    if (problem !== null) return errorResult(problem.error, problem.message);
     this.topics.set(topic, configs as ConfigTexts);
     return {};
   }
 
-  private alter(call: RecordedCall): Answer {
+  private alter(call: RecordedCall): CallResult {
     const [type = '', resourceName = ''] = call.resource ?? [];
     const resourceType = RESOURCES[type] ?? 0;
     const [alteration] = alterationsOf(frameOf(call, { resourceType, resourceName }));
     if (alteration === undefined) throw new BadInput('a resource is missing');
     const outcome = alterConfigs(alteration, this.stored(type, resourceName), this.facts);
-    if (!outcome.ok) return refusal(outcome.error, outcome.message);
+    if (!outcome.ok) return errorResult(outcome.error, outcome.message);
     if (call.validateOnly === true) return {};
     if (type === 'TOPIC') this.topics.set(resourceName, outcome.configs);
     else
@@ -119,7 +119,7 @@ class ConfiguredBroker {
     return name === '' ? this.sources.dynamicDefaultConfigs : this.sources.dynamicBrokerConfigs;
   }
 
-  private describe(call: RecordedCall): Answer {
+  private describe(call: RecordedCall): CallResult {
     const [type = '', resourceName = ''] = call.resource ?? [];
     const resources = [
       describeConfigsRequestDescribeConfigsResource({
@@ -133,7 +133,9 @@ class ConfiguredBroker {
       api: 'DescribeConfigs',
       body: describeConfigsRequest({ resources, includeSynonyms: true }),
     };
-    return described(answerDescription(this.facts, frame, (topic) => this.topics.get(topic) ?? {}));
+    return formatDescribedConfigs(
+      buildDescribeConfigsResponse(this.facts, frame, (topic) => this.topics.get(topic) ?? {}),
+    );
   }
 }
 
@@ -158,17 +160,17 @@ function frameOf(
   return { ...HEADER, api: 'IncrementalAlterConfigs', body: incrementalAlterConfigsRequest({ resources }) };
 }
 
-function refusal(error: ErrorName, message: string | null): Answer {
+function errorResult(error: ErrorName, message: string | null): CallResult {
   return { error: exceptionName(error), message: message ?? errorMessage(error) };
 }
 
 /**
  * Formats each config on one line, such as `5000 DYNAMIC_TOPIC_CONFIG LONG {DYNAMIC_TOPIC_CONFIG:retention.ms=5000}`.
  */
-function described({ results }: DescribeConfigsResponse): Answer {
+function formatDescribedConfigs({ results }: DescribeConfigsResponse): CallResult {
   const [result] = results;
   if (result === undefined) return {};
-  if (result.errorCode !== 0) return refusal(errorName(result.errorCode), result.errorMessage);
+  if (result.errorCode !== 0) return errorResult(errorName(result.errorCode), result.errorMessage);
   return Object.fromEntries(
     result.configs.map(({ name, value, configSource, readOnly, isSensitive, configType, synonyms }) => {
       const marks = `${readOnly ? ' read-only' : ''}${isSensitive ? ' sensitive' : ''}`;

@@ -1,5 +1,5 @@
 import { findConfig, type ConfigOwner } from '../../engine/configs/config-tables.ts';
-import { BadInput, checkPlace, firstDifference, type Checker } from '../checker.ts';
+import { BadInput, runCheck, firstDifference, type Checker } from '../checker.ts';
 
 /** A line of `configs/definitions.jsonl`. */
 interface Definition {
@@ -20,7 +20,7 @@ export const configDefinitionsChecker: Checker = {
   check(file, report) {
     const lines = new TextDecoder().decode(file.bytes).trim().split('\n');
     lines.forEach((line, i) => {
-      checkPlace(report, `line ${i + 1}`, () => {
+      runCheck(report, `line ${i + 1}`, () => {
         const recorded = JSON.parse(line) as Definition;
         if (!['broker', 'topic', 'producer', 'consumer'].includes(recorded.of))
           throw new BadInput(`"of" is none of broker, topic, producer, consumer`);

@@ -2,7 +2,7 @@ import { describeGroup } from '../../projection/groups/describe-group.ts';
 import type { GroupMemberView, GroupOffsetView, GroupView } from '../../projection/groups-view.ts';
 import { EMPTY_VIEW, type PartitionView } from '../../projection/view.ts';
 import { runTool } from '../../kafka-tools/commands/run-tool.ts';
-import { BadInput, checkPlace, type Checker } from '../checker.ts';
+import { BadInput, runCheck, type Checker } from '../checker.ts';
 import { recordedCommands, type RecordedCommand } from './recorded-commands.ts';
 
 /** The recording has placeholders for the UUIDs in member ids, but the column widths reflect the real ids. */
@@ -22,7 +22,7 @@ export const groupsToolChecker: Checker = {
     for (const command of commands) {
       group = groupAt(command, group);
       const known = group;
-      checkPlace(report, `line ${command.line} (${command.typed[0]})`, () => {
+      runCheck(report, `line ${command.line} (${command.typed[0]})`, () => {
         const expected = command.printed.join('\n').trimEnd();
         const found = printedOf(command, known).replace(UUID, '<uuid-$1>').trimEnd();
         return found === expected ? null : `expected ${JSON.stringify(expected)}, got ${JSON.stringify(found)}`;

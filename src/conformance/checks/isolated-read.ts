@@ -2,7 +2,7 @@ import { consumerClient } from '../../engine/client/consumer/consumer-client.ts'
 import { copyConsumer, newPartition, type Work } from '../../engine/client/consumer/state/consumer-state.ts';
 import { takeRecords } from '../../engine/client/consumer/take-records.ts';
 import { emptyTree, replaceFile } from '../../engine/kernel/files.ts';
-import { SOUND_DISK, type StepContext } from '../../engine/kernel/machine-contract.ts';
+import { HEALTHY_DISK, type StepContext } from '../../engine/kernel/machine-contract.ts';
 import { loadLog } from '../../engine/log/load.ts';
 import { resolveLogConfig } from '../../engine/log/log-config.ts';
 import { lastStableOffset, updateHighWatermark, type LogState } from '../../engine/log/log-state.ts';
@@ -20,7 +20,7 @@ const CONTEXT: StepContext = {
   allocate: (sizeBytes) => new Uint8Array(sizeBytes),
   codecs,
   nextConnection: () => 1,
-  ...SOUND_DISK,
+  ...HEALTHY_DISK,
 };
 
 /**

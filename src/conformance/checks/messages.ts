@@ -1,7 +1,7 @@
 import type { MessageCodec } from '../../engine/protocol/codec.ts';
 import { ALL_MESSAGES } from '../../engine/protocol/generated/all-messages.ts';
 import { parseVersions } from '../../engine/protocol/generate/schema.ts';
-import { BadInput, checkPlace, firstDifference, type Checker } from '../checker.ts';
+import { BadInput, runCheck, firstDifference, type Checker } from '../checker.ts';
 import { asRow, rowsOf, textField, type Row } from './json.ts';
 
 /** The interface that all generated messages share. */
@@ -18,7 +18,7 @@ export const messagesChecker: Checker = {
   check: (file, report) => {
     for (const [i, value] of rowsOf(file).entries()) {
       const name = typeof value === 'object' && value !== null ? (value as Row)['name'] : undefined;
-      checkPlace(report, typeof name === 'string' ? `[${i}] ${name}` : `[${i}]`, () => checkMessage(asRow(value)));
+      runCheck(report, typeof name === 'string' ? `[${i}] ${name}` : `[${i}]`, () => checkMessage(asRow(value)));
     }
   },
 };

@@ -2,7 +2,7 @@ import { batchBytesAt } from '../../engine/log/recovery.ts';
 import { utf8Decode } from '../../engine/kernel/bytes.ts';
 import { isControlBatch, readRecords } from '../../engine/protocol/record-batch.ts';
 import { codecs } from '../../runtime/compression/loaded-codecs.ts';
-import { BadInput, checkPlace, firstDifference, type Checker, type GoldenFile } from '../checker.ts';
+import { BadInput, runCheck, firstDifference, type Checker, type GoldenFile } from '../checker.ts';
 import { readIsolated } from './isolated-read.ts';
 
 /**
@@ -18,14 +18,14 @@ export const producedChecker: Checker = {
       const all: readonly unknown[] = Array.isArray(steps) ? steps : [];
       const sent = all.filter(isRecord);
       if (sent.length > 0)
-        checkPlace(report, topic, () => {
+        runCheck(report, topic, () => {
           const found = recordsOf(segmentsOf(file, topic)).map(({ timestamp, key, value }) => [timestamp, key, value]);
           return firstDifference([
             ['records', sent.map(({ timestamp, key, value }) => [timestamp, key, value]), found],
           ]);
         });
       for (const given of all.filter(isReading))
-        checkPlace(report, `${topic}, ${given.isolation}`, () => {
+        runCheck(report, `${topic}, ${given.isolation}`, () => {
           const { records, endOffset } = readIsolated(segmentsOf(file, topic), given.isolation);
           return firstDifference([
             ['records', given.read, records],

@@ -20,7 +20,7 @@ import {
   storedCrc,
   type RecordToWrite,
 } from '../../engine/protocol/record-batch.ts';
-import { BadInput, checkPlace, firstDifference, hexOf, type Checker } from '../checker.ts';
+import { BadInput, runCheck, firstDifference, hexOf, type Checker } from '../checker.ts';
 import {
   arrayField,
   asRow,
@@ -42,7 +42,7 @@ export const recordBatchesChecker: Checker = {
   knows: (path) => path === 'vectors/record-batches.json',
   check: (file, report) => {
     for (const [i, value] of rowsOf(file).entries()) {
-      checkPlace(report, `[${i}]`, () => {
+      runCheck(report, `[${i}]`, () => {
         const row = asRow(value);
         const batch = hexField(row, 'hex');
         const error = batchError(batch);
@@ -168,19 +168,19 @@ function checkMarker(row: Row, batch: Uint8Array): string | null {
   const result = textField(row, 'control');
   if (result !== 'COMMIT' && result !== 'ABORT') throw new BadInput('control is neither COMMIT nor ABORT');
   const coordinatorEpoch = integerField(row, 'coordinatorEpoch');
-  const facts = {
+  const fields = {
     producerId: integerField(row, 'producerId'),
     producerEpoch: integerField(row, 'producerEpoch'),
     baseOffset: integerField(row, 'baseOffset'),
     partitionLeaderEpoch: integerField(row, 'partitionLeaderEpoch'),
   };
   const built = buildEndTxnMarker(
-    { result, coordinatorEpoch, timestampMs: integerField(row, 'timestamp'), ...facts },
+    { result, coordinatorEpoch, timestampMs: integerField(row, 'timestamp'), ...fields },
     allocate,
   );
   return firstDifference([
     ['control record', { ok: true, type: result, coordinatorEpoch }, readControlRecord(batch)],
-    ['producerId', facts.producerId, producerId(batch)],
+    ['producerId', fields.producerId, producerId(batch)],
     ['encoded', batch, built],
   ]);
 }

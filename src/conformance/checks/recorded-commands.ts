@@ -17,12 +17,12 @@ export function recordedCommands(text: string): readonly RecordedCommand[] {
     const printed = lines.slice(start + 1, starts[n + 1] ?? lines.length);
     while (printed.at(-1) === '') printed.pop();
     const [, command = '', note = ''] = /^\$ (.*?)(?: \(([^)]*)\))?$/.exec(lines[start] ?? '') ?? [];
-    return { line: start + 1, typed: separately(command), note, printed };
+    return { line: start + 1, typed: splitCommands(command), note, printed };
   });
 }
 
 /** Expands `tool --a --b / --c` to `tool --a --b` and `tool --a --c`. */
-function separately(command: string): readonly string[] {
+function splitCommands(command: string): readonly string[] {
   const [first = '', ...others] = command.split(' / ');
   const common = first.slice(0, first.lastIndexOf(' '));
   return [first, ...others.map((option) => `${common} ${option}`)];

@@ -1,24 +1,24 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { ReassignmentPlan } from '../../kafka-tools/commands/reassignment-plan.ts';
 import { runTool } from '../../kafka-tools/commands/run-tool.ts';
-import type { ToolAnswer, ToolRun, ToolSite } from '../../kafka-tools/commands/tool.ts';
+import type { ToolResponse, ToolRun, ToolContext } from '../../kafka-tools/commands/tool.ts';
 import type { RecordedCluster } from '../timelines/recorded-cluster.ts';
 import type { RecordedCommand } from './recorded-commands.ts';
 
 /** The minimum pause between commands typed by a person. */
 const BETWEEN_COMMANDS_MS = 2000;
-const ANSWER_LIMIT_MS = 70_000;
+const RESPONSE_TIMEOUT_MS = 70_000;
 const FILLER = 'filler';
 
 /** Replays a recorded terminal session against our cluster, first recreating the state that the output implies. */
 export class RecordedTerminal {
   private readonly cluster: RecordedCluster;
-  private readonly site: ToolSite;
+  private readonly site: ToolContext;
   private readonly commands: readonly RecordedCommand[];
   private plan: ReassignmentPlan = [];
   private readonly topics = new Set<string>();
 
-  constructor(cluster: RecordedCluster, site: ToolSite, commands: readonly RecordedCommand[]) {
+  constructor(cluster: RecordedCluster, site: ToolContext, commands: readonly RecordedCommand[]) {
     this.cluster = cluster;
     this.site = site;
     this.commands = commands;
@@ -48,23 +48,23 @@ export class RecordedTerminal {
 
   /** Adds the reassignment plan from the note, because the recording lacks the plan file. */
   private withPlan(typed: string, note: string): string {
-    const told = [...note.matchAll(/([\w.-]+)-(\d+) to \[([\d,]+)\]/g)].map(
+    const planned = [...note.matchAll(/([\w.-]+)-(\d+) to \[([\d,]+)\]/g)].map(
       ([, topic = '', partition, replicas = '']) => ({
         topic,
         partition: Number(partition),
         replicas: replicas.split(',').map(Number),
       }),
     );
-    if (told.length > 0) this.plan = told;
+    if (planned.length > 0) this.plan = planned;
     return `${typed} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: this.plan })}'`;
   }
 
-  private give(command: Command): ToolAnswer {
+  private give(command: Command): ToolResponse {
     const given = this.cluster.command(command);
     if (!given.ok) return { ok: false, error: 'IllegalArgumentException', message: given.reason };
     const done = () => this.cluster.traced('CommandDone').find((event) => event.commandId === given.id);
     const refused = () => this.cluster.traced('CommandRefused').find((event) => event.commandId === given.id);
-    this.cluster.runUntil(ANSWER_LIMIT_MS, () => done() !== undefined || refused() !== undefined);
+    this.cluster.runUntil(RESPONSE_TIMEOUT_MS, () => done() !== undefined || refused() !== undefined);
     const refusal = refused();
     if (refusal !== undefined) return { ok: false, error: refusal.error, message: refusal.message };
     if (command.type === 'createTopic') this.topics.add(command.topic);
@@ -139,6 +139,6 @@ export class RecordedTerminal {
     }
     for (let offset = this.cluster.committedRecords(topic, partition).length; offset < end; offset++)
       this.cluster.command({ type: 'produce', client: FILLER, topic, partition, key: null, value: `record ${offset}` });
-    this.cluster.runUntil(ANSWER_LIMIT_MS, () => this.cluster.committedRecords(topic, partition).length >= end);
+    this.cluster.runUntil(RESPONSE_TIMEOUT_MS, () => this.cluster.committedRecords(topic, partition).length >= end);
   }
 }

@@ -1,7 +1,7 @@
 import { decodeFrame, encodeFrame, makeRequest } from '../../engine/protocol/frames.ts';
 import { API_KEYS, type ApiName } from '../../engine/protocol/generated/apis.ts';
 import type { MessageSchema } from '../../engine/protocol/generate/schema.ts';
-import { BadInput, checkPlace, firstDifference, type Checker, type GoldenFile } from '../checker.ts';
+import { BadInput, runCheck, firstDifference, type Checker, type GoldenFile } from '../checker.ts';
 import { asRow, hexField, integerField, parseJson, rowsOf, textField, type Row } from './json.ts';
 import { kafkaText } from './kafka-text.ts';
 
@@ -15,7 +15,7 @@ export const requestsChecker: Checker = {
     if (schemas === null)
       report.note('messages.json is not there or not readable, so the fields were not compared with their texts');
     for (const [i, value] of rowsOf(file).entries())
-      checkPlace(report, `[${i}]`, () => checkRequest(asRow(value), schemas));
+      runCheck(report, `[${i}]`, () => checkRequest(asRow(value), schemas));
   },
 };
 

@@ -15,7 +15,7 @@ import {
   encodeTimeIndex,
 } from '../../engine/log/segment-index.ts';
 import { decodeTxnIndex, encodeTxnIndex } from '../../engine/log/txn-index.ts';
-import { checkPlace, firstDifference, hexOf, type Checker, type GoldenFile } from '../checker.ts';
+import { runCheck, firstDifference, hexOf, type Checker, type GoldenFile } from '../checker.ts';
 
 const INDEX_FILE = /^segments\/([^/]+)\/(\d{20})\.(index|timeindex|txnindex|snapshot)$/;
 const TEXT_FILE = /^segments\/[^/]+\/(leader-epoch-checkpoint|partition\.metadata)$/;
@@ -26,7 +26,7 @@ const CONFIGS: Readonly<Record<string, ConfigTexts>> = {
   'g-compact-0-before': { 'index.interval.bytes': '512' },
   'g-compact-0-after': { 'index.interval.bytes': '512' },
 };
-const USUAL_CONFIG: ConfigTexts = { 'index.interval.bytes': '1024' };
+const DEFAULT_CONFIG: ConfigTexts = { 'index.interval.bytes': '1024' };
 
 /**
  * Checks that indexes, transaction indexes and producer snapshots round-trip and can be rebuilt from the `.log` files
@@ -36,15 +36,15 @@ export const segmentIndexChecker: Checker = {
   knows: (path) => INDEX_FILE.test(path),
   check: (file, report) => {
     const [, topicPartition = '', base = '', kind = ''] = INDEX_FILE.exec(file.path) ?? [];
-    checkPlace(report, 'encoded again', () => {
-      const again = ENCODED_AGAIN[kind]?.(file.bytes, { path: file.path, baseOffset: Number(base) });
+    runCheck(report, 'encoded again', () => {
+      const again = REENCODERS[kind]?.(file.bytes, { path: file.path, baseOffset: Number(base) });
       return again === undefined
         ? `a ${kind}`
         : typeof again === 'string'
           ? again
           : firstDifference([['bytes', file.bytes, again]]);
     });
-    checkPlace(report, 'rebuilt from the .log alone', () => {
+    runCheck(report, 'rebuilt from the .log alone', () => {
       const rebuilt = readFile(recoveredFolder(file, topicPartition), `${DIR}/${base}.${kind}`);
       return rebuilt === null ? 'recovery makes no such file' : differenceOf(file, { kind, base, rebuilt });
     });
@@ -55,19 +55,19 @@ export const segmentIndexChecker: Checker = {
 export const segmentTextChecker: Checker = {
   knows: (path) => TEXT_FILE.test(path),
   check: (file, report) => {
-    checkPlace(report, 'written again', () => {
+    runCheck(report, 'written again', () => {
       const again = file.path.endsWith('partition.metadata')
-        ? metadataAgain(file.bytes)
-        : epochsAgain(file.bytes, file.path);
+        ? reencodeMetadata(file.bytes)
+        : reencodeEpochs(file.bytes, file.path);
       return again.ok ? firstDifference([['text', utf8Decode(file.bytes), again.text]]) : again.message;
     });
   },
 };
 
-type Again = Uint8Array | string;
+type Reencoded = Uint8Array | string;
 
-const ENCODED_AGAIN: Readonly<
-  Record<string, (bytes: Uint8Array, file: { readonly path: string; readonly baseOffset: number }) => Again>
+const REENCODERS: Readonly<
+  Record<string, (bytes: Uint8Array, file: { readonly path: string; readonly baseOffset: number }) => Reencoded>
 > = {
   index: (bytes, { baseOffset }) => encodeOffsetIndex(decodeOffsetIndex(bytes, baseOffset), baseOffset),
   timeindex: (bytes, { baseOffset }) => encodeTimeIndex(decodeTimeIndex(bytes, baseOffset), baseOffset),
@@ -81,7 +81,7 @@ const ENCODED_AGAIN: Readonly<
   },
 };
 
-function metadataAgain(bytes: Uint8Array): { ok: true; text: string } | { ok: false; message: string } {
+function reencodeMetadata(bytes: Uint8Array): { ok: true; text: string } | { ok: false; message: string } {
   const read = readPartitionMetadata(replaceFile(emptyTree(), `${DIR}/partition.metadata`, bytes), DIR);
   if (!read.ok) return read;
   return read.topicId === null
@@ -89,7 +89,7 @@ function metadataAgain(bytes: Uint8Array): { ok: true; text: string } | { ok: fa
     : { ok: true, text: encodePartitionMetadata(read.topicId) };
 }
 
-function epochsAgain(bytes: Uint8Array, path: string): { ok: true; text: string } | { ok: false; message: string } {
+function reencodeEpochs(bytes: Uint8Array, path: string): { ok: true; text: string } | { ok: false; message: string } {
   const read = decodeEpochCheckpoint(utf8Decode(bytes), path);
   return read.ok ? { ok: true, text: encodeEpochCheckpoint(read.entries) } : read;
 }
@@ -103,7 +103,7 @@ function recoveredFolder(file: GoldenFile, topicPartition: string): FileTree {
     files = replaceFile(files, `${DIR}/${path.slice(path.lastIndexOf('/') + 1)}`, file.other(path) ?? utf8Encode(''));
   const effects: DiskEffect[] = [];
   const context = { nowMs: 0, draw: () => 0, allocate: (sizeBytes: number) => new Uint8Array(sizeBytes), codecs };
-  const config = resolveLogConfig({}, CONFIGS[topicPartition] ?? USUAL_CONFIG);
+  const config = resolveLogConfig({}, CONFIGS[topicPartition] ?? DEFAULT_CONFIG);
   const options = {
     topic: 'recovered',
     partition: 0,

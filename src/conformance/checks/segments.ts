@@ -27,8 +27,8 @@ import {
   storedCrc,
   type BatchRecord,
 } from '../../engine/protocol/record-batch.ts';
-import { cleanedAgain, isCleanedLog } from './cleaned-logs.ts';
-import { checkPlace, firstDifference, type Checker } from '../checker.ts';
+import { checkCleanedLog, isCleanedLog } from './cleaned-logs.ts';
+import { runCheck, firstDifference, type Checker } from '../checker.ts';
 
 const LOG_FILE = /^segments\/([^/]+)\/(\d{20})\.log$/;
 const DUMP_FILE = /^segments\/[^/]+\.\d{20}\.dump\.txt$/;
@@ -49,16 +49,16 @@ export const segmentLogChecker: Checker = {
       const [from, place] = [position, index];
       const againstDump = (): string | null =>
         expected === null ? null : checkAgainstDump(batch, from, expected[place]);
-      checkPlace(
+      runCheck(
         report,
         `batch ${place} at ${from}`,
-        () => batchError(batch) ?? againstDump() ?? (codecOf(batch) === 'none' ? encodedAgain(batch) : null),
+        () => batchError(batch) ?? againstDump() ?? (codecOf(batch) === 'none' ? checkReencoding(batch) : null),
       );
       position += batch.length;
       index += 1;
     }
-    if (isCleanedLog(file)) checkPlace(report, 'cleaned by us from the log before', () => cleanedAgain(file));
-    checkPlace(report, 'end', () =>
+    if (isCleanedLog(file)) runCheck(report, 'cleaned by us from the log before', () => checkCleanedLog(file));
+    runCheck(report, 'end', () =>
       firstDifference([
         ['end of the last whole batch', file.bytes.length, position],
         ...(expected === null ? [] : [['batches', expected.length, index] as const]),
@@ -72,7 +72,7 @@ function isAsWritten(batch: Uint8Array): boolean {
   return !hasDeleteHorizon(batch) && recordCount(batch) === lastOffsetDelta(batch) + 1;
 }
 
-function encodedAgain(batch: Uint8Array): string | null {
+function checkReencoding(batch: Uint8Array): string | null {
   const read = readRecords(batch, codecs);
   if (!read.ok) return `its records cannot be read: ${read.detail}`;
   const fields = {

@@ -2,7 +2,7 @@ import { RecordedCluster } from '../timelines/recorded-cluster.ts';
 import { recordedCommands } from './recorded-commands.ts';
 import { RecordedTerminal } from './recorded-terminal.ts';
 import { EMPTY_VIEW } from '../../projection/view.ts';
-import { BadInput, checkPlace, type Checker } from '../checker.ts';
+import { BadInput, runCheck, type Checker } from '../checker.ts';
 
 const SITE = { bootstrapServer: '127.0.0.1:9091', brokerIds: [1, 2, 3], time: '<time>', view: EMPTY_VIEW };
 const SHAPE = { brokerIds: SITE.brokerIds, zookeeperServers: 3, controller: null, topics: [] };
@@ -15,7 +15,7 @@ export const toolsChecker: Checker = {
     if (commands.length === 0) throw new BadInput('no line begins with "$ "');
     const terminal = new RecordedTerminal(new RecordedCluster(SHAPE), SITE, commands);
     for (const command of commands) {
-      checkPlace(report, `line ${command.line} (${command.typed[0]})`, () => {
+      runCheck(report, `line ${command.line} (${command.typed[0]})`, () => {
         const lines = terminal.run(command);
         return lines === null ? 'this tool is not known here' : differenceOf(command.printed, lines);
       });

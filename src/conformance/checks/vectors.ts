@@ -11,7 +11,7 @@ import {
 } from '../../engine/protocol/codec.ts';
 import { crc32c } from '../../engine/protocol/crc32c.ts';
 import { murmur2, partitionForKey } from '../../engine/protocol/murmur2.ts';
-import { placeReplicas, type BrokerPlace } from '../../engine/protocol/replica-placement.ts';
+import { placeReplicas, type PlacementBroker } from '../../engine/protocol/replica-placement.ts';
 import {
   readVarint,
   readVarlong,
@@ -20,13 +20,13 @@ import {
   writeVarint,
   writeVarlong,
 } from '../../engine/protocol/varint.ts';
-import { BadInput, checkPlace, firstDifference, type Checker, type Report } from '../checker.ts';
+import { BadInput, runCheck, firstDifference, type Checker, type Report } from '../checker.ts';
 import { arrayField, asRow, fromHex, integerField, rowsOf, textField, type Row } from './json.ts';
 
 export const partitionerChecker: Checker = {
   knows: (path) => path === 'vectors/partitioner.json',
   check: (file, report) => {
-    for (const [i, value] of rowsOf(file).entries()) checkPlace(report, `[${i}]`, () => checkKey(asRow(value)));
+    for (const [i, value] of rowsOf(file).entries()) runCheck(report, `[${i}]`, () => checkKey(asRow(value)));
   },
 };
 
@@ -47,7 +47,7 @@ export const varintsChecker: Checker = {
   knows: (path) => path === 'vectors/varints.json',
   check: (file, report) => {
     for (const [i, value] of rowsOf(file).entries())
-      checkPlace(report, `[${i}]`, () => checkVarint(asRow(value), report));
+      runCheck(report, `[${i}]`, () => checkVarint(asRow(value), report));
   },
 };
 
@@ -56,7 +56,7 @@ function checkVarint(row: Row, report: Report): string | null {
   if (!/^-?\d+$/.test(text)) throw new BadInput('value is not an integer');
   const value = Number(text);
   const varlong = fromHex(textField(row, 'varlong'), 'varlong');
-  if (!Number.isSafeInteger(value)) return checkBeyond(text, varlong, report);
+  if (!Number.isSafeInteger(value)) return checkUnsafeInteger(text, varlong, report);
   const differences = [
     checkEncoding('varlong', varlong, {
       size: sizeOfVarlong(value),
@@ -113,7 +113,7 @@ function checkEncoding(name: string, expected: Uint8Array, encoding: Encoding): 
 }
 
 /** Checks that a value beyond 2^53, the engine's limit, is rejected rather than rounded. */
-function checkBeyond(text: string, varlong: Uint8Array, report: Report): string | null {
+function checkUnsafeInteger(text: string, varlong: Uint8Array, report: Report): string | null {
   try {
     return `${text} lies beyond 2^53 and was read as ${readVarlong({ bytes: varlong, at: 0 })}`;
   } catch (error) {
@@ -126,7 +126,7 @@ function checkBeyond(text: string, varlong: Uint8Array, report: Report): string 
 export const replicaPlacementChecker: Checker = {
   knows: (path) => path === 'vectors/replica-placement.json',
   check: (file, report) => {
-    for (const [i, value] of rowsOf(file).entries()) checkPlace(report, `[${i}]`, () => checkPlacement(asRow(value)));
+    for (const [i, value] of rowsOf(file).entries()) runCheck(report, `[${i}]`, () => checkPlacement(asRow(value)));
   },
 };
 
@@ -154,7 +154,7 @@ function checkPlacement(row: Row): string | null {
   );
 }
 
-function brokerPlace(value: unknown): BrokerPlace {
+function brokerPlace(value: unknown): PlacementBroker {
   const row = asRow(value);
   const id = integerField(row, 'id');
   return row['rack'] === undefined ? { id } : { id, rack: textField(row, 'rack') };
@@ -166,7 +166,7 @@ export const assignorsChecker: Checker = {
     for (const [i, value] of rowsOf(file).entries()) {
       const row = asRow(value);
       for (const [round, facts] of arrayField(row, 'rounds').entries())
-        checkPlace(report, `[${i}].rounds[${round}]`, () => checkAssignment(row, asRow(facts)));
+        runCheck(report, `[${i}].rounds[${round}]`, () => checkAssignment(row, asRow(facts)));
     }
   },
 };

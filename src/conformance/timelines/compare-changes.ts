@@ -19,7 +19,7 @@ export interface Changes {
 /**
  * The recorder polled every 25 ms on a small shared machine, so it may have missed values that lasted less than this.
  */
-const FLEETING_MS = 400;
+const SHORT_LIVED_MS = 400;
 /**
  * The timing tolerances: 1.5 s for immediate changes, more for a JVM start, and most for a session expiry, which
  * depends on the last heartbeat.
@@ -85,12 +85,12 @@ function matchPath(
       );
       return matches;
     }
-    for (let i = at; i < next; i++) checkFleeting(path, played, { index: i, endMs: changes.endMs, report });
+    for (let i = at; i < next; i++) checkShortLived(path, played, { index: i, endMs: changes.endMs, report });
     matches.push({ recorded: change, played: played[next] as ZnodeChange });
     report.pass();
     at = next + 1;
   }
-  for (let i = at; i < played.length; i++) checkFleeting(path, played, { index: i, endMs: changes.endMs, report });
+  for (let i = at; i < played.length; i++) checkShortLived(path, played, { index: i, endMs: changes.endMs, report });
   return matches;
 }
 
@@ -99,7 +99,7 @@ function show(changes: readonly ZnodeChange[], index: number): string {
   return change === undefined ? 'nothing' : `${JSON.stringify(change.data)} at ${Math.round(change.ms)} ms`;
 }
 
-function checkFleeting(
+function checkShortLived(
   path: string,
   played: readonly ZnodeChange[],
   where: { readonly index: number; readonly endMs: number; readonly report: Report },
@@ -107,7 +107,8 @@ function checkFleeting(
   const { index, endMs, report } = where;
   const change = played[index];
   const next = played[index + 1];
-  if (change === undefined || change.ms >= endMs || (next !== undefined && next.ms - change.ms <= FLEETING_MS)) return;
+  if (change === undefined || change.ms >= endMs || (next !== undefined && next.ms - change.ms <= SHORT_LIVED_MS))
+    return;
   report.fail(path, `was ${JSON.stringify(change.data)} at ${Math.round(change.ms)} ms, which was not recorded`);
 }
 

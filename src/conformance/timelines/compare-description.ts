@@ -8,7 +8,7 @@ interface DescribedPartition {
 }
 
 /** Compares a recorded Java `TopicDescription` with our admin client's output. Returns null if all partitions match. */
-export function descriptionProblem(recorded: string, found: string): string | null {
+export function compareDescriptions(recorded: string, found: string): string | null {
   return firstDifference([['partitions', recordedPartitions(recorded), foundPartitions(found)]]);
 }
 

@@ -1,5 +1,5 @@
 import { firstDifference } from '../checker.ts';
-import { numberOf, textOf, type Timeline, type TimelineLine } from './timeline.ts';
+import { numberField, stringField, type Timeline, type TimelineLine } from './timeline.ts';
 
 /** Maps file names to the text of small files, or to a size such as `140 bytes`. */
 export type Files = Readonly<Record<string, string>>;
@@ -14,7 +14,7 @@ export interface CheckpointVersion {
 
 /** The checkpoint intervals. Their phase in the recording was arbitrary. */
 const INTERVAL_MS: Readonly<Record<string, number>> = { 'replication-offset-checkpoint': 5000 };
-export const LONGEST_INTERVAL_MS = 60_000;
+export const MAX_INTERVAL_MS = 60_000;
 
 /** Returns whether retention deleted a partition's segments in the recording, which depended on when the check ran. */
 export function hasAgedOut(timeline: Timeline, partition: string): boolean {
@@ -30,7 +30,7 @@ export function hasAgedOut(timeline: Timeline, partition: string): boolean {
  * Compares a partition directory with the recorded one and returns null if they match. For idempotent producers, a
  * snapshot only has to exist.
  */
-export function folderProblem(recorded: Files, found: Files, producers: 'plain' | 'idempotent'): string | null {
+export function compareFolderFiles(recorded: Files, found: Files, producers: 'plain' | 'idempotent'): string | null {
   const comparable = (files: Files): Files =>
     Object.fromEntries(
       Object.entries(files).map(([name, text]) => [
@@ -45,12 +45,12 @@ export function folderProblem(recorded: Files, found: Files, producers: 'plain' 
  * Compares a recorded checkpoint with our versions up to about that time. It must list the same partitions as one of
  * them, with offsets that ours had reached. A dead broker's last checkpoint may be older.
  */
-export function checkpointProblem(line: TimelineLine, versions: readonly CheckpointVersion[]): string | null {
-  const file = textOf(line, 'file');
-  const intervalMs = INTERVAL_MS[file] ?? LONGEST_INTERVAL_MS;
+export function compareCheckpoint(line: TimelineLine, versions: readonly CheckpointVersion[]): string | null {
+  const file = stringField(line, 'file');
+  const intervalMs = INTERVAL_MS[file] ?? MAX_INTERVAL_MS;
   const ours = versions.filter(
     (version) =>
-      version.file === file && version.broker === numberOf(line, 'broker') && version.ms <= line.ms + intervalMs,
+      version.file === file && version.broker === numberField(line, 'broker') && version.ms <= line.ms + intervalMs,
   );
   if (ours.length === 0) return `${file} is not there`;
   const recorded = offsetsOf(line.fields['entries'] as readonly string[]);

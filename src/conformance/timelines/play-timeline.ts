@@ -3,15 +3,15 @@ import type { Command } from '../../engine/world/command.ts';
 import { exceptionName } from '../../engine/client/admin/exceptions.ts';
 import type { ErrorName } from '../../engine/protocol/errors.ts';
 import { compareChanges, type Cause } from './compare-changes.ts';
-import { descriptionProblem } from './compare-description.ts';
-import { checkpointProblem, folderProblem, hasAgedOut, LONGEST_INTERVAL_MS, type Files } from './compare-files.ts';
+import { compareDescriptions } from './compare-description.ts';
+import { compareCheckpoint, compareFolderFiles, hasAgedOut, MAX_INTERVAL_MS, type Files } from './compare-files.ts';
 import { RecordedCluster } from './recorded-cluster.ts';
 import {
   firstData,
-  numberOf,
-  producerOf,
+  numberField,
+  parseProducer,
   recordedChanges,
-  textOf,
+  stringField,
   type RecordedProducer,
   type Timeline,
   type TimelineLine,
@@ -19,7 +19,7 @@ import {
 } from './timeline.ts';
 
 /** The extra time allowed for a response, which covers a session that expires up to 9 s later. */
-const ANSWER_SLACK_MS = 12_000;
+const RESPONSE_SLACK_MS = 12_000;
 const ADMIN_LIMIT_MS = 70_000;
 
 /**
@@ -74,8 +74,8 @@ class TimelinePlayer {
     for (const { partition, problem } of this.cluster.comparedReplicas())
       if (problem === null) this.report.pass();
       else this.report.fail(`${partition} at the end`, problem);
-    if (this.checkpoints.length > 0) for (let ms = 0; ms < LONGEST_INTERVAL_MS; ms += 1000) this.cluster.run(1000);
-    for (const line of this.checkpoints) this.check(line, checkpointProblem(line, this.cluster.checkpoints));
+    if (this.checkpoints.length > 0) for (let ms = 0; ms < MAX_INTERVAL_MS; ms += 1000) this.cluster.run(1000);
+    for (const line of this.checkpoints) this.check(line, compareCheckpoint(line, this.cluster.checkpoints));
     if (this.notes.size > 0)
       this.report.note(`lines that tell no cause and were not compared: ${[...this.notes].join(', ')}`);
   }
@@ -85,7 +85,7 @@ class TimelinePlayer {
       case 'scenario':
         return;
       case 'producer': {
-        const producer = producerOf(line);
+        const producer = parseProducer(line);
         this.producers.set(producer.name, producer);
         return;
       }
@@ -94,14 +94,14 @@ class TimelinePlayer {
       case 'created':
         return this.admin(
           line,
-          { type: 'createTopic', topic: textOf(line, 'topic'), partitionCount: 1, replicationFactor: 1 },
+          { type: 'createTopic', topic: stringField(line, 'topic'), partitionCount: 1, replicationFactor: 1 },
           null,
         );
       case 'createPartitions':
         this.cluster.run(gapMs);
         return this.admin(
           line,
-          { type: 'createPartitions', topic: textOf(line, 'topic'), totalCount: numberOf(line, 'to') },
+          { type: 'createPartitions', topic: stringField(line, 'topic'), totalCount: numberField(line, 'to') },
           null,
         );
       case 'signal':
@@ -109,7 +109,7 @@ class TimelinePlayer {
         return this.signal(line);
       case 'start':
         this.cluster.run(gapMs);
-        return this.give(line, { type: 'start', machine: textOf(line, 'target') });
+        return this.give(line, { type: 'start', machine: stringField(line, 'target') });
       case 'alterPartitionReassignments':
         this.cluster.run(gapMs);
         return this.reassign(line);
@@ -119,7 +119,9 @@ class TimelinePlayer {
       case 'acked':
         return this.produce(line, gapMs);
       case 'refused':
-        return typeof line.fields['value'] === 'string' ? this.produce(line, gapMs) : this.refusedCall(line, gapMs);
+        return typeof line.fields['value'] === 'string'
+          ? this.produce(line, gapMs)
+          : this.replayFailedCall(line, gapMs);
       case 'read':
         this.cluster.run(gapMs);
         return this.read(line);
@@ -159,8 +161,8 @@ class TimelinePlayer {
   }
 
   private signal(line: TimelineLine): void {
-    const machine = textOf(line, 'target');
-    const signal = textOf(line, 'signal');
+    const machine = stringField(line, 'target');
+    const signal = stringField(line, 'signal');
     const type = SIGNALS[signal];
     if (type === undefined)
       throw new BadInput(
@@ -171,7 +173,7 @@ class TimelinePlayer {
 
   /** Creates a topic with the recorded assignment, because Kafka's placement is random. */
   private createTopic(line: TimelineLine): void {
-    const topic = textOf(line, 'topic');
+    const topic = stringField(line, 'topic');
     const given =
       line.fields['assignment'] ??
       (firstData(this.timeline, `/brokers/topics/${topic}`) as { partitions?: unknown } | null | undefined)?.partitions;
@@ -197,8 +199,8 @@ class TimelinePlayer {
       throw new BadInput(`line ${line.line}: "replicas" must be a list or null`);
     const command: Command = {
       type: 'alterPartitionReassignments',
-      topic: textOf(line, 'topic'),
-      partition: numberOf(line, 'partition'),
+      topic: stringField(line, 'topic'),
+      partition: numberField(line, 'partition'),
       replicas,
     };
     this.admin(
@@ -210,15 +212,15 @@ class TimelinePlayer {
 
   private electLeaders(line: TimelineLine): void {
     this.caused(line);
-    const electionType = textOf(line, 'type');
+    const electionType = stringField(line, 'type');
     if (electionType !== 'PREFERRED' && electionType !== 'UNCLEAN')
       throw new BadInput(`line ${line.line}: "type" must be PREFERRED or UNCLEAN`);
-    const result = line.fields['result'] === undefined ? 'ok' : textOf(line, 'result');
+    const result = line.fields['result'] === undefined ? 'ok' : stringField(line, 'result');
     const command: Command = {
       type: 'electLeaders',
       electionType,
-      topic: textOf(line, 'topic'),
-      partition: numberOf(line, 'partition'),
+      topic: stringField(line, 'topic'),
+      partition: numberField(line, 'partition'),
     };
     this.admin(line, command, result === 'ok' ? null : { error: result, message: null });
   }
@@ -254,9 +256,9 @@ class TimelinePlayer {
   }
 
   /** Replays a failed admin call. One that timed out must get no response for as long as in the recording. */
-  private refusedCall(line: TimelineLine, gapMs: number): void {
-    const error = textOf(line, 'error');
-    const command = this.commandOfRefused(line);
+  private replayFailedCall(line: TimelineLine, gapMs: number): void {
+    const error = stringField(line, 'error');
+    const command = this.commandOfFailedCall(line);
     if (command === null) {
       this.notes.add('refused');
       return;
@@ -275,7 +277,7 @@ class TimelinePlayer {
     this.check(line, given.ok ? (done ? 'expected no answer in that time, got done' : null) : given.reason);
   }
 
-  private commandOfRefused(line: TimelineLine): Command | null {
+  private commandOfFailedCall(line: TimelineLine): Command | null {
     const { fields } = line;
     if (typeof fields['createPartitions'] === 'number') {
       const topic = typeof fields['topic'] === 'string' ? fields['topic'] : topicsOf(this.timeline)[0];
@@ -299,9 +301,9 @@ class TimelinePlayer {
   /** Sends one record from the line's producer and waits for the result. */
   private produce(line: TimelineLine, gapMs: number): void {
     const client = typeof line.fields['producer'] === 'string' ? line.fields['producer'] : 'p';
-    const topic = textOf(line, 'topic');
-    const partition = numberOf(line, 'partition');
-    const value = textOf(line, 'value');
+    const topic = stringField(line, 'topic');
+    const partition = numberField(line, 'partition');
+    const value = stringField(line, 'value');
     this.startProducer(line, client, topic);
     this.cluster.run(Math.max(0, gapMs - leadMs(line, this.producers.get(client))));
     const given = this.cluster.command({ type: 'produce', client, topic, partition, key: null, value });
@@ -313,10 +315,10 @@ class TimelinePlayer {
     }): boolean => event.client === client && event.partition === partition && event.values.includes(value);
     const acked = () => this.cluster.traced('RecordsAcknowledged').findLast(isIt);
     const failed = () => this.cluster.traced('RecordsFailed').findLast(isIt);
-    this.cluster.runUntil(gapMs + ANSWER_SLACK_MS, () => acked() !== undefined || failed() !== undefined);
+    this.cluster.runUntil(gapMs + RESPONSE_SLACK_MS, () => acked() !== undefined || failed() !== undefined);
     this.check(
       line,
-      line.event === 'acked' ? ackProblem(line, acked(), failed()) : refusalProblem(line, acked(), failed()),
+      line.event === 'acked' ? compareAck(line, acked(), failed()) : compareFailure(line, acked(), failed()),
     );
   }
 
@@ -335,14 +337,14 @@ class TimelinePlayer {
   private compareFolder(line: TimelineLine): void {
     const { files } = line.fields;
     if (typeof files !== 'object' || files === null) throw new BadInput(`line ${line.line}: "files" must be an object`);
-    const partition = textOf(line, 'partition');
+    const partition = stringField(line, 'partition');
     if (hasAgedOut(this.timeline, partition)) {
       this.notes.add('dir (aged out)');
       return;
     }
     const isIdempotent = [...this.producers.values()].some(({ configs }) => configs['enable.idempotence'] === 'true');
-    const found = this.cluster.filesOf(numberOf(line, 'broker'), partition);
-    this.check(line, folderProblem(files as Files, found, isIdempotent ? 'idempotent' : 'plain'));
+    const found = this.cluster.filesOf(numberField(line, 'broker'), partition);
+    this.check(line, compareFolderFiles(files as Files, found, isIdempotent ? 'idempotent' : 'plain'));
   }
 
   /** Compares the admin client's topic descriptions, one per field. */
@@ -352,7 +354,7 @@ class TimelinePlayer {
       const given = this.cluster.command({ type: 'describeTopics', topics: [topic] });
       const answer = () => this.cluster.traced('CommandDone').find((event) => given.ok && event.commandId === given.id);
       this.cluster.runUntil(ADMIN_LIMIT_MS, () => answer() !== undefined);
-      this.check(line, descriptionProblem(description, answer()?.text ?? ''));
+      this.check(line, compareDescriptions(description, answer()?.text ?? ''));
     }
   }
 
@@ -366,7 +368,7 @@ class TimelinePlayer {
     if (records.length === 0) return;
     const first = Number(String(records[0]).split(':')[0]);
     const found = this.cluster
-      .committedRecords(textOf(line, 'topic'), numberOf(line, 'partition'))
+      .committedRecords(stringField(line, 'topic'), numberField(line, 'partition'))
       .filter((record) => Number(record.split(':')[0]) >= first);
     this.check(line, firstDifference([['records', records, found]]));
   }
@@ -403,15 +405,15 @@ const SIGNALS: Readonly<Record<string, 'killProcess' | 'stopProcess' | 'pausePro
 type Acked = { readonly baseOffset: number; readonly values: readonly string[] };
 type Failed = { readonly error: string; readonly message: string };
 
-function ackProblem(line: TimelineLine, acked: Acked | undefined, failed: Failed | undefined): string | null {
+function compareAck(line: TimelineLine, acked: Acked | undefined, failed: Failed | undefined): string | null {
   if (acked === undefined)
     return failed === undefined ? 'not acknowledged in time' : `refused: ${failed.error}: ${failed.message}`;
-  const offset = acked.baseOffset < 0 ? -1 : acked.baseOffset + acked.values.indexOf(textOf(line, 'value'));
+  const offset = acked.baseOffset < 0 ? -1 : acked.baseOffset + acked.values.indexOf(stringField(line, 'value'));
   return firstDifference([['offset', line.fields['offset'] ?? offset, offset]]);
 }
 
 /** Compares a failed send with the recording, ignoring messages that contain times. */
-function refusalProblem(line: TimelineLine, acked: Acked | undefined, failed: Failed | undefined): string | null {
+function compareFailure(line: TimelineLine, acked: Acked | undefined, failed: Failed | undefined): string | null {
   if (failed === undefined)
     return acked === undefined ? 'no answer in time' : `acknowledged at offset ${acked.baseOffset}`;
   const { error, message } = line.fields;

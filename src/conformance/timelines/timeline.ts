@@ -27,7 +27,7 @@ export function parseTimeline(name: string, text: string): Timeline {
   for (const [index, row] of text.split('\n').entries()) {
     if (row.trim() === '') continue;
     const line = index + 1;
-    const value = jsonOf(row, line);
+    const value = parseJsonLine(row, line);
     if (typeof value !== 'object' || value === null || Array.isArray(value))
       throw new BadInput(`line ${line}: not an object`);
     const { ms, event, ...fields } = value as Record<string, unknown>;
@@ -38,7 +38,7 @@ export function parseTimeline(name: string, text: string): Timeline {
   return { name, lines };
 }
 
-function jsonOf(row: string, line: number): unknown {
+function parseJsonLine(row: string, line: number): unknown {
   try {
     return JSON.parse(row);
   } catch (error) {
@@ -46,19 +46,19 @@ function jsonOf(row: string, line: number): unknown {
   }
 }
 
-export function textOf(line: TimelineLine, field: string): string {
+export function stringField(line: TimelineLine, field: string): string {
   const value = line.fields[field];
   if (typeof value !== 'string') throw new BadInput(`line ${line.line}: "${field}" must be a text`);
   return value;
 }
 
-export function numberOf(line: TimelineLine, field: string): number {
+export function numberField(line: TimelineLine, field: string): number {
   const value = line.fields[field];
   if (typeof value !== 'number') throw new BadInput(`line ${line.line}: "${field}" must be a number`);
   return value;
 }
 
-export function producerOf(line: TimelineLine): RecordedProducer {
+export function parseProducer(line: TimelineLine): RecordedProducer {
   const { fields } = line;
   const configs: Record<string, string> = {};
   for (const [field, name] of Object.entries(CONFIG_NAMES)) {
@@ -66,7 +66,7 @@ export function producerOf(line: TimelineLine): RecordedProducer {
     if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
       configs[name] = `${value}`;
   }
-  return { name: textOf(line, 'name'), configs };
+  return { name: stringField(line, 'name'), configs };
 }
 
 const CONFIG_NAMES: Readonly<Record<string, string>> = {
@@ -91,8 +91,9 @@ export interface ZnodeChange {
 /** Returns the recorded znode changes. A `znode-gone` event becomes a change to null. */
 export function recordedChanges(timeline: Timeline): readonly ZnodeChange[] {
   return timeline.lines.flatMap((line) => {
-    if (line.event === 'znode') return [{ ms: line.ms, path: textOf(line, 'path'), data: line.fields['data'] ?? null }];
-    return line.event === 'znode-gone' ? [{ ms: line.ms, path: textOf(line, 'path'), data: null }] : [];
+    if (line.event === 'znode')
+      return [{ ms: line.ms, path: stringField(line, 'path'), data: line.fields['data'] ?? null }];
+    return line.event === 'znode-gone' ? [{ ms: line.ms, path: stringField(line, 'path'), data: null }] : [];
   });
 }
 

@@ -1,9 +1,9 @@
-import { type BrokerState, copyBroker, noteForCoordinators } from './state/broker-state.ts';
+import { type BrokerState, copyBroker, enqueueCoordinatorEvent } from './state/broker-state.ts';
 import type { ErrorName } from '../protocol/errors.ts';
 import type { MetadataDelta, ClusterChange } from '../metadata/metadata-delta.ts';
 import type { BrokerScope } from './contract/contract.ts';
-import { changed } from '../kernel/mutable.ts';
-import { obeyConfigs } from './configs/obey-configs.ts';
+import { assignFields } from '../kernel/mutable.ts';
+import { applyConfigs } from './configs/apply-configs.ts';
 import { stopReplicas } from './replication/stop-replicas.ts';
 import { applyPartitionStates } from './apply-partition-states.ts';
 import { updateMetadata, deletedPartitions } from './metadata/metadata-cache.ts';
@@ -17,8 +17,8 @@ export interface AppliedDelta {
 /** Applies a metadata delta from the control plane. The caller ends the step with `finishStep`. */
 export function applyDelta(state: BrokerState, delta: MetadataDelta, scope: BrokerScope): AppliedDelta {
   const { controllerEpoch = state.controllerEpoch, configs = [], cluster, stoppedReplicas, partitionStates } = delta;
-  let next: BrokerState = changed(copyBroker(state), { controllerEpoch });
-  for (const change of configs) next = obeyConfigs(next, change, scope);
+  let next: BrokerState = assignFields(copyBroker(state), { controllerEpoch });
+  for (const change of configs) next = applyConfigs(next, change, scope);
   if (cluster !== undefined) next = applyClusterChange(next, cluster);
   const stopped = stopReplicas(next, stoppedReplicas ?? [], scope);
   if (partitionStates === undefined) return stopped;
@@ -27,7 +27,7 @@ export function applyDelta(state: BrokerState, delta: MetadataDelta, scope: Brok
 }
 
 function applyClusterChange(state: BrokerState, change: ClusterChange): BrokerState {
-  const next: BrokerState = changed(copyBroker(state), { metadata: updateMetadata(state.metadata, change) });
+  const next: BrokerState = assignFields(copyBroker(state), { metadata: updateMetadata(state.metadata, change) });
   const partitions = deletedPartitions(state.metadata, change);
-  return partitions.length === 0 ? next : noteForCoordinators(next, { type: 'partitionsDeleted', partitions });
+  return partitions.length === 0 ? next : enqueueCoordinatorEvent(next, { type: 'partitionsDeleted', partitions });
 }

@@ -6,7 +6,7 @@ import type { ErrorName } from '../protocol/errors.ts';
 import {
   getPartition,
   isOffline,
-  noteForCoordinators,
+  enqueueCoordinatorEvent,
   partitionKey,
   putPartition,
   requirePartition,
@@ -14,7 +14,7 @@ import {
 } from './state/broker-state.ts';
 import type { BrokerScope } from './contract/contract.ts';
 import { isCoordinatorTopic } from './metadata/internal-topics.ts';
-import { settleFetchers } from './fetcher/replica-fetcher.ts';
+import { refreshFetchers } from './fetcher/replica-fetcher.ts';
 import { markOffline } from './replication/log-dir-failure.ts';
 import { openLog } from './logs/log-manager.ts';
 import { startHighWatermarkCheckpoint } from './tasks.ts';
@@ -43,24 +43,24 @@ export function applyPartitionStates(
   changes: readonly PartitionStateChange[],
   scope: BrokerScope,
 ): { readonly state: BrokerState; readonly errors: readonly ErrorName[] } {
-  const work: Work = { leaders: [], followers: [] };
+  const work: RoleChanges = { leaders: [], followers: [] };
   let next = state;
   const errors = changes.map((told) => {
-    let error = judge(next, told);
-    if (error === null) ({ state: next, error } = host(next, told, work, scope));
+    let error = validatePartitionState(next, told);
+    if (error === null) ({ state: next, error } = hostReplica(next, told, work, scope));
     return error ?? 'NONE';
   });
   next = changeRoles(next, work, scope);
-  return { state: settleFetchers(startHighWatermarkCheckpoint(next, scope), scope), errors };
+  return { state: refreshFetchers(startHighWatermarkCheckpoint(next, scope), scope), errors };
 }
 
-interface Work {
+interface RoleChanges {
   readonly leaders: { readonly key: string; readonly told: PartitionStateChange }[];
   readonly followers: { readonly key: string; readonly told: PartitionStateChange }[];
 }
 
 /** Returns the error for one partition's state, or null if it is a valid update for a replica on this broker. */
-function judge(state: BrokerState, told: PartitionStateChange): ErrorName | null {
+function validatePartitionState(state: BrokerState, told: PartitionStateChange): ErrorName | null {
   const { topic, topicId } = told;
   const key = partitionKey(topic, told.partition);
   if (isOffline(state, key)) return 'KAFKA_STORAGE_ERROR';
@@ -76,10 +76,10 @@ function judge(state: BrokerState, told: PartitionStateChange): ErrorName | null
 /**
  * Opens the log of a newly hosted replica and assigns its topic id. This fails if the log may be in a failed log dir.
  */
-function host(
+function hostReplica(
   state: BrokerState,
   told: PartitionStateChange,
-  work: Work,
+  work: RoleChanges,
   scope: BrokerScope,
 ): { readonly state: BrokerState; readonly error: ErrorName | null } {
   const { topic, topicId } = told;
@@ -102,15 +102,15 @@ function withTopicId(log: LogState, topicId: string, scope: BrokerScope): LogSta
   return topicId === ZERO_UUID ? log : assignTopicId(log, topicId, scope).log;
 }
 
-function changeRoles(state: BrokerState, work: Work, scope: BrokerScope): BrokerState {
+function changeRoles(state: BrokerState, work: RoleChanges, scope: BrokerScope): BrokerState {
   let next = state;
   for (const { key, told } of work.leaders) {
     const partition = getPartition(next, key);
-    if (partition !== null) next = noteRole(becomeLeader(next, partition, told, scope), partition);
+    if (partition !== null) next = notifyRoleChange(becomeLeader(next, partition, told, scope), partition);
   }
   for (const { key, told } of work.followers) {
     const partition = getPartition(next, key);
-    if (partition !== null) next = noteRole(becomeFollower(next, partition, told, scope), partition);
+    if (partition !== null) next = notifyRoleChange(becomeFollower(next, partition, told, scope), partition);
   }
   return next;
 }
@@ -119,12 +119,12 @@ function changeRoles(state: BrokerState, work: Work, scope: BrokerScope): Broker
  * Notifies the coordinators when this broker gains or loses leadership of a coordinator partition
  * (RequestHandlerHelper.onLeadershipChange).
  */
-function noteRole(state: BrokerState, { key, topic, partition, role: before }: Partition): BrokerState {
+function notifyRoleChange(state: BrokerState, { key, topic, partition, role: before }: Partition): BrokerState {
   if (!isCoordinatorTopic(topic)) return state;
   const { role, leaderEpoch } = requirePartition(state, key);
   if (role.kind === before.kind) return state;
-  if (role.kind === 'leader') return noteForCoordinators(state, { type: 'elected', topic, partition, leaderEpoch });
+  if (role.kind === 'leader') return enqueueCoordinatorEvent(state, { type: 'elected', topic, partition, leaderEpoch });
   return before.kind === 'leader'
-    ? noteForCoordinators(state, { type: 'resigned', topic, partition, leaderEpoch })
+    ? enqueueCoordinatorEvent(state, { type: 'resigned', topic, partition, leaderEpoch })
     : state;
 }

@@ -1,4 +1,4 @@
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { copyBroker } from './state/broker-state.ts';
 import { assert, unreachable } from '../kernel/assert.ts';
 import { emptyMap } from '../kernel/persistent-map.ts';
@@ -9,7 +9,7 @@ import { NO_TOPIC_CREATION } from './requests/auto-topic-creation.ts';
 import type { BrokerConfig } from './contract/broker-config.ts';
 import type { BrokerState } from './state/broker-state.ts';
 import type { BrokerIdentity, BrokerInput, BrokerRequest, BrokerScope } from './contract/contract.ts';
-import { onLoadingTimer, tellCoordinators } from './coordinators.ts';
+import { onLoadingTimer, dispatchCoordinatorEvents } from './coordinators.ts';
 import { onFindCoordinator } from './coordinators/find-coordinator.ts';
 import { NO_FETCH_SESSIONS } from './fetch-sessions/session-cache.ts';
 import { onFetcherInput } from './fetcher/replica-fetcher.ts';
@@ -17,7 +17,7 @@ import { isGroupRequest, onGroupRequest, onGroupTimer } from './group-coordinato
 import { NEW_GROUP_COORDINATOR } from './groups/group-state.ts';
 import { allLogs } from './logs/checkpoints.ts';
 import { newLogCleaner } from './state/cleaner-state.ts';
-import { armFileDeletion } from './logs/file-deletion.ts';
+import { scheduleFileDeletion } from './logs/file-deletion.ts';
 import { onCleanerFlushed, onCleanerTimer } from './logs/log-cleaner.ts';
 import { addLogsToDelete } from './logs/log-deletion.ts';
 import { onLogFlushed, type LoadedLogs } from './logs/log-manager.ts';
@@ -113,7 +113,7 @@ export function startBroker(start: BrokerStart, scope: BrokerScope): BrokerState
     transactionCoordinator: NEW_TRANSACTION_COORDINATOR,
   };
   startTasks(state, scope);
-  for (const log of allLogs(state)) armFileDeletion(log, scope);
+  for (const log of allLogs(state)) scheduleFileDeletion(log, scope);
   return addLogsToDelete(state, loaded.deletedDirs, scope);
 }
 
@@ -124,7 +124,7 @@ export function stepBroker(state: BrokerState, input: BrokerInput, scope: Broker
 
 /** Delivers the events that the step has queued for the group and transaction coordinators. */
 export function finishStep(state: BrokerState, scope: BrokerScope): BrokerState {
-  return state.coordinatorInbox.length === 0 ? state : tellCoordinators(state, scope);
+  return state.coordinatorInbox.length === 0 ? state : dispatchCoordinatorEvents(state, scope);
 }
 
 function onInput(state: BrokerState, input: BrokerInput, scope: BrokerScope): BrokerState {
@@ -133,9 +133,9 @@ function onInput(state: BrokerState, input: BrokerInput, scope: BrokerScope): Br
     case 'request':
       return onRequest(state, input, scope);
     case 'registered':
-      return changed(copyBroker(state), { brokerEpoch: input.brokerEpoch });
+      return assignFields(copyBroker(state), { brokerEpoch: input.brokerEpoch });
     case 'shutdownStarted':
-      return changed(copyBroker(state), { shuttingDown: true });
+      return assignFields(copyBroker(state), { shuttingDown: true });
     case 'shutdown':
       return shutDown(state, scope);
     case 'topicsCreated':
@@ -149,7 +149,7 @@ function onInput(state: BrokerState, input: BrokerInput, scope: BrokerScope): Br
     case 'connected':
     case 'received':
     case 'closed':
-      return onOwned(state, input, scope);
+      return onOwnedInput(state, input, scope);
     case 'diskDone':
       if (isShutdownFlush(input)) scope.effects.push({ type: 'shutdownComplete' });
       return input.owner === LOG_CLEANER ? onCleanerFlushed(state, input, scope) : onLogFlushed(state, input, scope);
@@ -162,7 +162,7 @@ function onInput(state: BrokerState, input: BrokerInput, scope: BrokerScope): Br
 
 type OwnedInput = Extract<SystemInput<WireMessage, never>, { type: 'timer' | 'connected' | 'received' | 'closed' }>;
 
-function onOwned(state: BrokerState, input: OwnedInput, scope: BrokerScope): BrokerState {
+function onOwnedInput(state: BrokerState, input: OwnedInput, scope: BrokerScope): BrokerState {
   if (isFetcherOwner(input.owner)) return onFetcherInput(state, input, scope);
   if (input.owner === ALTER_PARTITION) return onAlterPartition(state, input, scope);
   if (input.owner === PRODUCER_IDS) return onProducerIdInput(state, input, scope);

@@ -14,15 +14,15 @@ import {
   request,
   responseTo,
   runInStep,
-  tellMetadata,
+  sendUpdateMetadata,
   testBatch,
   type TestBroker,
 } from './test-support.ts';
 import { appendAsCoordinator } from './coordinators/coordinator-log.ts';
-import type { CoordinatorNews } from './state/inbox.ts';
+import type { CoordinatorEvent } from './state/inbox.ts';
 import { internalTopic, partitionFor } from './metadata/internal-topics.ts';
 import { coordinatorError } from './coordinators/partition-loading.ts';
-import { tellCoordinatorPartition, tellOfPartition } from './coordinators/test-coordinators.ts';
+import { assignAndLoadPartition, assignCoordinatorPartition } from './coordinators/test-coordinators.ts';
 
 const GROUPS = '__consumer_offsets';
 const ONE_PARTITION = { 'offsets.topic.num.partitions': '1' };
@@ -37,7 +37,7 @@ function find(broker: TestBroker, key: string, keyType = 0): FindCoordinatorResp
  * step.
  */
 function outcomes(broker: TestBroker): readonly string[] {
-  return broker.state.coordinatorInbox.flatMap((news: CoordinatorNews) =>
+  return broker.state.coordinatorInbox.flatMap((news: CoordinatorEvent) =>
     news.type === 'appended' ? news.results.map((result) => result.error) : [],
   );
 }
@@ -72,20 +72,20 @@ describe('coordinator topics', () => {
 describe('FindCoordinator', () => {
   it('creates a missing topic once and returns COORDINATOR_NOT_AVAILABLE until it has a leader', () => {
     const broker = newTestBroker(2, ONE_PARTITION);
-    tellMetadata(broker, [1, 2, 3]);
+    sendUpdateMetadata(broker, [1, 2, 3]);
     expect(find(broker, 'payments')).toBeUndefined();
     expect(broker.effects).toMatchObject([
       { type: 'createTopics', topics: [{ name: GROUPS, numPartitions: 1, replicationFactor: 3 }] },
     ]);
     expect(errorName(find(broker, 'payments')?.errorCode ?? 0)).toBe('COORDINATOR_NOT_AVAILABLE');
     expect(broker.effects.map((effect) => effect.type)).toEqual(['respond']);
-    tellCoordinatorPartition(broker, { topic: GROUPS, leader: 3, leaderEpoch: 0, replicas: [1, 2, 3] });
+    assignAndLoadPartition(broker, { topic: GROUPS, leader: 3, leaderEpoch: 0, replicas: [1, 2, 3] });
     expect(find(broker, 'payments')).toMatchObject({ key: 'payments', errorCode: 0, nodeId: 3 });
   });
 
   it('supports groups and transactional ids but not share groups', () => {
     const broker = newTestBroker(1, ONE_PARTITION);
-    tellCoordinatorPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 0, replicas: [1, 2] });
+    assignAndLoadPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 0, replicas: [1, 2] });
     expect(find(broker, 'billing')).toMatchObject({ nodeId: 2, host: 'b2', port: 9092, errorCode: 0 });
     expect(errorName(find(broker, 'billing', 2)?.errorCode ?? 0)).toBe('COORDINATOR_NOT_AVAILABLE');
     expect(errorName(find(broker, 'billing', 7)?.errorCode ?? 0)).toBe('INVALID_REQUEST');
@@ -103,11 +103,11 @@ describe('coordinator partitions', () => {
     const broker = newTestBroker(1);
     const error = (): string | null => coordinatorError(broker.state, GROUPS, 0);
     expect(error()).toBe('NOT_COORDINATOR');
-    tellOfPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1, 2] });
+    assignCoordinatorPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1, 2] });
     expect(error()).toBe('COORDINATOR_LOAD_IN_PROGRESS');
     advance(broker, 1);
     expect(error()).toBeNull();
-    tellCoordinatorPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
+    assignAndLoadPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
     expect(error()).toBe('NOT_COORDINATOR');
     expect(broker.traces.map((event) => event.type).filter((type) => type.startsWith('Coordinator'))).toEqual([
       'CoordinatorLoaded',
@@ -117,8 +117,8 @@ describe('coordinator partitions', () => {
 
   it('never becomes the coordinator if leadership is lost during loading', () => {
     const broker = newTestBroker(1);
-    tellOfPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1, 2] });
-    tellOfPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
+    assignCoordinatorPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1, 2] });
+    assignCoordinatorPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
     advance(broker, 1000);
     expect(coordinatorError(broker.state, GROUPS, 0)).toBe('NOT_COORDINATOR');
   });
@@ -127,7 +127,7 @@ describe('coordinator partitions', () => {
 describe('coordinator appends', () => {
   it('completes an append immediately when there are no followers', () => {
     const broker = newTestBroker(1);
-    tellCoordinatorPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1] });
+    assignAndLoadPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1] });
     append(broker);
     expect(outcomes(broker)).toEqual(['NONE']);
     expect(requirePartition(broker.state, `${GROUPS}-0`).log.highWatermark).toBe(1);
@@ -135,7 +135,7 @@ describe('coordinator appends', () => {
 
   it('waits for the followers in the produce purgatory', () => {
     const broker = newTestBroker(1);
-    tellCoordinatorPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1, 2] });
+    assignAndLoadPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas: [1, 2] });
     append(broker);
     append(broker);
     expect(outcomes(broker)).toEqual([]);
@@ -168,7 +168,7 @@ describe('coordinator appends', () => {
     const broker = newTestBroker(1);
     append(broker);
     expect(outcomes(broker)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION']);
-    tellCoordinatorPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 0, replicas: [1, 2] });
+    assignAndLoadPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 0, replicas: [1, 2] });
     append(broker);
     expect(outcomes(broker)).toEqual(['NOT_LEADER_OR_FOLLOWER']);
   });

@@ -2,47 +2,47 @@ import { unreachable } from '../kernel/assert.ts';
 import { copyBroker, type BrokerState } from './state/broker-state.ts';
 import type { BrokerScope } from './contract/contract.ts';
 import { loadGroups, onGroupWritten, unloadGroups } from './group-coordinator/group-coordinator.ts';
-import { forgetDeletedTopics } from './group-coordinator/offset-removal.ts';
+import { removeDeletedTopicOffsets } from './group-coordinator/offset-removal.ts';
 import {
   loadTransactions,
   onTransactionWritten,
   unloadTransactions,
 } from './transaction-coordinator/transaction-coordinator.ts';
-import type { CoordinatorNews, CoordinatorPartition } from './state/inbox.ts';
+import type { CoordinatorEvent, CoordinatorPartition } from './state/inbox.ts';
 import { GROUP_METADATA_TOPIC, type CoordinatorTopic } from './metadata/internal-topics.ts';
 import { beginLoading, finishLoading, resign } from './coordinators/partition-loading.ts';
 
-const NO_NEWS: readonly CoordinatorNews[] = [];
+const NO_EVENTS: readonly CoordinatorEvent[] = [];
 
 /** Delivers the queued coordinator events in order, including any that are queued during delivery. */
-export function tellCoordinators(state: BrokerState, scope: BrokerScope): BrokerState {
+export function dispatchCoordinatorEvents(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
   while (next.coordinatorInbox.length > 0) {
-    const news = next.coordinatorInbox;
+    const pending = next.coordinatorInbox;
     const emptied = copyBroker(next);
-    emptied.coordinatorInbox = NO_NEWS;
+    emptied.coordinatorInbox = NO_EVENTS;
     next = emptied;
-    for (const each of news) next = onNews(next, each, scope);
+    for (const each of pending) next = onCoordinatorEvent(next, each, scope);
   }
   return next;
 }
 
-function onNews(state: BrokerState, news: CoordinatorNews, scope: BrokerScope): BrokerState {
-  switch (news.type) {
+function onCoordinatorEvent(state: BrokerState, pending: CoordinatorEvent, scope: BrokerScope): BrokerState {
+  switch (pending.type) {
     case 'appended':
-      return news.write.coordinator === 'group'
-        ? onGroupWritten(state, news.write.write, news.results, scope)
-        : onTransactionWritten(state, news.write.write, news.results, scope);
+      return pending.write.coordinator === 'group'
+        ? onGroupWritten(state, pending.write.write, pending.results, scope)
+        : onTransactionWritten(state, pending.write.write, pending.results, scope);
     case 'elected':
-      return beginLoading(state, news, scope);
+      return beginLoading(state, pending, scope);
     case 'resigned': {
-      const resigned = resign(state, news, scope);
-      return resigned === null ? state : unload(resigned, news, scope);
+      const resigned = resign(state, pending, scope);
+      return resigned === null ? state : unload(resigned, pending, scope);
     }
     case 'partitionsDeleted':
-      return forgetDeletedTopics(state, news.partitions, scope);
+      return removeDeletedTopicOffsets(state, pending.partitions, scope);
     default:
-      return unreachable(news);
+      return unreachable(pending);
   }
 }
 

@@ -1,5 +1,5 @@
 import { copyPartition } from './partition/partition.ts';
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { mapSet, mapValues } from '../kernel/persistent-map.ts';
 import type { SystemInput } from '../kernel/system.ts';
 import { closeLog } from '../log/close.ts';
@@ -23,7 +23,7 @@ const SHUTDOWN_FLUSH = 1;
  * and releases the locks. `shutdownComplete` follows once the marker is durable.
  */
 export function shutDown(state: BrokerState, scope: BrokerScope): BrokerState {
-  let next: BrokerState = changed(copyBroker(state), { shuttingDown: true, stopped: true });
+  let next: BrokerState = assignFields(copyBroker(state), { shuttingDown: true, stopped: true });
   for (const fetcher of allFetchers(next)) next = stopFetcher(next, fetcher, scope);
   if (next.cleaner.ongoing !== null) next = abortCleaning(next, next.cleaner.ongoing.key, scope);
   next = checkpointHighWatermarks(next, scope);
@@ -48,9 +48,9 @@ export function shutDown(state: BrokerState, scope: BrokerScope): BrokerState {
 function closeLogs(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
   for (const partition of mapValues(state.partitions))
-    next = putPartition(next, changed(copyPartition(partition), { log: closeLog(partition.log, scope) }));
+    next = putPartition(next, assignFields(copyPartition(partition), { log: closeLog(partition.log, scope) }));
   for (const log of mapValues(state.idleLogs))
-    next = changed(copyBroker(next), { idleLogs: mapSet(next.idleLogs, logName(log), closeLog(log, scope)) });
+    next = assignFields(copyBroker(next), { idleLogs: mapSet(next.idleLogs, logName(log), closeLog(log, scope)) });
   return next;
 }
 

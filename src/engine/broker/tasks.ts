@@ -1,17 +1,17 @@
 import { copyPartition, type Partition } from './partition/partition.ts';
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { mapKeys } from '../kernel/persistent-map.ts';
 import { MAX_LONG, msToUs } from '../kernel/units.ts';
 import { flushLog } from '../log/flush.ts';
 import { copyLog, type LogState } from '../log/log-state.ts';
-import { forgetSilentProducers } from '../log/producer-store.ts';
+import { removeExpiredProducers } from '../log/producer-store.ts';
 import { copyBroker, getPartition, putPartition, type BrokerState } from './state/broker-state.ts';
 import type { BrokerScope } from './contract/contract.ts';
 import { checkpointHighWatermarks, writeLogStartOffsets, writeRecoveryPoints } from './logs/checkpoints.ts';
 import { keyOfDeletionTimer, onDeletionTimer } from './logs/file-deletion.ts';
 import { startLogCleaner } from './logs/log-cleaner.ts';
 import { DELETE_LOGS, deleteDueLogs } from './logs/log-deletion.ts';
-import { retainLog } from './logs/retain-log.ts';
+import { applyRetention } from './logs/apply-retention.ts';
 import { LOG_MANAGER, REPLICA_MANAGER } from './contract/owners.ts';
 import { shrinkIsrs } from './replication/isr.ts';
 
@@ -72,7 +72,7 @@ function isrExpirationMs(state: BrokerState): number {
  */
 export function startHighWatermarkCheckpoint(state: BrokerState, scope: BrokerScope): BrokerState {
   if (state.highWatermarkCheckpointStarted) return state;
-  return runHighWatermarkCheckpoint(changed(copyBroker(state), { highWatermarkCheckpointStarted: true }), scope);
+  return runHighWatermarkCheckpoint(assignFields(copyBroker(state), { highWatermarkCheckpointStarted: true }), scope);
 }
 
 function runHighWatermarkCheckpoint(state: BrokerState, scope: BrokerScope): BrokerState {
@@ -127,7 +127,7 @@ export function onLogManagerTimer(state: BrokerState, name: string, scope: Broke
       again(config.logRetentionCheckIntervalMs);
       // LogManager.cleanupLogs leaves compacted logs to the cleaner.
       return updateHostedLogs(state, (partition) =>
-        partition.log.config.compact ? partition.log : retainLog(partition, state.identity.brokerId, scope),
+        partition.log.config.compact ? partition.log : applyRetention(partition, state.identity.brokerId, scope),
       );
     case LOG_FLUSHER:
       again(config.logFlushSchedulerIntervalMs);
@@ -137,8 +137,8 @@ export function onLogManagerTimer(state: BrokerState, name: string, scope: Broke
     case PRODUCER_EXPIRATION:
       again(config.producerIdExpirationCheckIntervalMs);
       return updateHostedLogs(state, ({ log }) => {
-        const producers = forgetSilentProducers(log.producers, scope.context.nowMs, log.config.producerIdExpirationMs);
-        return producers === log.producers ? log : changed(copyLog(log), { producers });
+        const producers = removeExpiredProducers(log.producers, scope.context.nowMs, log.config.producerIdExpirationMs);
+        return producers === log.producers ? log : assignFields(copyLog(log), { producers });
       });
     case DELETE_LOGS:
       return deleteDueLogs(state, scope);
@@ -155,7 +155,7 @@ function updateHostedLogs(state: BrokerState, update: (partition: Partition) => 
     const partition = getPartition(next, key);
     if (partition === null) continue;
     const log = update(partition);
-    if (log !== partition.log) next = putPartition(next, changed(copyPartition(partition), { log }));
+    if (log !== partition.log) next = putPartition(next, assignFields(copyPartition(partition), { log }));
   }
   return next;
 }

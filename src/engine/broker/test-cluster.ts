@@ -17,12 +17,12 @@ import {
   advance,
   newTestBroker,
   step,
-  tellLeader,
-  tellMetadata,
-  thePartition,
+  sendLeaderAndIsr,
+  sendUpdateMetadata,
+  testPartition,
   TOPIC_ID,
   type TestBroker,
-  type ToldState,
+  type TestPartitionState,
 } from './test-support.ts';
 import type { AdapterEffect } from '../control-plane/zookeeper/broker-adapter/contract.ts';
 
@@ -35,7 +35,7 @@ export interface TestCluster {
   readonly down: Set<number>;
   readonly queue: (() => void)[];
   readonly links: Map<string, Link>;
-  readonly asked: Map<number, Asked>;
+  readonly asked: Map<number, InFlightRequest>;
   /** The connections that a broker lost while it was down. It is notified when it comes back. */
   readonly lost: Link[];
   nextRequestId: number;
@@ -51,7 +51,7 @@ interface Link {
   readonly to: TestBroker;
 }
 
-interface Asked {
+interface InFlightRequest {
   readonly link: Link;
   readonly frame: RequestFrame;
 }
@@ -89,24 +89,24 @@ export function elect(
   cluster: TestCluster,
   leader: number,
   isr: readonly number[],
-  tell: readonly number[] = cluster.znode.replicas,
+  recipients: readonly number[] = cluster.znode.replicas,
 ): void {
   const { replicas, leaderEpoch, version } = cluster.znode;
   cluster.znode = { leader, leaderEpoch: leaderEpoch + 1, isr, version: version + 1, replicas };
-  tellState(cluster, tell);
+  sendControllerState(cluster, recipients);
 }
 
 /** Sends the controller's current state to the given brokers. */
-export function tellState(cluster: TestCluster, tell: readonly number[]): void {
+export function sendControllerState(cluster: TestCluster, recipients: readonly number[]): void {
   const { leader, leaderEpoch, isr, version, replicas } = cluster.znode;
-  const told: ToldState = { leader, leaderEpoch, isr, replicas, partitionEpoch: version };
+  const partitionState: TestPartitionState = { leader, leaderEpoch, isr, replicas, partitionEpoch: version };
   const alive = replicas.filter((id) => !cluster.down.has(id));
-  for (const id of tell) {
+  for (const id of recipients) {
     if (cluster.down.has(id)) continue;
     const broker = brokerOf(cluster, id);
-    tellMetadata(broker, alive, { leader, leaderEpoch, isr, replicas, zkVersion: version });
+    sendUpdateMetadata(broker, alive, { leader, leaderEpoch, isr, replicas, zkVersion: version });
     route(cluster, broker, broker.effects);
-    tellLeader(broker, told, cluster.topicConfigs);
+    sendLeaderAndIsr(broker, partitionState, cluster.topicConfigs);
     route(cluster, broker, broker.effects);
   }
   pump(cluster);
@@ -252,7 +252,7 @@ function respond(cluster: TestCluster, requestId: number, body: ResponseBodies[A
   reply(cluster, asked, body);
 }
 
-function reply(cluster: TestCluster, { link, frame }: Asked, body: ResponseBodies[ApiName]): void {
+function reply(cluster: TestCluster, { link, frame }: InFlightRequest, body: ResponseBodies[ApiName]): void {
   if (cluster.links.get(linkKey(link.from, link.connection)) !== link) return;
   const message = makeResponse(frame as { api: ApiName; version: number; correlationId: number }, body) as WireMessage;
   route(
@@ -264,7 +264,7 @@ function reply(cluster: TestCluster, { link, frame }: Asked, body: ResponseBodie
 
 /** Returns the values in a replica's log with their epochs, such as `a/0`. */
 export function values(broker: TestBroker): readonly string[] {
-  return valuesOf(thePartition(broker).log);
+  return valuesOf(testPartition(broker).log);
 }
 
 export function valuesOf(log: LogState): readonly string[] {

@@ -2,7 +2,7 @@ import { NO_CODECS } from '../kernel/codecs.ts';
 import { emptyMap } from '../kernel/persistent-map.ts';
 import { emptyTree, type FileTree } from '../kernel/files.ts';
 import { utf8Encode } from '../kernel/bytes.ts';
-import { SOUND_DISK, type StepContext } from '../kernel/machine-contract.ts';
+import { HEALTHY_DISK, type StepContext } from '../kernel/machine-contract.ts';
 import type { DiskEffect, SystemEffect } from '../kernel/system.ts';
 import { performEffect } from '../kernel/perform-effect.ts';
 import { LATEST_VERSIONS, type ApiName, type RequestBodies, type ResponseBodies } from '../protocol/generated/apis.ts';
@@ -112,7 +112,7 @@ function scopeOf(broker: { readonly nowUs: number; nextConnection: number; nextM
     allocate: (sizeBytes) => new Uint8Array(sizeBytes),
     codecs: NO_CODECS,
     nextConnection: () => broker.nextConnection++,
-    ...SOUND_DISK,
+    ...HEALTHY_DISK,
   };
   return { context, effects: [] };
 }
@@ -201,13 +201,13 @@ export function responseTo<Api extends ApiName>(
   return null;
 }
 
-export interface ToldState extends Partial<LeaderAndIsrRequestLeaderAndIsrPartitionState> {
+export interface TestPartitionState extends Partial<LeaderAndIsrRequestLeaderAndIsrPartitionState> {
   readonly leader: number;
   readonly replicas: readonly number[];
 }
 
 /** Sends UpdateMetadata with the given live brokers and state of `orders-0`. */
-export function tellMetadata(
+export function sendUpdateMetadata(
   broker: TestBroker,
   brokers: readonly number[],
   partition: Partial<UpdateMetadataRequestUpdateMetadataPartitionState> | null = null,
@@ -238,13 +238,17 @@ export function tellMetadata(
  * Sends LeaderAndIsr for `orders-0`, responds to any config read with `topicConfigs` and returns the partition's error
  * code.
  */
-export function tellLeader(
+export function sendLeaderAndIsr(
   broker: TestBroker,
-  told: ToldState,
+  overrides: TestPartitionState,
   topicConfigs: Readonly<Record<string, string>> = {},
   controllerEpoch = CONTROLLER_EPOCH,
 ): number {
-  const state = leaderAndIsrRequestLeaderAndIsrPartitionState({ controllerEpoch, isr: told.replicas, ...told });
+  const state = leaderAndIsrRequestLeaderAndIsrPartitionState({
+    controllerEpoch,
+    isr: overrides.replicas,
+    ...overrides,
+  });
   const id = request(
     broker,
     'LeaderAndIsr',
@@ -284,17 +288,17 @@ export function tellLeader(
 export function makeLeader(
   broker: TestBroker,
   replicas: readonly number[],
-  told: Partial<ToldState> = {},
+  overrides: Partial<TestPartitionState> = {},
   topicConfigs: Readonly<Record<string, string>> = {},
 ): void {
   const brokerId = broker.state.identity.brokerId;
-  tellMetadata(broker, replicas, {
+  sendUpdateMetadata(broker, replicas, {
     leader: brokerId,
-    leaderEpoch: told.leaderEpoch ?? 0,
-    isr: told.isr ?? replicas,
+    leaderEpoch: overrides.leaderEpoch ?? 0,
+    isr: overrides.isr ?? replicas,
     replicas,
   });
-  tellLeader(broker, { leader: brokerId, replicas, leaderEpoch: 0, ...told }, topicConfigs);
+  sendLeaderAndIsr(broker, { leader: brokerId, replicas, leaderEpoch: 0, ...overrides }, topicConfigs);
 }
 
 /** Makes the broker a follower of `leader` for partition 0. */
@@ -302,24 +306,29 @@ export function makeFollower(
   broker: TestBroker,
   leader: number,
   replicas: readonly number[],
-  told: Partial<ToldState> = {},
+  overrides: Partial<TestPartitionState> = {},
 ): void {
-  tellMetadata(broker, replicas, { leader, leaderEpoch: told.leaderEpoch ?? 0, isr: told.isr ?? replicas, replicas });
-  tellLeader(broker, { leader, replicas, leaderEpoch: 0, ...told });
+  sendUpdateMetadata(broker, replicas, {
+    leader,
+    leaderEpoch: overrides.leaderEpoch ?? 0,
+    isr: overrides.isr ?? replicas,
+    replicas,
+  });
+  sendLeaderAndIsr(broker, { leader, replicas, leaderEpoch: 0, ...overrides });
 }
 
-export function thePartition(broker: TestBroker): Partition {
+export function testPartition(broker: TestBroker): Partition {
   return requirePartition(broker.state, `${TOPIC}-0`);
 }
 
 export function leaderRole(broker: TestBroker): LeaderRole {
-  const { role } = thePartition(broker);
+  const { role } = testPartition(broker);
   if (role.kind !== 'leader') throw new Error(`a leader expected, got ${role.kind}`);
   return role;
 }
 
 export function offsets(broker: TestBroker): { leo: number; hw: number } {
-  const { log } = thePartition(broker);
+  const { log } = testPartition(broker);
   return { leo: log.logEndOffset, hw: log.highWatermark };
 }
 
@@ -372,7 +381,7 @@ export function followerFetch(
 ): number {
   const partition = fetchRequestFetchPartition({
     partition: 0,
-    currentLeaderEpoch: thePartition(broker).leaderEpoch,
+    currentLeaderEpoch: testPartition(broker).leaderEpoch,
     fetchOffset,
     logStartOffset: 0,
     partitionMaxBytes: 1_048_576,
@@ -456,7 +465,7 @@ export function acceptConnection(broker: TestBroker, { owner, connection }: Open
 }
 
 /** Responds to a request that the broker sent. */
-export function answer<Api extends ApiName>(
+export function respondTo<Api extends ApiName>(
   broker: TestBroker,
   to: OpenConnection,
   sent: RequestFrame,

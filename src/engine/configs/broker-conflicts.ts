@@ -1,11 +1,11 @@
 import { required } from '../kernel/assert.ts';
 import { CONFIG_TABLES, findConfig } from './config-tables.ts';
 import { invalidValue, type ConfigDef, type ConfigTexts } from './config-def.ts';
-import { numberConfig, standInFor } from './effective-configs.ts';
-import { judgeConfig } from './judge-config.ts';
+import { numberConfig, topicConfigDefault } from './effective-configs.ts';
+import { validateConfigValue } from './validate-config-value.ts';
 
 /** An invalid config's name, and Kafka's error message for it. */
-export interface ConfigProblem {
+export interface ConfigError {
   readonly name: string;
   readonly reason: string;
 }
@@ -13,10 +13,10 @@ export interface ConfigProblem {
 const MEGABYTE = 1_048_576;
 
 /** Returns the first invalid value in Kafka's definition order, or null. Unknown names are accepted. */
-export function valueProblem(table: readonly ConfigDef[], texts: ConfigTexts): ConfigProblem | null {
+export function validateConfigValues(table: readonly ConfigDef[], texts: ConfigTexts): ConfigError | null {
   for (const def of table) {
     const text = texts[def.name];
-    const reason = text === undefined ? null : judgeConfig(def, text);
+    const reason = text === undefined ? null : validateConfigValue(def, text);
     if (reason !== null) return { name: def.name, reason };
   }
   return null;
@@ -26,10 +26,10 @@ export function valueProblem(table: readonly ConfigDef[], texts: ConfigTexts): C
  * Returns the conflict between individually valid configs that would stop a broker from starting, or null
  * (KafkaConfig.validateValues).
  */
-export function brokerConflict(texts: ConfigTexts): ConfigProblem | null {
+export function brokerConflict(texts: ConfigTexts): ConfigError | null {
   const number = (name: string): number => numberConfig('broker', name, texts);
   const time = (topicConfig: string): number =>
-    Number(standInFor(required(findConfig('topic', topicConfig), topicConfig), texts).text);
+    Number(topicConfigDefault(required(findConfig('topic', topicConfig), topicConfig), texts).text);
   const demands: readonly (readonly [string, boolean, string])[] = [
     ['log.roll.ms', time('segment.ms') >= 1, 'log.roll.ms must be greater than or equal to 1'],
     ['log.roll.jitter.ms', time('segment.jitter.ms') >= 0, 'log.roll.jitter.ms must be greater than or equal to 0'],
@@ -74,7 +74,7 @@ const SSL_STORES =
  * Returns the error for a per-broker or cluster-wide dynamic config update, or null (DynamicBrokerConfig.validate).
  * `before` and `after` are the full effective configs.
  */
-export function dynamicConfigProblem(
+export function validateDynamicConfigs(
   props: ConfigTexts,
   change: { readonly perBroker: boolean; readonly before: ConfigTexts; readonly after: ConfigTexts },
 ): string | null {
@@ -84,14 +84,14 @@ export function dynamicConfigProblem(
   const stores = names.filter((name) => SSL_STORES.test(name));
   if (stores.length > 0)
     return `These security configs can be dynamically updated only per-listener using the listener prefix: HashSet(${stores.join(', ')})`;
-  const invalid = valueProblem(CONFIG_TABLES.broker, props);
+  const invalid = validateConfigValues(CONFIG_TABLES.broker, props);
   if (invalid !== null) return invalid.reason;
   const ownOnly = names.filter((name) => findConfig('broker', name)?.update === 'per-broker');
   if (!change.perBroker && ownOnly.length > 0)
     return `Cannot update these configs at default cluster level, broker id must be specified: ${printSet(ownOnly)}`;
   const conflict = brokerConflict(change.after);
   if (conflict !== null) return conflict.reason;
-  const reason = reconfigurationProblem(change.before, change.after);
+  const reason = validateReconfiguration(change.before, change.after);
   return reason === null
     ? null
     : `Invalid value org.apache.kafka.common.config.ConfigException: ${reason} for configuration Invalid dynamic configuration`;
@@ -102,19 +102,19 @@ export function dynamicConfigProblem(
  * twelve configs.
  */
 function printSet(names: readonly string[]): string {
-  const slots = names.map((name) => ({ name, slot: slotOf(name) })).sort((a, b) => a.slot - b.slot);
+  const slots = names.map((name) => ({ name, slot: hashBucket(name) })).sort((a, b) => a.slot - b.slot);
   return `${names.length > 4 ? 'HashSet' : 'Set'}(${slots.map(({ name }) => name).join(', ')})`;
 }
 
 /** Returns a key's bucket in a Java ConcurrentHashMap of size 16. */
-function slotOf(key: string): number {
+function hashBucket(key: string): number {
   let hash = 0;
   for (let i = 0; i < key.length; i++) hash = (Math.imul(hash, 31) + key.charCodeAt(i)) | 0;
   return (hash ^ (hash >>> 16)) & 15;
 }
 
 /** Runs the checks of a running broker's reconfigurable components (BrokerReconfigurable.validateReconfiguration). */
-function reconfigurationProblem(before: ConfigTexts, after: ConfigTexts): string | null {
+function validateReconfiguration(before: ConfigTexts, after: ConfigTexts): string | null {
   for (const name of POOLS) {
     const [was, will] = [numberConfig('broker', name, before), numberConfig('broker', name, after)];
     const refused = `Dynamic thread count update validation failed for ${name}=${will}, value should`;
@@ -128,12 +128,14 @@ function reconfigurationProblem(before: ConfigTexts, after: ConfigTexts): string
   if (will < Math.trunc(was / 2))
     return `Log cleaner threads cannot be reduced to less than half the current value ${was}`;
   if (will > was * 2) return `Log cleaner threads cannot be increased to more than double the current value ${was}`;
-  return localRetentionProblem(after);
+  return validateLocalRetention(after);
 }
 
 /** Checks that tiered storage's local retention does not exceed the total retention (DynamicLogConfig). */
-function localRetentionProblem(texts: ConfigTexts): string | null {
-  const retentionMs = Number(standInFor(required(findConfig('topic', 'retention.ms'), 'retention.ms'), texts).text);
+function validateLocalRetention(texts: ConfigTexts): string | null {
+  const retentionMs = Number(
+    topicConfigDefault(required(findConfig('topic', 'retention.ms'), 'retention.ms'), texts).text,
+  );
   const problem = (local: string, all: { readonly name: string; readonly value: number }): string | null => {
     const value = numberConfig('broker', local, texts);
     if (all.value < 0 || value === -2) return null;

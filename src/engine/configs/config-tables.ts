@@ -23,7 +23,7 @@ export const CONFIG_TABLES: Readonly<Record<ConfigOwner, readonly ConfigDef[]>> 
 const byName = (table: readonly ConfigDef[]): ReadonlyMap<string, ConfigDef> =>
   new Map(table.map((def) => [def.name, def]));
 
-const NAMED: Readonly<Record<ConfigOwner, ReadonlyMap<string, ConfigDef>>> = {
+const CONFIGS_BY_NAME: Readonly<Record<ConfigOwner, ReadonlyMap<string, ConfigDef>>> = {
   broker: byName(BROKER_DEFINITIONS),
   topic: byName(TOPIC_DEFINITIONS),
   producer: byName(PRODUCER_DEFINITIONS),
@@ -32,5 +32,5 @@ const NAMED: Readonly<Record<ConfigOwner, ReadonlyMap<string, ConfigDef>>> = {
 
 /** Returns a config's definition, or undefined if the owner has no config of that name. */
 export function findConfig(owner: ConfigOwner, name: string): ConfigDef | undefined {
-  return NAMED[owner].get(name);
+  return CONFIGS_BY_NAME[owner].get(name);
 }

@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { brokerConflict, dynamicConfigProblem } from './broker-conflicts.ts';
+import { brokerConflict, validateDynamicConfigs } from './broker-conflicts.ts';
 import { effectiveBrokerConfigs } from './broker-sources.ts';
 import { CONFIG_TABLES, findConfig, type ConfigOwner } from './config-tables.ts';
 import { configValue, numberConfig } from './effective-configs.ts';
-import { judgeConfig } from './judge-config.ts';
-import { isObeyed, obeyedConfigs, topicConfigOf } from './obeyed-configs.ts';
+import { validateConfigValue } from './validate-config-value.ts';
+import { isSupportedConfig, supportedConfigs, topicConfigOf } from './supported-configs.ts';
 
 const judged = (owner: ConfigOwner, name: string, text: string): string | null => {
   const def = findConfig(owner, name);
-  return def === undefined ? 'unknown' : judgeConfig(def, text);
+  return def === undefined ? 'unknown' : validateConfigValue(def, text);
 };
 
 describe('config validation', () => {
@@ -51,7 +51,7 @@ describe('config validation', () => {
     const owners: readonly ConfigOwner[] = ['broker', 'topic', 'producer', 'consumer'];
     for (const owner of owners)
       for (const def of CONFIG_TABLES[owner])
-        if (def.defaultText !== null) expect(judgeConfig(def, def.defaultText)).toBeNull();
+        if (def.defaultText !== null) expect(validateConfigValue(def, def.defaultText)).toBeNull();
     expect(brokerConflict({})).toBeNull();
     expect(CONFIG_TABLES.broker.length).toBeGreaterThan(300);
   });
@@ -63,7 +63,7 @@ describe('config validation', () => {
       reason: 'requirement failed: log.retention.ms must be unlimited (-1) or, greater than or equal to 1',
     });
     const change = (props: Readonly<Record<string, string>>): string | null =>
-      dynamicConfigProblem(props, { perBroker: true, before: {}, after: props });
+      validateDynamicConfigs(props, { perBroker: true, before: {}, after: props });
     expect(change({ 'num.replica.fetchers': '2' })).toBeNull();
     expect(change({ 'num.replica.fetchers': '3' })).toContain('should not be greater than double the current value 1');
   });
@@ -122,12 +122,12 @@ describe('the list of supported configs', () => {
     'matches the %s configs that the engine reads',
     (owner) => {
       expect(engine.length).toBeGreaterThan(100);
-      expect(obeyedConfigs(owner).length).toBeGreaterThan(10);
+      expect(supportedConfigs(owner).length).toBeGreaterThan(10);
       const missing = CONFIG_TABLES[owner].filter(
-        ({ name }) => isRead(owner, name) && !isObeyed(owner, name) && !NOT_OBEYED.includes(name),
+        ({ name }) => isRead(owner, name) && !isSupportedConfig(owner, name) && !NOT_OBEYED.includes(name),
       );
       expect(missing.map((def) => def.name)).toEqual([]);
-      const unread = obeyedConfigs(owner).filter(
+      const unread = supportedConfigs(owner).filter(
         (name) =>
           !isRead(owner, name) && !BY_OTHER_NAME.includes(name) && (owner !== 'broker' || topicConfigOf(name) === null),
       );

@@ -1,4 +1,4 @@
-import { compareTexts } from '../kernel/order.ts';
+import { compareStrings } from '../kernel/order.ts';
 import {
   configSynonyms,
   effectiveBrokerConfigs,
@@ -10,7 +10,7 @@ import {
 } from './broker-sources.ts';
 import type { ConfigDef, ConfigTexts, ConfigType } from './config-def.ts';
 import { CONFIG_TABLES, findConfig } from './config-tables.ts';
-import { normalized, standInFor } from './effective-configs.ts';
+import { normalized, topicConfigDefault } from './effective-configs.ts';
 
 /** One config in a DescribeConfigs response (ConfigEntry). */
 export interface DescribedConfig {
@@ -34,14 +34,14 @@ export function describeBrokerConfigs(sources: BrokerConfigSources): readonly De
     .filter((def) => texts[def.name] !== undefined || (def.internal !== true && !isThrottle(def.name)))
     .map((def) => def.name);
   const others = Object.keys(texts).filter((name) => findConfig('broker', name) === undefined);
-  return [...known, ...others].sort(compareTexts).map((name) => entryOf(name, texts, configSynonyms(sources, name)));
+  return [...known, ...others].sort(compareStrings).map((name) => entryOf(name, texts, configSynonyms(sources, name)));
 }
 
 /** Describes the dynamic cluster-wide defaults, which Kafka exposes as the broker resource with an empty name. */
 export function describeClusterConfigs(sources: BrokerConfigSources): readonly DescribedConfig[] {
   const { dynamicDefaultConfigs } = sources;
   return Object.keys(dynamicDefaultConfigs)
-    .sort(compareTexts)
+    .sort(compareStrings)
     .map((name) => {
       const synonyms = configSynonyms(sources, name).filter(
         (synonym) => synonym.source === 'DYNAMIC_DEFAULT_BROKER_CONFIG',
@@ -76,7 +76,7 @@ export function describeTopicConfigs(overrides: ConfigTexts, sources: BrokerConf
   const texts = effectiveBrokerConfigs(sources);
   return CONFIG_TABLES.topic
     .map((def) => topicEntry(def, overrides, { texts, sources }))
-    .sort((a, b) => compareTexts(a.name, b.name));
+    .sort((a, b) => compareStrings(a.name, b.name));
 }
 
 function topicEntry(
@@ -86,7 +86,7 @@ function topicEntry(
 ): DescribedConfig {
   const { name, type } = def;
   const own = overrides[name];
-  const value = normalized(def, own ?? standInFor(def, broker.texts).text);
+  const value = normalized(def, own ?? topicConfigDefault(def, broker.texts).text);
   const synonym = def.synonyms?.[0]?.name;
   const standIns = synonym === undefined ? [] : configSynonyms(broker.sources, synonym);
   const synonyms: readonly ConfigSynonym[] =

@@ -26,7 +26,7 @@ export function flagConfig(owner: ConfigOwner, name: string, texts: ConfigTexts)
  * Returns a topic config's default: the highest-precedence broker synonym that is set (such as `log.roll.ms` or
  * `log.roll.hours`), or else Kafka's default.
  */
-export function standInFor(
+export function topicConfigDefault(
   def: ConfigDef,
   brokerTexts: ConfigTexts,
 ): { readonly text: string; readonly source: 'broker' | 'default' } {

@@ -1,8 +1,8 @@
 import { cleanedBelow } from './cleaned-below.ts';
 import type { TraceRecord } from '../machine/contract.ts';
-import { partitionKey, type Ghosts, type Invariant, type Loss } from './invariant.ts';
-import { lostTo } from './lost-tails.ts';
-import { lostToOlderRule } from './older-rules.ts';
+import { partitionKey, type CheckerState, type Invariant, type Loss } from './invariant.ts';
+import { lossCause } from './lost-tails.ts';
+import { lostToLegacyTruncation } from './legacy-truncation.ts';
 import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 /**
@@ -12,20 +12,24 @@ import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 export function acknowledgedRecords(): Invariant {
   return {
     id: 'acknowledged-records',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
       switch (event.type) {
         case 'RecordsAcknowledged':
-          if (event.acks === -1) remember(ghosts, event, record);
+          if (event.acks === -1) remember(checkerState, event, record);
           return;
         case 'LeaderElected':
           if (event.strategy !== 'unclean') return;
-          ghosts.unclean.add(partitionKey(event));
-          return dropMissing(ghosts, { ...event, brokerId: event.leader }, { record, kind: () => 'unclean election' });
+          checkerState.unclean.add(partitionKey(event));
+          return dropMissing(
+            checkerState,
+            { ...event, brokerId: event.leader },
+            { record, kind: () => 'unclean election' },
+          );
         case 'BecameLeader':
           // A stale LeaderAndIsr can still make a broker the leader of an old epoch, which is not checked.
-          if (event.leaderEpoch < (ghosts.isr.get(partitionKey(event))?.leaderEpoch ?? 0)) return;
-          return dropMissing(ghosts, event, { record, kind: (batch) => explain(ghosts, event, batch) });
+          if (event.leaderEpoch < (checkerState.isr.get(partitionKey(event))?.leaderEpoch ?? 0)) return;
+          return dropMissing(checkerState, event, { record, kind: (batch) => explain(checkerState, event, batch) });
         default:
           return;
       }
@@ -40,22 +44,22 @@ interface Replica {
 }
 
 function remember(
-  ghosts: Ghosts,
+  checkerState: CheckerState,
   event: { topic: string; partition: number; baseOffset: number },
   record: TraceRecord,
 ): void {
   const key = partitionKey(event);
   const batch =
-    batchAt(ghosts.committed.get(key) ?? [], event.baseOffset) ??
-    ghosts.committedLate
+    batchAt(checkerState.committed.get(key) ?? [], event.baseOffset) ??
+    checkerState.committedLate
       .get(key)
       ?.find((one) => one.baseOffset <= event.baseOffset && event.baseOffset < one.endOffset);
   if (batch !== undefined) {
-    const list = ghosts.acknowledged.get(key);
-    if (list === undefined) ghosts.acknowledged.set(key, [batch]);
+    const list = checkerState.acknowledged.get(key);
+    if (list === undefined) checkerState.acknowledged.set(key, [batch]);
     else list.push(batch);
-  } else if (!ghosts.unclean.has(key)) {
-    ghosts.breaches.push({
+  } else if (!checkerState.unclean.has(key)) {
+    checkerState.violations.push({
       invariant: 'acknowledged-records',
       at: record.id,
       detail: `${key}: the record at offset ${event.baseOffset} was acknowledged with acks=all, and no leader had committed it`,
@@ -68,22 +72,22 @@ function remember(
  * the reference from then on.
  */
 function dropMissing(
-  ghosts: Ghosts,
+  checkerState: CheckerState,
   leader: Replica,
   cause: { readonly record: TraceRecord; readonly kind: (batch: ShadowBatch) => Loss['kind'] | null },
 ): void {
   const key = partitionKey(leader);
-  const log = shadowLog(ghosts.logs, leader.brokerId, leader.topic, leader.partition);
-  const from = cleanedBelow(ghosts, key);
+  const log = shadowLog(checkerState.logs, leader.brokerId, leader.topic, leader.partition);
+  const from = cleanedBelow(checkerState, key);
   const isHeld = (batch: ShadowBatch): boolean =>
     batch.baseOffset < from || batchAt(log, batch.baseOffset)?.crc === batch.crc;
-  const promised = ghosts.acknowledged.get(key) ?? [];
-  const missing = promised.filter((batch) => !isHeld(batch));
+  const expected = checkerState.acknowledged.get(key) ?? [];
+  const missing = expected.filter((batch) => !isHeld(batch));
   const lost = new Map<Loss['kind'], Loss>();
   for (const batch of missing) {
     const kind = cause.kind(batch);
     if (kind === null) {
-      ghosts.breaches.push({
+      checkerState.violations.push({
         invariant: 'acknowledged-records',
         at: cause.record.id,
         detail: `${key}: leader ${leader.brokerId} lacks the acknowledged record at offset ${batch.baseOffset}`,
@@ -99,11 +103,11 @@ function dropMissing(
       recordCount: recordCount + batch.endOffset - batch.baseOffset,
     });
   }
-  ghosts.losses.push(...lost.values());
-  if (missing.length > 0) ghosts.acknowledged.set(key, promised.filter(isHeld));
-  const committed = ghosts.committed.get(key);
+  checkerState.losses.push(...lost.values());
+  if (missing.length > 0) checkerState.acknowledged.set(key, expected.filter(isHeld));
+  const committed = checkerState.committed.get(key);
   if (committed?.every(isHeld) === false)
-    ghosts.committed.set(
+    checkerState.committed.set(
       key,
       committed.slice(
         0,
@@ -113,15 +117,16 @@ function dropMissing(
 }
 
 /** Returns the fault that explains why a leader elected from the ISR lacks an acknowledged batch, or null. */
-function explain(ghosts: Ghosts, leader: Replica, batch: ShadowBatch): Loss['kind'] | null {
+function explain(checkerState: CheckerState, leader: Replica, batch: ShadowBatch): Loss['kind'] | null {
   const key = partitionKey(leader);
-  if (lostToOlderRule(ghosts, key, leader.brokerId, batch)) return 'truncation by an older rule';
-  const cause = lostTo(ghosts.lostTails, key, leader.brokerId, batch);
+  if (lostToLegacyTruncation(checkerState, key, leader.brokerId, batch)) return 'truncation by an older rule';
+  const cause = lossCause(checkerState.lostTails, key, leader.brokerId, batch);
   if (cause === null) return null;
   if (cause === 'corruption') return 'corruption on disk';
-  const others = (ghosts.isr.get(key)?.isr ?? []).filter((id) => id !== leader.brokerId);
+  const others = (checkerState.isr.get(key)?.isr ?? []).filter((id) => id !== leader.brokerId);
   const held = others.some(
-    (id) => batchAt(shadowLog(ghosts.logs, id, leader.topic, leader.partition), batch.baseOffset)?.crc === batch.crc,
+    (id) =>
+      batchAt(shadowLog(checkerState.logs, id, leader.topic, leader.partition), batch.baseOffset)?.crc === batch.crc,
   );
   return held ? 'power cut of a replica counted in sync' : 'power cut of every in-sync copy';
 }

@@ -5,17 +5,17 @@ import { committedPrefix } from './committed-prefix.ts';
 import { consumedInOrder } from './consumed-in-order.ts';
 import { consumersBelowHighWatermark } from './consumers-below-high-watermark.ts';
 import { epochsNeverGoBack } from './epochs-never-go-back.ts';
-import type { Breach, Ghosts, Invariant, Loss } from './invariant.ts';
-import { noteCleaning } from './cleaned-below.ts';
-import { noteForfeits } from './forfeits.ts';
-import { newLostTails, noteLostTails } from './lost-tails.ts';
+import type { InvariantViolation, CheckerState, Invariant, Loss } from './invariant.ts';
+import { trackCleaning } from './cleaned-below.ts';
+import { trackPermittedLosses } from './permitted-losses.ts';
+import { newLostTails, trackLostTails } from './lost-tails.ts';
 import { groupsOutliveCoordinators } from './groups-outlive-coordinators.ts';
 import { deliveryAsConfigured } from './delivery-as-configured.ts';
 import { oneOwnerAGeneration } from './one-owner-a-generation.ts';
 import { isrWithinReplicas } from './isr-within-replicas.ts';
 import { logMatching } from './log-matching.ts';
 import { oneLeaderAnEpoch } from './one-leader-an-epoch.ts';
-import { newOwnTopics, withOwnTopic } from './own-topics.ts';
+import { newTopicIdentities, withUniqueTopicName } from './topic-identities.ts';
 import { applyToShadowLogs, newShadowLogs } from './shadow-logs.ts';
 import { producedInOrder } from './produced-in-order.ts';
 import { readCommitted } from './read-committed.ts';
@@ -25,16 +25,16 @@ import { zooKeeperAgreement } from './zookeeper-agreement.ts';
 
 /** Checks all invariants against a run's trace. It is a mutable observer and not part of the engine state. */
 export interface Checker {
-  readonly ghosts: Ghosts;
+  readonly checkerState: CheckerState;
   readonly invariants: readonly Invariant[];
 }
 
 /** Creates a checker for a cluster with the given feature switches. */
 export function newChecker(features: FeatureSwitches = {}): Checker {
-  const ghosts: Ghosts = {
+  const checkerState: CheckerState = {
     features: resolveFeatures(features),
     logs: newShadowLogs(),
-    topics: newOwnTopics(),
+    topics: newTopicIdentities(),
     highWatermarks: new Map(),
     committed: new Map(),
     committedLate: new Map(),
@@ -44,14 +44,14 @@ export function newChecker(features: FeatureSwitches = {}): Checker {
     lostTails: newLostTails(),
     diverged: new Set(),
     losses: [],
-    leaderOnly: new Map(),
-    forfeits: [],
-    breaches: [],
+    leaderAcks: new Map(),
+    permittedLosses: [],
+    violations: [],
     brokerOfHost: new Map(),
     isr: new Map(),
   };
   return {
-    ghosts,
+    checkerState,
     invariants: [
       oneLeaderAnEpoch(),
       epochsNeverGoBack(),
@@ -74,24 +74,24 @@ export function newChecker(features: FeatureSwitches = {}): Checker {
 }
 
 /** Processes one trace record. The checker state is updated first, so that invariants see the state after the event. */
-export function observe(checker: Checker, told: TraceRecord): void {
-  const record = withOwnTopic(checker.ghosts, told);
+export function observe(checker: Checker, original: TraceRecord): void {
+  const record = withUniqueTopicName(checker.checkerState, original);
   const { event } = record;
-  noteLostTails(checker.ghosts.lostTails, checker.ghosts, record);
-  noteForfeits(checker.ghosts, record);
+  trackLostTails(checker.checkerState.lostTails, checker.checkerState, record);
+  trackPermittedLosses(checker.checkerState, record);
   if ('brokerId' in event) {
-    if (event.type === 'BrokerStarting') checker.ghosts.brokerOfHost.set(record.host, event.brokerId);
+    if (event.type === 'BrokerStarting') checker.checkerState.brokerOfHost.set(record.host, event.brokerId);
     if (event.type !== 'ControllerElected' && event.type !== 'ControllerResigned')
-      applyToShadowLogs(checker.ghosts.logs, event);
+      applyToShadowLogs(checker.checkerState.logs, event);
   }
-  noteCleaning(checker.ghosts, record);
-  for (const invariant of checker.invariants) invariant.onTrace(record, checker.ghosts);
+  trackCleaning(checker.checkerState, record);
+  for (const invariant of checker.invariants) invariant.onTrace(record, checker.checkerState);
 }
 
-export function breachesOf(checker: Checker): readonly Breach[] {
-  return checker.ghosts.breaches;
+export function violationsOf(checker: Checker): readonly InvariantViolation[] {
+  return checker.checkerState.violations;
 }
 
 export function lossesOf(checker: Checker): readonly Loss[] {
-  return checker.ghosts.losses;
+  return checker.checkerState.losses;
 }

@@ -1,27 +1,27 @@
 import type { TraceRecord } from '../machine/contract.ts';
-import { partitionKey, type Ghosts } from './invariant.ts';
+import { partitionKey, type CheckerState } from './invariant.ts';
 
 /**
  * Tracks the offset below which logs may legitimately differ, because compaction rewrites batches and deleted records
  * are not replicated. Only offsets that both replicas still have are compared.
  */
-export function noteCleaning(ghosts: Ghosts, { event }: TraceRecord): void {
+export function trackCleaning(checkerState: CheckerState, { event }: TraceRecord): void {
   switch (event.type) {
     case 'LogCleaned':
-      return raise(ghosts, partitionKey(event), event.endOffset);
+      return raise(checkerState, partitionKey(event), event.endOffset);
     case 'SegmentsDeleted':
     case 'LogStartOffsetIncremented':
-      return raise(ghosts, partitionKey(event), event.logStartOffset);
+      return raise(checkerState, partitionKey(event), event.logStartOffset);
     default:
       return;
   }
 }
 
-function raise(ghosts: Ghosts, key: string, offset: number): void {
-  if (offset > cleanedBelow(ghosts, key)) ghosts.cleanedBelow.set(key, offset);
+function raise(checkerState: CheckerState, key: string, offset: number): void {
+  if (offset > cleanedBelow(checkerState, key)) checkerState.cleanedBelow.set(key, offset);
 }
 
 /** Returns the offset below which the partition was compacted or deleted, or 0. */
-export function cleanedBelow(ghosts: Pick<Ghosts, 'cleanedBelow'>, key: string): number {
-  return ghosts.cleanedBelow.get(key) ?? 0;
+export function cleanedBelow(checkerState: Pick<CheckerState, 'cleanedBelow'>, key: string): number {
+  return checkerState.cleanedBelow.get(key) ?? 0;
 }

@@ -1,7 +1,7 @@
 import { cleanedBelow } from './cleaned-below.ts';
 import { isRewritten } from './lost-tails.ts';
 import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
-import { partitionKey, type Ghosts, type Invariant } from './invariant.ts';
+import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 
 /**
  * Checks that later leaders and all followers agree below their high watermarks with what a current leader committed.
@@ -10,34 +10,34 @@ import { partitionKey, type Ghosts, type Invariant } from './invariant.ts';
 export function committedPrefix(): Invariant {
   return {
     id: 'committed-prefix',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
       if (event.type !== 'HighWatermarkAdvanced') return;
       const key = partitionKey(event);
-      const log = shadowLog(ghosts.logs, event.brokerId, event.topic, event.partition);
-      const committed = ghosts.committed.get(key) ?? [];
-      const from = cleanedBelow(ghosts, key);
+      const log = shadowLog(checkerState.logs, event.brokerId, event.topic, event.partition);
+      const committed = checkerState.committed.get(key) ?? [];
+      const from = cleanedBelow(checkerState, key);
       const mayDiffer = (batch: ShadowBatch): boolean =>
-        batch.baseOffset < from || ghosts.diverged.has(key) || isRewritten(ghosts.lostTails, key, batch);
+        batch.baseOffset < from || checkerState.diverged.has(key) || isRewritten(checkerState.lostTails, key, batch);
       const difference = firstDifference(log, committed, { from: event.previous, to: event.highWatermark, mayDiffer });
       if (difference !== null) {
-        ghosts.breaches.push({
+        checkerState.violations.push({
           invariant: 'committed-prefix',
           at: record.id,
           detail: `${key} on broker ${event.brokerId} differs from what was committed at offset ${difference}`,
         });
       }
       if (event.role !== 'leader') return;
-      if (isStale(ghosts, key, event.leaderEpoch))
-        noteLate(ghosts, key, { log, from: event.previous, to: event.highWatermark });
-      else extend(ghosts, key, log, event.highWatermark);
+      if (isStale(checkerState, key, event.leaderEpoch))
+        recordLateCommit(checkerState, key, { log, from: event.previous, to: event.highWatermark });
+      else extend(checkerState, key, log, event.highWatermark);
     },
   };
 }
 
 /** Returns whether a leader epoch is older than the controller's latest. */
-export function isStale(ghosts: Ghosts, key: string, leaderEpoch: number): boolean {
-  return leaderEpoch < (ghosts.isr.get(key)?.leaderEpoch ?? 0);
+export function isStale(checkerState: CheckerState, key: string, leaderEpoch: number): boolean {
+  return leaderEpoch < (checkerState.isr.get(key)?.leaderEpoch ?? 0);
 }
 
 function firstDifference(
@@ -59,8 +59,8 @@ function firstDifference(
 }
 
 /** Records the batches that are now below the high watermark. */
-function extend(ghosts: Ghosts, key: string, log: readonly ShadowBatch[], highWatermark: number): void {
-  const committed = ghosts.committed.get(key) ?? [];
+function extend(checkerState: CheckerState, key: string, log: readonly ShadowBatch[], highWatermark: number): void {
+  const committed = checkerState.committed.get(key) ?? [];
   let end = committed[committed.length - 1]?.endOffset ?? 0;
   while (end < highWatermark) {
     const batch = batchAt(log, end);
@@ -68,16 +68,16 @@ function extend(ghosts: Ghosts, key: string, log: readonly ShadowBatch[], highWa
     committed.push(batch);
     end = batch.endOffset;
   }
-  ghosts.committed.set(key, committed);
+  checkerState.committed.set(key, committed);
 }
 
-function noteLate(
-  ghosts: Ghosts,
+function recordLateCommit(
+  checkerState: CheckerState,
   key: string,
   range: { readonly log: readonly ShadowBatch[]; readonly from: number; readonly to: number },
 ): void {
-  const late = ghosts.committedLate.get(key) ?? [];
-  ghosts.committedLate.set(key, [
+  const late = checkerState.committedLate.get(key) ?? [];
+  checkerState.committedLate.set(key, [
     ...range.log.filter((batch) => batch.endOffset > range.from && batch.endOffset <= range.to),
     ...late,
   ]);

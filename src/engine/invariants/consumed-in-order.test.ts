@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
-import { breachesOf, newChecker, observe } from './checker.ts';
+import { violationsOf, newChecker, observe } from './checker.ts';
 
 type Event = TraceRecord['event'];
 const ORDERS = { topic: 'orders', partition: 0 } as const;
@@ -62,18 +62,18 @@ const put = (offset: number, reason: string): Event => ({
 });
 const BY_POLICY = put(4, 'auto.offset.reset=latest');
 
-function isBreach(...events: readonly Event[]): boolean {
+function isViolation(...events: readonly Event[]): boolean {
   const checker = newChecker();
   [...FOUR_RECORDS, ...events].forEach((event, i) =>
     observe(checker, { id: { atUs: i, machine: 0, step: i }, host: 'b1', event }),
   );
-  return breachesOf(checker).some((breach) => breach.invariant === 'consumed-in-order');
+  return violationsOf(checker).some((breach) => breach.invariant === 'consumed-in-order');
 }
 
 test('reports auto.offset.reset moving a consumer with a valid position', () => {
-  expect(isBreach(READ_TWO, BY_POLICY)).toBe(true);
-  expect(isBreach(put(2, 'committed offset'), BY_POLICY)).toBe(true);
-  expect(isBreach(READ_TWO, put(4, 'seek to the latest offset'))).toBe(false);
+  expect(isViolation(READ_TWO, BY_POLICY)).toBe(true);
+  expect(isViolation(put(2, 'committed offset'), BY_POLICY)).toBe(true);
+  expect(isViolation(READ_TWO, put(4, 'seek to the latest offset'))).toBe(false);
 });
 
 test('allows auto.offset.reset for a position that is missing, out of range, lost or deleted', () => {
@@ -92,9 +92,9 @@ test('allows auto.offset.reset for a position that is missing, out of range, los
     logStartOffset: 3,
     reason: 'clientRecordDeletion',
   };
-  expect(isBreach(BY_POLICY)).toBe(false);
-  expect(isBreach(READ_TWO, assigned, BY_POLICY)).toBe(false);
-  expect(isBreach(put(9, 'committed offset'), BY_POLICY)).toBe(false);
-  expect(isBreach(READ_TWO, ...elected(2, 1, 'unclean'), BY_POLICY)).toBe(false);
-  expect(isBreach(READ_TWO, deleted, BY_POLICY)).toBe(false);
+  expect(isViolation(BY_POLICY)).toBe(false);
+  expect(isViolation(READ_TWO, assigned, BY_POLICY)).toBe(false);
+  expect(isViolation(put(9, 'committed offset'), BY_POLICY)).toBe(false);
+  expect(isViolation(READ_TWO, ...elected(2, 1, 'unclean'), BY_POLICY)).toBe(false);
+  expect(isViolation(READ_TWO, deleted, BY_POLICY)).toBe(false);
 });

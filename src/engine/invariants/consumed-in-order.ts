@@ -1,10 +1,10 @@
 import type { ClientTrace, OneRecord } from '../client/trace.ts';
-import { isWrittenAnew, nameOf } from './as-clients-see-it.ts';
+import { mayBeRewritten, clientPartitionName } from './client-view.ts';
 import { cleanedBelow } from './cleaned-below.ts';
-import { partitionKey, type Ghosts, type Invariant } from './invariant.ts';
+import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 
 /** One consumer's progress in one partition. */
-interface Reading {
+interface ReadProgress {
   /** The offset after the last record returned. */
   readonly position: number;
   /** The offset after the last record processed. */
@@ -18,7 +18,7 @@ interface Consumer {
   /** Whether the application traces each processed record. Otherwise records are consumed instantly. */
   works: boolean;
   /** The progress by `topic-partition`. It is null while the position is ambiguous until the next poll(). */
-  readonly readings: Map<string, Reading | null>;
+  readonly readings: Map<string, ReadProgress | null>;
   /** The lowest possible position by `topic-partition`, tracked only for offsets that existed in the log. */
   readonly places: Map<string, number>;
 }
@@ -37,20 +37,20 @@ export function consumedInOrder(): Invariant {
   };
   return {
     id: 'consumed-in-order',
-    onTrace({ event, id, host }, ghosts) {
+    onTrace({ event, id, host }, checkerState) {
       let detail: string | null = null;
       if (event.type === 'ProcessStarting') consumers.delete(host);
       else if (event.type === 'PartitionsAssigned') onAssigned(named(event.client), event);
-      else if (event.type === 'PositionReset') detail = onReset(named(event.client), event, ghosts);
-      else if (event.type === 'RecordsConsumed') detail = onGiven(named(event.client), event);
+      else if (event.type === 'PositionReset') detail = onReset(named(event.client), event, checkerState);
+      else if (event.type === 'RecordsConsumed') detail = onConsumed(named(event.client), event);
       else if (event.type === 'RecordProcessed') detail = onProcessed(named(event.client), event);
       else if (event.type === 'ProcessingFailed') onFailed(named(event.client), event);
-      if (detail !== null) ghosts.breaches.push({ invariant: 'consumed-in-order', at: id, detail });
+      if (detail !== null) checkerState.violations.push({ invariant: 'consumed-in-order', at: id, detail });
     },
   };
 }
 
-function isUnfinished({ works }: Consumer, reading: Reading | undefined): boolean {
+function isUnfinished({ works }: Consumer, reading: ReadProgress | undefined): boolean {
   return works && reading !== undefined && reading.doneCount < reading.values.length;
 }
 
@@ -62,45 +62,46 @@ function onAssigned(consumer: Consumer, { works, added }: Extract<ClientTrace, {
 function onReset(
   consumer: Consumer,
   event: Extract<ClientTrace, { type: 'PositionReset' }>,
-  ghosts: Ghosts,
+  checkerState: CheckerState,
 ): string | null {
   const { client, offset, reason } = event;
-  const key = nameOf(event);
+  const key = clientPartitionName(event);
   const before = consumer.readings.get(key);
   // An application that is still processing may seek back to a failed record.
-  consumer.readings.set(key, before === null || isUnfinished(consumer, before) ? null : standingAt(offset));
+  consumer.readings.set(key, before === null || isUnfinished(consumer, before) ? null : progressAt(offset));
   const place = consumer.places.get(key);
   // A seek has no leader epoch, so a stale leader that lacks the offset can only report it as out of range.
-  if (reason === 'seek' || offset > (ghosts.highWatermarks.get(partitionKey(event)) ?? 0)) consumer.places.delete(key);
+  if (reason === 'seek' || offset > (checkerState.highWatermarks.get(partitionKey(event)) ?? 0))
+    consumer.places.delete(key);
   else consumer.places.set(key, offset);
   if (!reason.startsWith('auto.offset.reset') || place === undefined) return null;
-  if (place < cleanedBelow(ghosts, partitionKey(event)) || isWrittenAnew(ghosts, event)) return null;
+  if (place < cleanedBelow(checkerState, partitionKey(event)) || mayBeRewritten(checkerState, event)) return null;
   return `${client} was put to offset ${offset} of ${key} by ${reason}, though the log has all from ${place} on`;
 }
 
 /** Handles a failed record. The application seeks back to it and to the unprocessed records of other partitions. */
 function onFailed(consumer: Consumer, event: OneRecord): void {
-  noteWork(consumer);
-  consumer.readings.set(nameOf(event), standingAt(event.offset));
+  markProcessing(consumer);
+  consumer.readings.set(clientPartitionName(event), progressAt(event.offset));
 }
 
 /**
  * Marks a consumer as processing records. Without a group, that is known only from its first record, so earlier resets
  * become ambiguous.
  */
-function noteWork(consumer: Consumer): void {
+function markProcessing(consumer: Consumer): void {
   if (consumer.works) return;
   consumer.works = true;
   for (const [key, reading] of consumer.readings) if (reading?.values.length === 0) consumer.readings.set(key, null);
 }
 
-function standingAt(offset: number): Reading {
+function progressAt(offset: number): ReadProgress {
   return { position: offset, doneBelow: offset, values: [], doneCount: 0 };
 }
 
-function onGiven(consumer: Consumer, event: Extract<ClientTrace, { type: 'RecordsConsumed' }>): string | null {
+function onConsumed(consumer: Consumer, event: Extract<ClientTrace, { type: 'RecordsConsumed' }>): string | null {
   const { client, baseOffset, nextOffset, values } = event;
-  const key = nameOf(event);
+  const key = clientPartitionName(event);
   const before = consumer.readings.get(key);
   consumer.readings.set(key, { position: nextOffset, doneBelow: baseOffset, values, doneCount: 0 });
   consumer.places.set(key, baseOffset);
@@ -118,8 +119,8 @@ function onGiven(consumer: Consumer, event: Extract<ClientTrace, { type: 'Record
 
 function onProcessed(consumer: Consumer, event: OneRecord): string | null {
   const { client, offset, value } = event;
-  const key = nameOf(event);
-  noteWork(consumer);
+  const key = clientPartitionName(event);
+  markProcessing(consumer);
   const reading = consumer.readings.get(key) ?? null;
   // The record comes from a poll() before the last reset.
   if (reading === null || reading.values.length === 0) return null;

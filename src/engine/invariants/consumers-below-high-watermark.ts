@@ -7,17 +7,17 @@ import { partitionKey, type Invariant } from './invariant.ts';
 export function consumersBelowHighWatermark(): Invariant {
   return {
     id: 'consumers-below-high-watermark',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
       if (event.type === 'HighWatermarkAdvanced' || event.type === 'BecameLeader') {
         const key = partitionKey(event);
-        ghosts.highWatermarks.set(key, Math.max(ghosts.highWatermarks.get(key) ?? 0, event.highWatermark));
+        checkerState.highWatermarks.set(key, Math.max(checkerState.highWatermarks.get(key) ?? 0, event.highWatermark));
       }
       if (event.type !== 'RecordsConsumed') return;
       const key = partitionKey(event);
-      const bound = ghosts.highWatermarks.get(key) ?? 0;
+      const bound = checkerState.highWatermarks.get(key) ?? 0;
       if (event.nextOffset > event.highWatermark || event.nextOffset > bound) {
-        ghosts.breaches.push({
+        checkerState.violations.push({
           invariant: 'consumers-below-high-watermark',
           at: record.id,
           detail: `${event.client} was given ${key} up to ${event.nextOffset}, high watermark ${Math.min(event.highWatermark, bound)}`,

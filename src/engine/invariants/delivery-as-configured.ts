@@ -1,11 +1,11 @@
 import type { EventId } from '../machine/contract.ts';
 import type { MemberTrace } from '../client/trace.ts';
-import type { Ghosts, Invariant } from './invariant.ts';
-import { isWrittenAnew, nameOf } from './as-clients-see-it.ts';
-import { forgetsGroups } from './one-owner-a-generation.ts';
+import type { CheckerState, Invariant } from './invariant.ts';
+import { mayBeRewritten, clientPartitionName } from './client-view.ts';
+import { resetsGroups } from './one-owner-a-generation.ts';
 
 /** A member's progress in one partition. */
-interface Given {
+interface DeliveryProgress {
   /** The next offset to read. */
   position: number;
   /** The first offset of the last poll, and the number of its records that are unprocessed. */
@@ -18,7 +18,7 @@ interface Member {
   /** Whether the application processes and traces records one by one. */
   works: boolean;
   /** The entries are keyed by `topic-partition`. */
-  readonly given: Map<string, Given>;
+  readonly given: Map<string, DeliveryProgress>;
 }
 
 /**
@@ -29,22 +29,22 @@ export function deliveryAsConfigured(): Invariant {
   const members = new Map<string, Member>();
   /** The processed offset by group and partition, for groups that commit before processing. */
   const processed = new Map<string, number>();
-  const breach = (ghosts: Ghosts, at: EventId, detail: string): void =>
-    void ghosts.breaches.push({ invariant: 'delivery-as-configured', at, detail });
-  const givenTo = (client: string, key: string): Given | undefined => members.get(client)?.given.get(key);
+  const reportViolation = (checkerState: CheckerState, at: EventId, detail: string): void =>
+    void checkerState.violations.push({ invariant: 'delivery-as-configured', at, detail });
+  const progressOf = (client: string, key: string): DeliveryProgress | undefined => members.get(client)?.given.get(key);
   const checkCommit = (
-    ghosts: Ghosts,
+    checkerState: CheckerState,
     at: EventId,
     event: Extract<MemberTrace, { type: 'PositionsCommitted' }>,
   ): void => {
     const { client, offsets, when } = event;
     for (const committed of offsets) {
-      const key = nameOf(committed);
-      const given = givenTo(client, key);
+      const key = clientPartitionName(committed);
+      const given = progressOf(client, key);
       if (given === undefined) continue;
       if (committed.offset > given.position)
-        breach(
-          ghosts,
+        reportViolation(
+          checkerState,
           at,
           `${client} committed ${key} at ${committed.offset}, and was given it up to ${given.position}`,
         );
@@ -54,8 +54,8 @@ export function deliveryAsConfigured(): Invariant {
         given.waiting > 0 &&
         committed.offset > given.from
       )
-        breach(
-          ghosts,
+        reportViolation(
+          checkerState,
           at,
           `${client} committed ${key} at ${committed.offset} with ${given.waiting} records still to process`,
         );
@@ -63,15 +63,15 @@ export function deliveryAsConfigured(): Invariant {
   };
   return {
     id: 'delivery-as-configured',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event, id, host } = record;
-      if (forgetsGroups(ghosts, event)) processed.clear();
+      if (resetsGroups(checkerState, event)) processed.clear();
       switch (event.type) {
         case 'PartitionsAssigned': {
           const member = members.get(event.client) ?? {
             group: event.group,
             works: false,
-            given: new Map<string, Given>(),
+            given: new Map<string, DeliveryProgress>(),
           };
           members.set(event.client, member);
           for (const key of event.added) member.given.set(key, { position: 0, from: 0, waiting: 0 });
@@ -90,36 +90,36 @@ export function deliveryAsConfigured(): Invariant {
           for (const given of members.get(host)?.given.values() ?? []) given.waiting = 0;
           return;
         case 'PositionReset': {
-          const given = givenTo(event.client, nameOf(event));
+          const given = progressOf(event.client, clientPartitionName(event));
           if (given !== undefined) given.position = Math.max(given.position, event.offset);
           if (event.reason.startsWith('seek')) processed.clear();
           return;
         }
         case 'RecordsConsumed': {
-          const given = givenTo(event.client, nameOf(event));
+          const given = progressOf(event.client, clientPartitionName(event));
           if (given !== undefined)
             Object.assign(given, { position: event.nextOffset, from: event.baseOffset, waiting: event.values.length });
           return;
         }
         case 'RecordProcessed': {
           const member = members.get(event.client);
-          const given = givenTo(event.client, nameOf(event));
+          const given = progressOf(event.client, clientPartitionName(event));
           if (member === undefined) return;
           member.works = true;
           if (given !== undefined) given.waiting -= 1;
           if (event.commit !== 'beforeProcessing') return;
-          const key = `${member.group} ${nameOf(event)}`;
-          if (event.offset < (processed.get(key) ?? 0) && !isWrittenAnew(ghosts, event))
-            breach(
-              ghosts,
+          const key = `${member.group} ${clientPartitionName(event)}`;
+          if (event.offset < (processed.get(key) ?? 0) && !mayBeRewritten(checkerState, event))
+            reportViolation(
+              checkerState,
               id,
-              `${event.client} processed offset ${event.offset} of ${nameOf(event)} again, though group ${member.group} commits beforehand`,
+              `${event.client} processed offset ${event.offset} of ${clientPartitionName(event)} again, though group ${member.group} commits beforehand`,
             );
           processed.set(key, event.offset + 1);
           return;
         }
         case 'PositionsCommitted':
-          return checkCommit(ghosts, id, event);
+          return checkCommit(checkerState, id, event);
         default:
           return;
       }

@@ -9,22 +9,23 @@ export function epochsNeverGoBack(): Invariant {
   const elections = new Map<string, { readonly controllerEpoch: number; readonly leaderEpoch: number }>();
   return {
     id: 'epochs-never-go-back',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
-      const breach = (detail: string): void => {
-        ghosts.breaches.push({ invariant: 'epochs-never-go-back', at: record.id, detail });
+      const reportViolation = (detail: string): void => {
+        checkerState.violations.push({ invariant: 'epochs-never-go-back', at: record.id, detail });
       };
       const rises = (key: string, value: number, strictly: boolean): void => {
         const before = highest.get(key);
         if (before !== undefined && (strictly ? value <= before : value < before)) {
-          breach(`${key} went from ${before} to ${value}`);
+          reportViolation(`${key} went from ${before} to ${value}`);
         }
         highest.set(key, value);
       };
       switch (event.type) {
         case 'ControllerElected':
           // A paused controller may learn of its election after later ones, but an epoch never has two controllers.
-          if (controllers.has(event.controllerEpoch)) breach(`controller epoch ${event.controllerEpoch} began twice`);
+          if (controllers.has(event.controllerEpoch))
+            reportViolation(`controller epoch ${event.controllerEpoch} began twice`);
           controllers.add(event.controllerEpoch);
           return;
         case 'LeaderElected': {
@@ -32,7 +33,7 @@ export function epochsNeverGoBack(): Invariant {
           const newest = elections.get(partitionKey(event));
           if (newest !== undefined && event.controllerEpoch < newest.controllerEpoch) {
             if (event.leaderEpoch > newest.leaderEpoch)
-              breach(
+              reportViolation(
                 `leader epoch of ${partitionKey(event)} is ${event.leaderEpoch} by a controller before the one of ${newest.leaderEpoch}`,
               );
             return;

@@ -1,5 +1,5 @@
 import type { TraceRecord } from '../machine/contract.ts';
-import type { Ghosts, Invariant } from './invariant.ts';
+import type { CheckerState, Invariant } from './invariant.ts';
 
 interface KnownGroup {
   generationId: number;
@@ -20,9 +20,9 @@ export function groupsOutliveCoordinators(): Invariant {
   };
   return {
     id: 'groups-outlive-coordinators',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
-      if (losesGroups(ghosts, event)) groups.clear();
+      if (losesGroups(checkerState, event)) groups.clear();
       switch (event.type) {
         case 'GroupAssigned':
           known(event.groupId).generationId = event.generationId;
@@ -45,7 +45,7 @@ export function groupsOutliveCoordinators(): Invariant {
             missing.length > 0
               ? `without offsets of ${missing.join(', ')}`
               : `in generation ${event.generationId}, after ${group.generationId}`;
-          ghosts.breaches.push({
+          checkerState.violations.push({
             invariant: 'groups-outlive-coordinators',
             at: record.id,
             detail: `broker ${event.brokerId} takes over group ${event.groupId} ${lost}`,
@@ -63,7 +63,7 @@ export function groupsOutliveCoordinators(): Invariant {
  * Returns whether a new `__consumer_offsets` leader lacks committed records after a power cut or unclean election,
  * which loses group state too.
  */
-export function losesGroups(ghosts: Ghosts, event: TraceRecord['event']): boolean {
+export function losesGroups(checkerState: CheckerState, event: TraceRecord['event']): boolean {
   if (event.type !== 'BecameLeader' || !event.topic.startsWith('__consumer_offsets')) return false;
-  return event.logEndOffset < (ghosts.highWatermarks.get(`${event.topic}-${event.partition}`) ?? 0);
+  return event.logEndOffset < (checkerState.highWatermarks.get(`${event.topic}-${event.partition}`) ?? 0);
 }

@@ -1,7 +1,7 @@
 import type { EventId, TraceRecord } from '../machine/contract.ts';
 import type { Features } from '../protocol/features.ts';
 import type { LostTails } from './lost-tails.ts';
-import type { OwnTopics } from './own-topics.ts';
+import type { TopicIdentities } from './topic-identities.ts';
 import type { ShadowBatch, ShadowLogs } from './shadow-logs.ts';
 
 /**
@@ -11,7 +11,7 @@ import type { ShadowBatch, ShadowLogs } from './shadow-logs.ts';
 export interface Invariant {
   readonly id: InvariantId;
   /** Called after each trace event, once the checker state has been updated. */
-  onTrace(record: TraceRecord, ghosts: Ghosts): void;
+  onTrace(record: TraceRecord, checkerState: CheckerState): void;
 }
 
 export type InvariantId =
@@ -52,11 +52,11 @@ export const INVARIANT_IDS: readonly InvariantId[] = [
 ];
 
 /** The global state that the checker derives from the trace. */
-export interface Ghosts {
+export interface CheckerState {
   /** The Kafka feature switches of this run. */
   readonly features: Features;
   readonly logs: ShadowLogs;
-  readonly topics: OwnTopics;
+  readonly topics: TopicIdentities;
   /** The highest high watermark that a leader reached, per partition. */
   readonly highWatermarks: Map<string, number>;
   /** The batches that a current leader committed, in offset order, per partition. */
@@ -74,20 +74,20 @@ export interface Ghosts {
   readonly diverged: Set<string>;
   readonly losses: Loss[];
   /** The acks=1 acknowledgements, per partition. */
-  readonly leaderOnly: Map<string, LeaderOnly>;
-  readonly forfeits: Forfeit[];
-  readonly breaches: Breach[];
+  readonly leaderAcks: Map<string, LeaderAckState>;
+  readonly permittedLosses: PermittedLoss[];
+  readonly violations: InvariantViolation[];
   readonly brokerOfHost: Map<string, number>;
   /** The newest leader epoch and ISR that a controller wrote, by partition. */
   readonly isr: Map<string, { leader: number; leaderEpoch: number; isr: readonly number[] }>;
 }
 
-export interface LeaderOnly {
+export interface LeaderAckState {
   /** The leader of the highest epoch. */
   readonly leader: number;
   readonly leaderEpoch: number;
   /** The leader and start offset of each epoch. */
-  readonly reigns: Map<number, { readonly leader: number; readonly startOffset: number }>;
+  readonly leaderships: Map<number, { readonly leader: number; readonly startOffset: number }>;
   readonly kept: Set<ShadowBatch>;
   /**
    * The batches that a leader wrote and lost while their acknowledgement may be in flight, keyed by broker, base offset
@@ -97,14 +97,14 @@ export interface LeaderOnly {
 }
 
 /** Records acknowledged with acks=1 that the current leader lacks. */
-export interface Forfeit {
+export interface PermittedLoss {
   readonly at: EventId;
   readonly partition: string;
   readonly fromOffset: number;
   readonly recordCount: number;
 }
 
-export interface Breach {
+export interface InvariantViolation {
   readonly invariant: InvariantId;
   readonly at: EventId;
   readonly detail: string;

@@ -1,33 +1,36 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
 import type { FeatureSwitches } from '../protocol/features.ts';
-import { breachesOf, lossesOf, newChecker, observe } from './checker.ts';
+import { violationsOf, lossesOf, newChecker, observe } from './checker.ts';
 
 type Event = TraceRecord['event'];
-type Told = readonly [host: string, event: Event];
+type HostEvent = readonly [host: string, event: Event];
 
 /** Checks a synthetic trace whose events are one microsecond apart. */
-function watch(
-  lines: readonly Told[],
+function check(
+  lines: readonly HostEvent[],
   features: FeatureSwitches = {},
-): { readonly breaches: string[]; readonly losses: string[] } {
+): { readonly violations: string[]; readonly losses: string[] } {
   const checker = newChecker(features);
   lines.forEach(([host, event], i) =>
     observe(checker, { id: { atUs: i, host, step: i } as unknown as TraceRecord['id'], host, event }),
   );
   return {
-    breaches: breachesOf(checker).map((one) => one.invariant),
+    violations: violationsOf(checker).map((one) => one.invariant),
     losses: lossesOf(checker).map((one) => `${one.kind} from ${one.fromOffset}`),
   };
 }
 
 const on = (brokerId: number) => ({ brokerId, topic: 'orders', partition: 0 });
-const starting = (brokerId: number): Told => [
+const starting = (brokerId: number): HostEvent => [
   `b${brokerId}`,
   { type: 'BrokerStarting', brokerId, cleanShutdownFound: true, logCount: 1 },
 ];
-const registered = (brokerId: number): Told => [`b${brokerId}`, { type: 'BrokerRegistered', brokerId, brokerEpoch: 1 }];
-const poweredOff = (brokerId: number): Told => [
+const registered = (brokerId: number): HostEvent => [
+  `b${brokerId}`,
+  { type: 'BrokerRegistered', brokerId, brokerEpoch: 1 },
+];
+const poweredOff = (brokerId: number): HostEvent => [
   `b${brokerId}`,
   {
     type: 'PoweredOff',
@@ -37,7 +40,7 @@ const poweredOff = (brokerId: number): Told => [
     tornFiles: [],
   },
 ];
-const recovered = (brokerId: number, logEndOffset: number): Told => [
+const recovered = (brokerId: number, logEndOffset: number): HostEvent => [
   `b${brokerId}`,
   {
     type: 'LogRecovered',
@@ -55,7 +58,7 @@ const elected = (
   isr: number[],
   strategy: 'offline' | 'unclean' | 'newPartition' = 'offline',
   replicas = [1, 2, 3],
-): Told => [
+): HostEvent => [
   'b9',
   {
     type: 'LeaderElected',
@@ -70,7 +73,7 @@ const elected = (
     strategy,
   },
 ];
-const leads = (brokerId: number, leaderEpoch: number, logEndOffset = 0): Told => [
+const leads = (brokerId: number, leaderEpoch: number, logEndOffset = 0): HostEvent => [
   `b${brokerId}`,
   {
     type: 'BecameLeader',
@@ -88,7 +91,7 @@ const appends = (
   baseOffset: number,
   batchCrc = 100 + baseOffset,
   role: 'leader' | 'follower' = 'leader',
-): Told => {
+): HostEvent => {
   const batch = {
     baseOffset,
     logEndOffset: baseOffset + 1,
@@ -105,15 +108,15 @@ const highWatermark = (
   to: number,
   role: 'leader' | 'follower' = 'leader',
   previous = to - 1,
-): Told => [
+): HostEvent => [
   `b${brokerId}`,
   { type: 'HighWatermarkAdvanced', ...on(brokerId), role, leaderEpoch, highWatermark: to, previous },
 ];
-const acknowledged = (baseOffset: number, acks: -1 | 1 = -1): Told => {
+const acknowledged = (baseOffset: number, acks: -1 | 1 = -1): HostEvent => {
   const batch = { baseOffset, recordCount: 1, values: ['v'], sentCrc: 100 + baseOffset };
   return ['p', { type: 'RecordsAcknowledged', client: 'p', topic: 'orders', partition: 0, acks, ...batch, nodeId: 1 }];
 };
-const consumed = (nextOffset: number, upTo: number): Told => [
+const consumed = (nextOffset: number, upTo: number): HostEvent => [
   'c',
   {
     type: 'RecordsConsumed',
@@ -129,7 +132,7 @@ const consumed = (nextOffset: number, upTo: number): Told => [
 ];
 
 /** Broker 1 leads epoch 0, and the record at offset 0 is committed, acknowledged and in all three logs. */
-const ONE_RECORD: readonly Told[] = [
+const ONE_RECORD: readonly HostEvent[] = [
   ...[1, 2, 3].flatMap((id) => [starting(id), registered(id)]),
   elected(1, 0, [1, 2, 3], 'newPartition'),
   leads(1, 0),
@@ -142,7 +145,7 @@ const ONE_RECORD: readonly Told[] = [
 
 describe('acknowledged records', () => {
   test('reports nothing after a clean failover', () => {
-    expect(watch([...ONE_RECORD, elected(2, 1, [2, 3]), leads(2, 1, 1)])).toEqual({ breaches: [], losses: [] });
+    expect(check([...ONE_RECORD, elected(2, 1, [2, 3]), leads(2, 1, 1)])).toEqual({ violations: [], losses: [] });
   });
 
   test('reports a violation when a later leader lacks the record without a fault', () => {
@@ -152,19 +155,19 @@ describe('acknowledged records', () => {
       elected(2, 1, [2, 3]),
       leads(2, 1, 0),
     ];
-    expect(watch(lines)).toEqual({ breaches: ['acknowledged-records'], losses: [] });
+    expect(check(lines)).toEqual({ violations: ['acknowledged-records'], losses: [] });
   });
 
   test('reports a violation when recovery after a kill loses the record', () => {
-    expect(watch([...ONE_RECORD, recovered(2, 0), elected(2, 1, [2, 3]), leads(2, 1, 0)]).breaches).toEqual([
+    expect(check([...ONE_RECORD, recovered(2, 0), elected(2, 1, [2, 3]), leads(2, 1, 0)]).violations).toEqual([
       'acknowledged-records',
     ]);
   });
 
   test('reports an unclean election as a loss', () => {
     const behind = ONE_RECORD.filter(([host, event]) => !(host === 'b3' && event.type === 'RecordsAppended'));
-    expect(watch([...behind, elected(3, 1, [3], 'unclean'), leads(3, 1, 0)])).toEqual({
-      breaches: [],
+    expect(check([...behind, elected(3, 1, [3], 'unclean'), leads(3, 1, 0)])).toEqual({
+      violations: [],
       losses: ['unclean election from 0'],
     });
   });
@@ -194,18 +197,18 @@ describe('acknowledged records', () => {
       elected(1, 2, [1]),
       leads(1, 2, 0),
     ];
-    expect(watch(lines)).toEqual({ breaches: [], losses: ['power cut of every in-sync copy from 0'] });
+    expect(check(lines)).toEqual({ violations: [], losses: ['power cut of every in-sync copy from 0'] });
   });
 
   test('reports a loss when an ISR member that lost its tail becomes leader', () => {
     const lines = [...ONE_RECORD, poweredOff(2), recovered(2, 0), registered(2), elected(2, 1, [2, 3]), leads(2, 1, 0)];
-    expect(watch(lines)).toEqual({ breaches: [], losses: ['power cut of a replica counted in sync from 0'] });
+    expect(check(lines)).toEqual({ violations: [], losses: ['power cut of a replica counted in sync from 0'] });
   });
 
   test('reports acknowledging an uncommitted record as a violation except with acks=1', () => {
     const start = ONE_RECORD.slice(0, -2);
-    expect(watch([...start, acknowledged(0)]).breaches).toEqual(['acknowledged-records']);
-    expect(watch([...start, acknowledged(0, 1)]).breaches).toEqual([]);
+    expect(check([...start, acknowledged(0)]).violations).toEqual(['acknowledged-records']);
+    expect(check([...start, acknowledged(0, 1)]).violations).toEqual([]);
   });
 
   test('also protects records that a stale leader commits with its ISR', () => {
@@ -217,54 +220,57 @@ describe('acknowledged records', () => {
       highWatermark(1, 0, 2),
       acknowledged(1),
     ];
-    expect(watch([...late, leads(2, 1, 2)]).breaches).toEqual([]);
-    expect(watch([...late, elected(3, 2, [3]), leads(3, 2, 1)]).breaches).toEqual(['acknowledged-records']);
+    expect(check([...late, leads(2, 1, 2)]).violations).toEqual([]);
+    expect(check([...late, elected(3, 2, [3]), leads(3, 2, 1)]).violations).toEqual(['acknowledged-records']);
   });
 });
 
 describe('log matching', () => {
-  const parted = [
-    ...ONE_RECORD.map((line): Told =>
+  const diverged = [
+    ...ONE_RECORD.map((line): HostEvent =>
       line[0] === 'b3' && line[1].type === 'RecordsAppended' ? appends(3, 0, 0, 999, 'follower') : line,
     ),
     appends(1, 0, 1),
   ];
 
   test('reports a follower that appends after a different batch than its leader', () => {
-    expect(watch([...parted, appends(2, 0, 1, 101, 'follower')]).breaches).toEqual([]);
-    expect(watch([...parted, appends(3, 0, 1, 101, 'follower')])).toEqual({ breaches: ['log-matching'], losses: [] });
+    expect(check([...diverged, appends(2, 0, 1, 101, 'follower')]).violations).toEqual([]);
+    expect(check([...diverged, appends(3, 0, 1, 101, 'follower')])).toEqual({
+      violations: ['log-matching'],
+      losses: [],
+    });
   });
 
   test('reports divergence once as a loss under legacy truncation', () => {
-    const lines = [...parted, appends(3, 0, 1, 101, 'follower'), appends(1, 0, 2), appends(3, 0, 2, 102, 'follower')];
-    expect(watch(lines, { truncation: 'highWatermark' })).toEqual({
-      breaches: [],
+    const lines = [...diverged, appends(3, 0, 1, 101, 'follower'), appends(1, 0, 2), appends(3, 0, 2, 102, 'follower')];
+    expect(check(lines, { truncation: 'highWatermark' })).toEqual({
+      violations: [],
       losses: ['truncation by an older rule from 0'],
     });
-    expect(watch(lines, { truncation: 'commonEpoch' }).breaches).toEqual(['log-matching']);
+    expect(check(lines, { truncation: 'commonEpoch' }).violations).toEqual(['log-matching']);
   });
 
   test("attributes a leader's missing records to earlier legacy truncation", () => {
-    const cut: Told = [
+    const cut: HostEvent = [
       'b2',
       { type: 'LogTruncated', ...on(2), from: 1, to: 0, leaderEpoch: 1, reason: 'highWatermark' },
     ];
     const lines = [...ONE_RECORD, elected(3, 1, [2, 3]), cut, elected(2, 2, [2]), leads(2, 2, 0)];
-    expect(watch(lines, { truncation: 'highWatermark' })).toEqual({
-      breaches: [],
+    expect(check(lines, { truncation: 'highWatermark' })).toEqual({
+      violations: [],
       losses: ['truncation by an older rule from 0'],
     });
-    expect(watch(lines).breaches).toEqual(['acknowledged-records']);
+    expect(check(lines).violations).toEqual(['acknowledged-records']);
   });
 });
 
 describe('logs below the high watermark', () => {
   test('reports a follower with a different record below its high watermark', () => {
-    const other = ONE_RECORD.map((line): Told =>
+    const other = ONE_RECORD.map((line): HostEvent =>
       line[0] === 'b3' && line[1].type === 'RecordsAppended' ? appends(3, 0, 0, 999, 'follower') : line,
     );
-    expect(watch([...other, highWatermark(3, 0, 1, 'follower')]).breaches).toEqual(['committed-prefix']);
-    expect(watch([...ONE_RECORD, highWatermark(3, 0, 1, 'follower')]).breaches).toEqual([]);
+    expect(check([...other, highWatermark(3, 0, 1, 'follower')]).violations).toEqual(['committed-prefix']);
+    expect(check([...ONE_RECORD, highWatermark(3, 0, 1, 'follower')]).violations).toEqual([]);
   });
 
   test('allows a difference only in an epoch that was rewritten after a power cut', () => {
@@ -277,8 +283,8 @@ describe('logs below the high watermark', () => {
       appends(1, 0, 0, 777),
       highWatermark(1, 0, 1),
     ];
-    expect(watch([...again, highWatermark(3, 0, 1, 'follower')])).toEqual({
-      breaches: [],
+    expect(check([...again, highWatermark(3, 0, 1, 'follower')])).toEqual({
+      violations: [],
       losses: ['power cut of a replica counted in sync from 0'],
     });
     const later = [
@@ -290,12 +296,12 @@ describe('logs below the high watermark', () => {
       highWatermark(2, 1, 2),
       highWatermark(3, 1, 2, 'follower', 1),
     ];
-    expect(watch(later).breaches).toEqual(['committed-prefix']);
+    expect(check(later).violations).toEqual(['committed-prefix']);
   });
 });
 
 describe('compacted logs', () => {
-  const cleaned = (endOffset: number): Told => [
+  const cleaned = (endOffset: number): HostEvent => [
     'b1',
     {
       type: 'LogCleaned',
@@ -314,8 +320,8 @@ describe('compacted logs', () => {
   test('allows different batches only in the compacted range', () => {
     const again = [appends(3, 0, 0, 999, 'follower'), highWatermark(3, 0, 1, 'follower')];
     const others = ONE_RECORD.filter(([host, event]) => host !== 'b3' || event.type !== 'RecordsAppended');
-    expect(watch([...others, cleaned(1), ...again]).breaches).toEqual([]);
-    expect(watch([...others, cleaned(0), ...again]).breaches).toEqual(['committed-prefix']);
+    expect(check([...others, cleaned(1), ...again]).violations).toEqual([]);
+    expect(check([...others, cleaned(0), ...again]).violations).toEqual(['committed-prefix']);
   });
 
   test('does not count compacted or deleted records as lost', () => {
@@ -324,58 +330,61 @@ describe('compacted logs', () => {
       cleaned(1),
       acknowledged(0),
     ];
-    expect(watch([...without, elected(3, 1, [3]), leads(3, 1, 1)]).breaches).toEqual([]);
+    expect(check([...without, elected(3, 1, [3]), leads(3, 1, 1)]).violations).toEqual([]);
   });
 });
 
 describe('leaders and epochs', () => {
   test('reports two elected or acting leaders in one epoch', () => {
-    expect(watch([...ONE_RECORD, elected(2, 0, [1, 2, 3])]).breaches).toEqual(['one-leader-an-epoch']);
-    expect(watch([...ONE_RECORD, leads(2, 0, 1)]).breaches).toEqual(['one-leader-an-epoch']);
-    expect(watch([...ONE_RECORD, elected(-1, 1, [1]), elected(1, 2, [1])]).breaches).toEqual([]);
+    expect(check([...ONE_RECORD, elected(2, 0, [1, 2, 3])]).violations).toEqual(['one-leader-an-epoch']);
+    expect(check([...ONE_RECORD, leads(2, 0, 1)]).violations).toEqual(['one-leader-an-epoch']);
+    expect(check([...ONE_RECORD, elected(-1, 1, [1]), elected(1, 2, [1])]).violations).toEqual([]);
   });
 
   test('reports a repeated controller epoch and a decreasing leader epoch or high watermark', () => {
-    const controller: Told = ['b1', { type: 'ControllerElected', brokerId: 1, controllerEpoch: 4 }];
-    const next: Told = ['b2', { type: 'ControllerElected', brokerId: 2, controllerEpoch: 5 }];
-    expect(watch([controller, controller]).breaches).toEqual(['epochs-never-go-back']);
-    expect(watch([controller, next, controller]).breaches).toEqual(['epochs-never-go-back']);
-    expect(watch([next, controller]).breaches).toEqual([]);
-    expect(watch([...ONE_RECORD, elected(2, 3, [2]), elected(3, 2, [3])]).breaches).toEqual(['epochs-never-go-back']);
-    expect(watch([...ONE_RECORD, highWatermark(1, 0, 0, 'leader', 0)]).breaches).toEqual(['epochs-never-go-back']);
+    const controller: HostEvent = ['b1', { type: 'ControllerElected', brokerId: 1, controllerEpoch: 4 }];
+    const next: HostEvent = ['b2', { type: 'ControllerElected', brokerId: 2, controllerEpoch: 5 }];
+    expect(check([controller, controller]).violations).toEqual(['epochs-never-go-back']);
+    expect(check([controller, next, controller]).violations).toEqual(['epochs-never-go-back']);
+    expect(check([next, controller]).violations).toEqual([]);
+    expect(check([...ONE_RECORD, elected(2, 3, [2]), elected(3, 2, [3])]).violations).toEqual(['epochs-never-go-back']);
+    expect(check([...ONE_RECORD, highWatermark(1, 0, 0, 'leader', 0)]).violations).toEqual(['epochs-never-go-back']);
   });
 
   test("allows a deposed controller's late election unless its leader epoch exceeds its successor's", () => {
-    const by = (controllerEpoch: number, leader: number, leaderEpoch: number): Told => {
+    const by = (controllerEpoch: number, leader: number, leaderEpoch: number): HostEvent => {
       const [host, event] = elected(leader, leaderEpoch, [leader]);
-      return [host, { ...event, controllerEpoch } as Told[1]];
+      return [host, { ...event, controllerEpoch } as HostEvent[1]];
     };
-    expect(watch([by(2, 1, 3), by(1, 2, 2), by(2, 1, 3)]).breaches).toEqual([]);
-    expect(watch([by(2, 1, 3), by(1, 2, 4)]).breaches).toEqual(['epochs-never-go-back']);
-    expect(watch([by(2, 1, 3), by(2, 2, 2)]).breaches).toEqual(['epochs-never-go-back']);
+    expect(check([by(2, 1, 3), by(1, 2, 2), by(2, 1, 3)]).violations).toEqual([]);
+    expect(check([by(2, 1, 3), by(1, 2, 4)]).violations).toEqual(['epochs-never-go-back']);
+    expect(check([by(2, 1, 3), by(2, 2, 2)]).violations).toEqual(['epochs-never-go-back']);
   });
 
   test('reports an ISR that is empty, has duplicates, lacks its leader or includes a non-replica', () => {
     for (const isr of [[], [1, 1], [2, 3]])
-      expect(watch([elected(1, 0, isr)]).breaches).toContain('isr-within-replicas');
-    expect(watch([elected(1, 0, [1, 4])]).breaches).toEqual(['isr-within-replicas']);
-    expect(watch([elected(1, 0, [1, 3])]).breaches).toEqual([]);
+      expect(check([elected(1, 0, isr)]).violations).toContain('isr-within-replicas');
+    expect(check([elected(1, 0, [1, 4])]).violations).toEqual(['isr-within-replicas']);
+    expect(check([elected(1, 0, [1, 3])]).violations).toEqual([]);
   });
 });
 
 describe('a recreated topic', () => {
-  const anew = ([host, event]: Told): Told => [host, 'topicId' in event ? { ...event, topicId: 'second' } : event];
-  const deleted = (brokerId: number): Told => [
+  const recreated = ([host, event]: HostEvent): HostEvent => [
+    host,
+    'topicId' in event ? { ...event, topicId: 'second' } : event,
+  ];
+  const deleted = (brokerId: number): HostEvent => [
     `b${brokerId}`,
     { type: 'ReplicaStopped', ...on(brokerId), deleted: true },
   ];
-  const follows = (brokerId: number, topicId: string): Told => [
+  const follows = (brokerId: number, topicId: string): HostEvent => [
     `b${brokerId}`,
     { type: 'BecameFollower', ...on(brokerId), topicId, leader: 1, leaderEpoch: 0, logEndOffset: 0 },
   ];
   const second = [
-    anew(elected(2, 0, [1, 2, 3], 'newPartition')),
-    anew(leads(2, 0)),
+    recreated(elected(2, 0, [1, 2, 3], 'newPartition')),
+    recreated(leads(2, 0)),
     follows(3, 'second'),
     follows(1, 'second'),
   ];
@@ -397,74 +406,80 @@ describe('a recreated topic', () => {
       acknowledged(0),
       highWatermark(3, 0, 1, 'follower'),
     ];
-    expect(watch([...remade, ...written])).toEqual({ breaches: [], losses: [] });
-    expect(watch([...remade, ...written, anew(elected(1, 1, [1, 3])), anew(leads(1, 1))]).breaches).toEqual([
-      'acknowledged-records',
-    ]);
+    expect(check([...remade, ...written])).toEqual({ violations: [], losses: [] });
+    expect(check([...remade, ...written, recreated(elected(1, 1, [1, 3])), recreated(leads(1, 1))]).violations).toEqual(
+      ['acknowledged-records'],
+    );
   });
 
   test('does not affect the checks on remaining replicas of the old topic', () => {
-    expect(watch([...ONE_RECORD, ...second, elected(3, 1, [3]), leads(3, 1)]).breaches).toEqual([]);
-    const cut: Told = [
+    expect(check([...ONE_RECORD, ...second, elected(3, 1, [3]), leads(3, 1)]).violations).toEqual([]);
+    const cut: HostEvent = [
       'b3',
       { type: 'LogTruncated', ...on(3), from: 1, to: 0, leaderEpoch: 0, reason: 'divergingEpoch' },
     ];
-    const before = [...ONE_RECORD, follows(3, 'first'), anew(elected(2, 0, [1, 2, 3], 'newPartition'))];
-    expect(watch([...before, cut, elected(3, 1, [3]), leads(3, 1)]).breaches).toEqual(['acknowledged-records']);
+    const before = [...ONE_RECORD, follows(3, 'first'), recreated(elected(2, 0, [1, 2, 3], 'newPartition'))];
+    expect(check([...before, cut, elected(3, 1, [3]), leads(3, 1)]).violations).toEqual(['acknowledged-records']);
   });
 
   test('allows late client events for the old topic', () => {
     const remade = [...ONE_RECORD, ...second];
-    expect(watch([...remade, consumed(1, 1), acknowledged(0)]).breaches).toEqual([]);
-    expect(watch([...remade, consumed(2, 2)]).breaches).toEqual(['consumers-below-high-watermark']);
-    expect(watch([...remade, acknowledged(1)]).breaches).toEqual(['acknowledged-records']);
+    expect(check([...remade, consumed(1, 1), acknowledged(0)]).violations).toEqual([]);
+    expect(check([...remade, consumed(2, 2)]).violations).toEqual(['consumers-below-high-watermark']);
+    expect(check([...remade, acknowledged(1)]).violations).toEqual(['acknowledged-records']);
   });
 });
 
 describe('consumers and ZooKeeper', () => {
   test('reports a consumer that reads at or above the high watermark', () => {
-    expect(watch([...ONE_RECORD, consumed(1, 1)]).breaches).toEqual([]);
-    expect(watch([...ONE_RECORD, consumed(2, 1)]).breaches).toEqual(['consumers-below-high-watermark']);
-    expect(watch([...ONE_RECORD, consumed(2, 2)]).breaches).toEqual(['consumers-below-high-watermark']);
+    expect(check([...ONE_RECORD, consumed(1, 1)]).violations).toEqual([]);
+    expect(check([...ONE_RECORD, consumed(2, 1)]).violations).toEqual(['consumers-below-high-watermark']);
+    expect(check([...ONE_RECORD, consumed(2, 2)]).violations).toEqual(['consumers-below-high-watermark']);
   });
 
   test('reports different trees at one zxid, two leaders in one epoch and a decreasing zxid', () => {
-    expect(watch([applied(1, 5, { digest: 7 }), applied(2, 5, { digest: 7 })]).breaches).toEqual([]);
-    expect(watch([applied(1, 5, { digest: 7 }), applied(2, 5, { digest: 8 })]).breaches).toEqual([
+    expect(check([applied(1, 5, { digest: 7 }), applied(2, 5, { digest: 7 })]).violations).toEqual([]);
+    expect(check([applied(1, 5, { digest: 7 }), applied(2, 5, { digest: 8 })]).violations).toEqual([
       'zookeeper-agreement',
     ]);
-    expect(watch([established(1), established(2)]).breaches).toEqual(['zookeeper-agreement']);
-    expect(watch([applied(1, 5), applied(1, 4)]).breaches).toEqual(['epochs-never-go-back']);
+    expect(check([established(1), established(2)]).violations).toEqual(['zookeeper-agreement']);
+    expect(check([applied(1, 5), applied(1, 4)]).violations).toEqual(['epochs-never-go-back']);
   });
 
   test('reports a leader without a quorum or without earlier committed transactions', () => {
-    const looking = [1, 2, 3].map((server): Told => [`zk${server}`, { type: 'ZooKeeperLooking', server, round: 1 }]);
-    expect(watch([...looking, established(3, { followers: [2] })]).breaches).toEqual([]);
-    expect(watch([...looking, established(3)]).breaches).toEqual(['zookeeper-agreement']);
-    expect(watch([applied(1, 5), established(2, { zxid: 4 })]).breaches).toEqual(['zookeeper-agreement']);
-    const following: Told = ['zk2', { type: 'ZooKeeperFollowing', server: 2, leader: 1, epoch: 1, zxid: 5, digest: 8 }];
-    expect(watch([applied(1, 5, { digest: 7 }), following]).breaches).toEqual(['zookeeper-agreement']);
+    const looking = [1, 2, 3].map((server): HostEvent => [
+      `zk${server}`,
+      { type: 'ZooKeeperLooking', server, round: 1 },
+    ]);
+    expect(check([...looking, established(3, { followers: [2] })]).violations).toEqual([]);
+    expect(check([...looking, established(3)]).violations).toEqual(['zookeeper-agreement']);
+    expect(check([applied(1, 5), established(2, { zxid: 4 })]).violations).toEqual(['zookeeper-agreement']);
+    const following: HostEvent = [
+      'zk2',
+      { type: 'ZooKeeperFollowing', server: 2, leader: 1, epoch: 1, zxid: 5, digest: 8 },
+    ];
+    expect(check([applied(1, 5, { digest: 7 }), following]).violations).toEqual(['zookeeper-agreement']);
   });
 
   test('reports an ephemeral znode that exists after its session has closed', () => {
     const e = { path: '/e', version: 0, owner: 's' } as const;
-    const closed: Told = [
+    const closed: HostEvent = [
       'zk1',
       { type: 'ZooKeeperSessionClosed', server: 1, sessionId: 's', expired: false, ephemerals: [] },
     ];
     const made = applied(1, 1, { changes: [{ event: 'created', ...e }] });
-    expect(watch([made, applied(1, 2, { changes: [{ event: 'deleted', ...e }] }), closed]).breaches).toEqual([]);
-    expect(watch([made, applied(1, 2), closed]).breaches).toEqual(['znodes-keep-their-rules']);
-    expect(watch([closed, made]).breaches).toEqual(['znodes-keep-their-rules']);
+    expect(check([made, applied(1, 2, { changes: [{ event: 'deleted', ...e }] }), closed]).violations).toEqual([]);
+    expect(check([made, applied(1, 2), closed]).violations).toEqual(['znodes-keep-their-rules']);
+    expect(check([closed, made]).violations).toEqual(['znodes-keep-their-rules']);
   });
 
   test('reports a session that expires in an epoch without a leader', () => {
-    const expired: Told = [
+    const expired: HostEvent = [
       'zk1',
       { type: 'ZooKeeperSessionClosed', server: 1, sessionId: 's', expired: true, ephemerals: [] },
     ];
-    expect(watch([established(1), applied(1, 2 * 4294967296 + 1), expired]).breaches).toEqual([]);
-    expect(watch([established(1), applied(1, 3 * 4294967296 + 1), expired]).breaches).toEqual([
+    expect(check([established(1), applied(1, 2 * 4294967296 + 1), expired]).violations).toEqual([]);
+    expect(check([established(1), applied(1, 3 * 4294967296 + 1), expired]).violations).toEqual([
       'znodes-keep-their-rules',
     ]);
   });
@@ -473,15 +488,15 @@ describe('consumers and ZooKeeper', () => {
     const set = (path: string, version: number) => ({ event: 'dataChanged', path, version, owner: null }) as const;
     const create = (path: string) => ({ event: 'created', path, version: 0, owner: null }) as const;
     expect(
-      watch([applied(1, 1, { changes: [create('/a')] }), applied(1, 2, { changes: [set('/a', 1)] })]).breaches,
+      check([applied(1, 1, { changes: [create('/a')] }), applied(1, 2, { changes: [set('/a', 1)] })]).violations,
     ).toEqual([]);
     expect(
-      watch([applied(1, 1, { changes: [create('/a')] }), applied(1, 2, { changes: [set('/a', 2)] })]).breaches,
+      check([applied(1, 1, { changes: [create('/a')] }), applied(1, 2, { changes: [set('/a', 2)] })]).violations,
     ).toEqual(['znodes-keep-their-rules']);
-    expect(watch([applied(1, 1, { changes: [create('/controller'), set('/controller_epoch', 1)] })]).breaches).toEqual(
-      [],
-    );
-    expect(watch([applied(1, 1, { changes: [set('/controller_epoch', 1)] })]).breaches).toEqual([
+    expect(
+      check([applied(1, 1, { changes: [create('/controller'), set('/controller_epoch', 1)] })]).violations,
+    ).toEqual([]);
+    expect(check([applied(1, 1, { changes: [set('/controller_epoch', 1)] })]).violations).toEqual([
       'znodes-keep-their-rules',
     ]);
   });
@@ -490,14 +505,14 @@ describe('consumers and ZooKeeper', () => {
 type Applied = Extract<Event, { type: 'ZooKeeperTransactionApplied' }>;
 type Established = Extract<Event, { type: 'ZooKeeperLeaderEstablished' }>;
 
-function applied(server: number, zxid: number, facts: Partial<Applied> = {}): Told {
+function applied(server: number, zxid: number, facts: Partial<Applied> = {}): HostEvent {
   return [
     `zk${server}`,
     { type: 'ZooKeeperTransactionApplied', server, zxid, kind: 'create', path: '/a', digest: 7, changes: [], ...facts },
   ];
 }
 
-function established(server: number, facts: Partial<Established> = {}): Told {
+function established(server: number, facts: Partial<Established> = {}): HostEvent {
   return [
     `zk${server}`,
     { type: 'ZooKeeperLeaderEstablished', server, epoch: 2, followers: [], zxid: 0, digest: 0, ...facts },
@@ -506,7 +521,7 @@ function established(server: number, facts: Partial<Established> = {}): Told {
 
 describe('groups outlive their coordinators', () => {
   const billing = { brokerId: 1, groupId: 'billing' } as const;
-  const committed: Told = [
+  const committed: HostEvent = [
     'b1',
     {
       type: 'OffsetsCommitted',
@@ -516,29 +531,32 @@ describe('groups outlive their coordinators', () => {
       offsets: [{ topic: 'orders', partition: 0, offset: 7 }],
     },
   ];
-  const assigned: Told = ['b1', { type: 'GroupAssigned', ...billing, generationId: 2, assignment: [] }];
-  const loaded = (generationId: number, offsets: Readonly<Record<string, number>>): Told => [
+  const assigned: HostEvent = ['b1', { type: 'GroupAssigned', ...billing, generationId: 2, assignment: [] }];
+  const loaded = (generationId: number, offsets: Readonly<Record<string, number>>): HostEvent => [
     'b2',
     { type: 'GroupLoaded', brokerId: 2, groupId: 'billing', generationId, memberCount: 0, offsets },
   ];
 
   test('requires a new coordinator to have all committed offsets and generations', () => {
-    expect(watch([assigned, committed, loaded(2, { 'orders-0': 7 })]).breaches).toEqual([]);
-    expect(watch([assigned, committed, loaded(2, {})]).breaches).toEqual(['groups-outlive-coordinators']);
-    expect(watch([assigned, committed, loaded(1, { 'orders-0': 7 })]).breaches).toEqual([
+    expect(check([assigned, committed, loaded(2, { 'orders-0': 7 })]).violations).toEqual([]);
+    expect(check([assigned, committed, loaded(2, {})]).violations).toEqual(['groups-outlive-coordinators']);
+    expect(check([assigned, committed, loaded(1, { 'orders-0': 7 })]).violations).toEqual([
       'groups-outlive-coordinators',
     ]);
   });
 
   test('allows offsets that were removed or lost with the log', () => {
-    const removed: Told = ['b1', { type: 'OffsetsRemoved', ...billing, reason: 'expired', partitions: ['orders-0'] }];
-    expect(watch([committed, removed, loaded(0, {})]).breaches).toEqual([]);
+    const removed: HostEvent = [
+      'b1',
+      { type: 'OffsetsRemoved', ...billing, reason: 'expired', partitions: ['orders-0'] },
+    ];
+    expect(check([committed, removed, loaded(0, {})]).violations).toEqual([]);
     const consumerOffsets = { topic: '__consumer_offsets', partition: 0, leaderEpoch: 1 } as const;
-    const advanced: Told = [
+    const advanced: HostEvent = [
       'b1',
       { type: 'HighWatermarkAdvanced', brokerId: 1, ...consumerOffsets, role: 'leader', highWatermark: 5, previous: 4 },
     ];
-    const behind: Told = [
+    const behind: HostEvent = [
       'b2',
       {
         type: 'BecameLeader',
@@ -551,7 +569,7 @@ describe('groups outlive their coordinators', () => {
         highWatermark: 3,
       },
     ];
-    expect(watch([advanced, committed, behind, loaded(0, {})]).breaches).toEqual([]);
+    expect(check([advanced, committed, behind, loaded(0, {})]).violations).toEqual([]);
   });
 });
 
@@ -562,11 +580,11 @@ describe('groups', () => {
     memberId: `${client}-6f9619ff-8b86-4011-b42d-00c04fc964ff`,
     generation,
   });
-  const assigned = (client: string, generation: number, partitions: string[]): Told => [
+  const assigned = (client: string, generation: number, partitions: string[]): HostEvent => [
     client,
     { type: 'PartitionsAssigned', ...by(client, generation), partitions, added: partitions, works: true },
   ];
-  const given = (client: string, baseOffset: number, nextOffset: number): Told => [
+  const given = (client: string, baseOffset: number, nextOffset: number): HostEvent => [
     client,
     {
       type: 'RecordsConsumed',
@@ -584,7 +602,7 @@ describe('groups', () => {
     client: string,
     offset: number,
     commit: 'auto' | 'beforeProcessing' | 'afterProcessing' = 'auto',
-  ): Told => [
+  ): HostEvent => [
     client,
     { type: 'RecordProcessed', commit, client, topic: 'orders', partition: 0, offset, value: `v${offset}` },
   ];
@@ -592,31 +610,31 @@ describe('groups', () => {
     client: string,
     offset: number,
     when: 'auto' | 'beforeProcessing' | 'afterProcessing' = 'auto',
-  ): Told => [
+  ): HostEvent => [
     client,
     { type: 'PositionsCommitted', when, ...by(client, 1), offsets: [{ topic: 'orders', partition: 0, offset }] },
   ];
   const committed = [leads(1, 0, 9), highWatermark(1, 0, 9)] as const;
-  const groupBreaches = (lines: readonly Told[]): string[] =>
-    watch([...committed, ...lines]).breaches.filter((id) => id === 'delivery-as-configured');
+  const groupViolations = (lines: readonly HostEvent[]): string[] =>
+    check([...committed, ...lines]).violations.filter((id) => id === 'delivery-as-configured');
 
   test('reports two owners of a partition only within the same generation', () => {
     const first = assigned('c1', 1, ['orders-0']);
-    expect(watch([first, assigned('c2', 1, ['orders-0'])]).breaches).toEqual(['one-owner-a-generation']);
-    expect(watch([first, assigned('c2', 2, ['orders-0']), assigned('c2', 2, ['orders-0'])]).breaches).toEqual([]);
+    expect(check([first, assigned('c2', 1, ['orders-0'])]).violations).toEqual(['one-owner-a-generation']);
+    expect(check([first, assigned('c2', 2, ['orders-0']), assigned('c2', 2, ['orders-0'])]).violations).toEqual([]);
   });
 
   test('reports commits beyond the received or processed records', () => {
     const start = [assigned('c', 1, ['orders-0']), given('c', 0, 2)];
-    expect(groupBreaches([...start, commits('c', 2)])).toEqual([]);
-    expect(groupBreaches([...start, commits('c', 3)])).toHaveLength(1);
-    expect(groupBreaches([...start, processes('c', 0), commits('c', 2)])).toHaveLength(1);
-    expect(groupBreaches([...start, processes('c', 0), commits('c', 2, 'beforeProcessing')])).toEqual([]);
-    expect(groupBreaches([...start, processes('c', 0), processes('c', 1), commits('c', 2)])).toEqual([]);
+    expect(groupViolations([...start, commits('c', 2)])).toEqual([]);
+    expect(groupViolations([...start, commits('c', 3)])).toHaveLength(1);
+    expect(groupViolations([...start, processes('c', 0), commits('c', 2)])).toHaveLength(1);
+    expect(groupViolations([...start, processes('c', 0), commits('c', 2, 'beforeProcessing')])).toEqual([]);
+    expect(groupViolations([...start, processes('c', 0), processes('c', 1), commits('c', 2)])).toEqual([]);
   });
 
   test('reports duplicate processing only for a group that commits before processing', () => {
-    const again = (when: 'beforeProcessing' | 'afterProcessing'): readonly Told[] => [
+    const again = (when: 'beforeProcessing' | 'afterProcessing'): readonly HostEvent[] => [
       assigned('c', 1, ['orders-0']),
       given('c', 0, 1),
       processes('c', 0, when),
@@ -624,14 +642,15 @@ describe('groups', () => {
       given('d', 0, 1),
       processes('d', 0, when),
     ];
-    expect(groupBreaches(again('afterProcessing'))).toEqual([]);
-    expect(groupBreaches(again('beforeProcessing'))).toHaveLength(1);
+    expect(groupViolations(again('afterProcessing'))).toEqual([]);
+    expect(groupViolations(again('beforeProcessing'))).toHaveLength(1);
   });
 
-  const isOutOfOrder = (...lines: readonly Told[]): boolean => watch(lines).breaches.includes('consumed-in-order');
+  const isOutOfOrder = (...lines: readonly HostEvent[]): boolean =>
+    check(lines).violations.includes('consumed-in-order');
 
   test('requires a consumer to continue from its position unless it was reset', () => {
-    const seek: Told = [
+    const seek: HostEvent = [
       'c',
       { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' },
     ];
@@ -650,7 +669,7 @@ describe('groups', () => {
   });
 
   test('lets a processing application rewind to its current records after any number of seeks', () => {
-    const seek: Told = [
+    const seek: HostEvent = [
       'c',
       { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' },
     ];

@@ -1,7 +1,7 @@
 import { cleanedBelow } from './cleaned-below.ts';
-import { partitionKey, type Ghosts, type Invariant } from './invariant.ts';
+import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 import { isRewritten } from './lost-tails.ts';
-import { goesByOlderRules } from './older-rules.ts';
+import { usesLegacyTruncation } from './legacy-truncation.ts';
 import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 /**
@@ -12,11 +12,11 @@ export function logMatching(): Invariant {
   const predecessors = new Map<string, ShadowBatch>();
   return {
     id: 'log-matching',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
       if (event.type !== 'RecordsAppended') return;
       const key = partitionKey(event);
-      const log = shadowLog(ghosts.logs, event.brokerId, event.topic, event.partition);
+      const log = shadowLog(checkerState.logs, event.brokerId, event.topic, event.partition);
       const previous = log[log.length - 2];
       const written = `${key}/${event.leaderEpoch}/${event.baseOffset}`;
       if (event.role === 'leader') {
@@ -28,12 +28,12 @@ export function logMatching(): Invariant {
         previous === undefined ||
         expected === undefined ||
         isSame(previous, expected) ||
-        mayDiffer(ghosts, key, [previous, expected])
+        mayDiffer(checkerState, key, [previous, expected])
       )
         return;
-      if (goesByOlderRules(ghosts.features))
-        return noteDivergence(ghosts, { at: record.id, key, fromOffset: previous.baseOffset });
-      ghosts.breaches.push({
+      if (usesLegacyTruncation(checkerState.features))
+        return recordDivergence(checkerState, { at: record.id, key, fromOffset: previous.baseOffset });
+      checkerState.violations.push({
         invariant: 'log-matching',
         at: record.id,
         detail: `${key}: before offset ${event.baseOffset} broker ${event.brokerId} holds another batch than the leader of epoch ${event.leaderEpoch} did`,
@@ -47,18 +47,18 @@ function isSame(a: ShadowBatch, b: ShadowBatch): boolean {
 }
 
 /** Returns whether batches may differ because of compaction or an epoch that was written twice. */
-function mayDiffer(ghosts: Ghosts, key: string, batches: readonly ShadowBatch[]): boolean {
-  const from = cleanedBelow(ghosts, key);
-  return batches.some((batch) => batch.baseOffset < from || isRewritten(ghosts.lostTails, key, batch));
+function mayDiffer(checkerState: CheckerState, key: string, batches: readonly ShadowBatch[]): boolean {
+  const from = cleanedBelow(checkerState, key);
+  return batches.some((batch) => batch.baseOffset < from || isRewritten(checkerState.lostTails, key, batch));
 }
 
 /** Records a divergence caused by legacy truncation, once per partition. */
-function noteDivergence(
-  ghosts: Ghosts,
-  found: { readonly at: Ghosts['losses'][number]['at']; readonly key: string; readonly fromOffset: number },
+function recordDivergence(
+  checkerState: CheckerState,
+  found: { readonly at: CheckerState['losses'][number]['at']; readonly key: string; readonly fromOffset: number },
 ): void {
   const { at, key, fromOffset } = found;
-  if (ghosts.diverged.has(key)) return;
-  ghosts.diverged.add(key);
-  ghosts.losses.push({ at, kind: 'truncation by an older rule', partition: key, fromOffset, recordCount: 0 });
+  if (checkerState.diverged.has(key)) return;
+  checkerState.diverged.add(key);
+  checkerState.losses.push({ at, kind: 'truncation by an older rule', partition: key, fromOffset, recordCount: 0 });
 }

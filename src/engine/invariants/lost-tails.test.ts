@@ -1,16 +1,22 @@
 import { expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
-import { breachesOf, lossesOf, newChecker, observe } from './checker.ts';
+import { violationsOf, lossesOf, newChecker, observe } from './checker.ts';
 
-type Told = readonly [host: string, event: TraceRecord['event']];
+type HostEvent = readonly [host: string, event: TraceRecord['event']];
 
 const SEGMENT = 'orders-0/00000000000000000000.log';
 const PART = { topic: 'orders', partition: 0 };
 const REPLICA = { brokerId: 1, ...PART };
-const POWERED_OFF: Told = ['b1', { type: 'PoweredOff', lostBytes: 0, lostFiles: [], lostFileBytes: [], tornFiles: [] }];
+const POWERED_OFF: HostEvent = [
+  'b1',
+  { type: 'PoweredOff', lostBytes: 0, lostFiles: [], lostFileBytes: [], tornFiles: [] },
+];
 
-const corrupted = (path = SEGMENT, host = 'b1'): Told => [host, { type: 'PageCorrupted', path, page: 0, position: 65 }];
-const recovered = (logEndOffset: number, cutReason: 'crc' | 'none'): Told => [
+const corrupted = (path = SEGMENT, host = 'b1'): HostEvent => [
+  host,
+  { type: 'PageCorrupted', path, page: 0, position: 65 },
+];
+const recovered = (logEndOffset: number, cutReason: 'crc' | 'none'): HostEvent => [
   'b1',
   {
     type: 'LogRecovered',
@@ -22,17 +28,17 @@ const recovered = (logEndOffset: number, cutReason: 'crc' | 'none'): Told => [
     indexProblems: [],
   },
 ];
-const leads = (leaderEpoch: number): Told => [
+const leads = (leaderEpoch: number): HostEvent => [
   'b1',
   { type: 'BecameLeader', ...REPLICA, topicId: 'first', leaderEpoch, isr: [1], logEndOffset: 0, highWatermark: 0 },
 ];
 const CUT_AT_BAD_BATCH = recovered(0, 'crc');
 
 /** Applies faults to broker 1, which has the only copy of an acknowledged record, and re-elects it. */
-function verdictAfter(faults: readonly Told[]): { readonly breaches: string[]; readonly losses: string[] } {
+function resultAfter(faults: readonly HostEvent[]): { readonly violations: string[]; readonly losses: string[] } {
   const batch = { baseOffset: 0, sentCrc: 100 };
-  const lines: readonly Told[] = [
-    ...[1, 2].map((brokerId): Told => [
+  const lines: readonly HostEvent[] = [
+    ...[1, 2].map((brokerId): HostEvent => [
       `b${brokerId}`,
       { type: 'BrokerStarting', brokerId, cleanShutdownFound: true, logCount: 1 },
     ]),
@@ -76,20 +82,20 @@ function verdictAfter(faults: readonly Told[]): { readonly breaches: string[]; r
     observe(checker, { id: { atUs: i, host, step: i } as unknown as TraceRecord['id'], host, event }),
   );
   return {
-    breaches: breachesOf(checker).map((one) => one.invariant),
+    violations: violationsOf(checker).map((one) => one.invariant),
     losses: lossesOf(checker).map((one) => one.kind),
   };
 }
 
-test.each<[string, readonly Told[]]>([
+test.each<[string, readonly HostEvent[]]>([
   ['a kill', [corrupted()]],
   ['a power cut', [POWERED_OFF, corrupted()]],
   ['a kill, in a second log dir', [corrupted(`data-2/${SEGMENT}`)]],
 ])('attributes records truncated at a corrupt page after %s to corruption', (_, faults) => {
-  expect(verdictAfter([...faults, CUT_AT_BAD_BATCH])).toEqual({ breaches: [], losses: ['corruption on disk'] });
+  expect(resultAfter([...faults, CUT_AT_BAD_BATCH])).toEqual({ violations: [], losses: ['corruption on disk'] });
 });
 
-test.each<[string, readonly Told[]]>([
+test.each<[string, readonly HostEvent[]]>([
   ['of another broker', [corrupted(SEGMENT, 'b2'), CUT_AT_BAD_BATCH]],
   ['of another partition', [corrupted(`my-${SEGMENT}`), CUT_AT_BAD_BATCH]],
   ['of an index', [corrupted('orders-0/00000000000000000000.index'), CUT_AT_BAD_BATCH]],
@@ -97,5 +103,5 @@ test.each<[string, readonly Told[]]>([
   ['that recovery did not stop at', [corrupted(), recovered(0, 'none')]],
   ['that an earlier recovery has read', [corrupted(), recovered(1, 'none'), CUT_AT_BAD_BATCH]],
 ])('does not excuse a loss by a corrupt page %s', (_, faults) => {
-  expect(verdictAfter(faults)).toEqual({ breaches: ['acknowledged-records'], losses: [] });
+  expect(resultAfter(faults)).toEqual({ violations: ['acknowledged-records'], losses: [] });
 });

@@ -1,6 +1,6 @@
 import type { TraceRecord } from '../machine/contract.ts';
-import { partitionKey, type Ghosts } from './invariant.ts';
-import { plainName } from './own-topics.ts';
+import { partitionKey, type CheckerState } from './invariant.ts';
+import { plainName } from './topic-identities.ts';
 import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 /**
@@ -9,7 +9,7 @@ import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
  */
 export interface LostTails {
   /** The brokers whose machine lost power and that have not registered since. */
-  readonly cutBrokers: Set<number>;
+  readonly poweredOffBrokers: Set<number>;
   /** The files with a corrupt page that no recovery has read yet, by broker id. */
   readonly corrupt: Map<number, string[]>;
   /** The entries are keyed by partition. */
@@ -41,48 +41,48 @@ export interface RewrittenEpoch {
 }
 
 export function newLostTails(): LostTails {
-  return { cutBrokers: new Set(), corrupt: new Map(), lost: new Map(), cut: new Map(), rewritten: new Map() };
+  return { poweredOffBrokers: new Set(), corrupt: new Map(), lost: new Map(), cut: new Map(), rewritten: new Map() };
 }
 
 /** Tracks lost log tails. It must see each event before the shadow logs are updated. */
-export function noteLostTails(
+export function trackLostTails(
   tails: LostTails,
-  ghosts: Pick<Ghosts, 'logs' | 'brokerOfHost'>,
+  checkerState: Pick<CheckerState, 'logs' | 'brokerOfHost'>,
   record: TraceRecord,
 ): void {
   const { event } = record;
   switch (event.type) {
     case 'PoweredOff': {
-      const brokerId = ghosts.brokerOfHost.get(record.host);
-      if (brokerId !== undefined) tails.cutBrokers.add(brokerId);
+      const brokerId = checkerState.brokerOfHost.get(record.host);
+      if (brokerId !== undefined) tails.poweredOffBrokers.add(brokerId);
       return;
     }
     case 'PageCorrupted': {
-      const brokerId = ghosts.brokerOfHost.get(record.host);
+      const brokerId = checkerState.brokerOfHost.get(record.host);
       if (brokerId !== undefined) push(tails.corrupt, brokerId, event.path);
       return;
     }
     case 'BrokerRegistered':
-      tails.cutBrokers.delete(event.brokerId);
+      tails.poweredOffBrokers.delete(event.brokerId);
       return;
     case 'LogRecovered': {
       const cause = takeCause(tails, event);
       if (cause === null) return;
-      const batches = shadowLog(ghosts.logs, event.brokerId, event.topic, event.partition).filter(
+      const batches = shadowLog(checkerState.logs, event.brokerId, event.topic, event.partition).filter(
         (batch) => batch.endOffset > event.logEndOffset,
       );
       if (batches.length > 0) push(tails.lost, partitionKey(event), { brokerId: event.brokerId, batches, cause });
       return;
     }
     case 'LogTruncated': {
-      const batches = shadowLog(ghosts.logs, event.brokerId, event.topic, event.partition).filter(
+      const batches = shadowLog(checkerState.logs, event.brokerId, event.topic, event.partition).filter(
         (batch) => batch.endOffset > event.to,
       );
       if (batches.length > 0) push(tails.cut, partitionKey(event), { brokerId: event.brokerId, batches });
       return;
     }
     case 'BecameLeader':
-      return noteRewritten(tails, event);
+      return recordRewrittenEpoch(tails, event);
     default:
       return;
   }
@@ -100,7 +100,7 @@ function takeCause(tails: LostTails, recovery: Recovery): TailCause | null {
   };
   tails.corrupt.set(recovery.brokerId, paths.filter(isLeft));
   if (paths.some((path) => stoppedIn(recovery, path))) return 'corruption';
-  return tails.cutBrokers.has(recovery.brokerId) ? 'power cut' : null;
+  return tails.poweredOffBrokers.has(recovery.brokerId) ? 'power cut' : null;
 }
 
 /** Returns whether recovery truncated the log at an invalid batch in this file. */
@@ -115,7 +115,7 @@ function segmentOf(recovery: Recovery, path: string): number | null {
   return folder === plainName(partitionKey(recovery)) ? Number(baseOffset) : null;
 }
 
-function noteRewritten(
+function recordRewrittenEpoch(
   tails: LostTails,
   event: { brokerId: number; topic: string; partition: number; leaderEpoch: number },
 ): void {
@@ -140,13 +140,13 @@ function push<Key, Value>(map: Map<Key, Value[]>, key: Key, value: Value): void 
 }
 
 /** Returns the fault that removed this batch from `brokerId` or from a leader that then rewrote its epoch, or null. */
-export function lostTo(tails: LostTails, key: string, brokerId: number, batch: ShadowBatch): TailCause | null {
+export function lossCause(tails: LostTails, key: string, brokerId: number, batch: ShadowBatch): TailCause | null {
   const own = (tails.lost.get(key) ?? []).filter((tail) => isIn(tail, brokerId, batch));
   return (own.at(-1) ?? rewrittenEpochOf(tails, key, batch))?.cause ?? null;
 }
 
 /** Returns whether `brokerId` had this batch and truncated it. */
-export function wasCut(tails: LostTails, key: string, brokerId: number, batch: ShadowBatch): boolean {
+export function wasTruncated(tails: LostTails, key: string, brokerId: number, batch: ShadowBatch): boolean {
   return (tails.cut.get(key) ?? []).some((tail) => isIn(tail, brokerId, batch));
 }
 

@@ -9,7 +9,7 @@ export function oneLeaderAnEpoch(): Invariant {
   const played = new Map<string, number>();
   return {
     id: 'one-leader-an-epoch',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
       if (event.type !== 'LeaderElected' && event.type !== 'BecameLeader') return;
       const leader = event.type === 'LeaderElected' ? event.leader : event.brokerId;
@@ -18,7 +18,7 @@ export function oneLeaderAnEpoch(): Invariant {
       const key = `${partitionKey(event)}@${event.leaderEpoch}`;
       const other = table.get(key);
       if (other !== undefined && other !== leader) {
-        ghosts.breaches.push({
+        checkerState.violations.push({
           invariant: 'one-leader-an-epoch',
           at: record.id,
           detail: `${key} is led by ${other} and by ${leader}`,

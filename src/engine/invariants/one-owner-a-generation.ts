@@ -1,6 +1,6 @@
 import type { TraceRecord } from '../machine/contract.ts';
 import { losesGroups } from './groups-outlive-coordinators.ts';
-import type { Ghosts, Invariant } from './invariant.ts';
+import type { CheckerState, Invariant } from './invariant.ts';
 
 /** Matches the UUID that the coordinator appends to a client id or instance id, as in `consumer-1-6f9619ff-...`. */
 const ADDED_BY_COORDINATOR = /-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
@@ -13,9 +13,9 @@ export function oneOwnerAGeneration(): Invariant {
   const groups = new Map<string, { generation: number; readonly owners: Map<string, string> }>();
   return {
     id: 'one-owner-a-generation',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
-      if (forgetsGroups(ghosts, event)) groups.clear();
+      if (resetsGroups(checkerState, event)) groups.clear();
       if (event.type !== 'PartitionsAssigned') return;
       const { group, generation, memberId, partitions } = event;
       const known = groups.get(group);
@@ -28,7 +28,7 @@ export function oneOwnerAGeneration(): Invariant {
         const owner = owners.get(partition) ?? member;
         owners.set(partition, member);
         if (owner === member) continue;
-        ghosts.breaches.push({
+        checkerState.violations.push({
           invariant: 'one-owner-a-generation',
           at: record.id,
           detail: `${owner} and ${member} both have ${partition} in generation ${generation} of group ${group}`,
@@ -39,6 +39,6 @@ export function oneOwnerAGeneration(): Invariant {
 }
 
 /** Returns whether an event deletes or loses a group's generations and offsets. */
-export function forgetsGroups(ghosts: Ghosts, event: TraceRecord['event']): boolean {
-  return event.type === 'GroupDeleted' || event.type === 'OffsetsRemoved' || losesGroups(ghosts, event);
+export function resetsGroups(checkerState: CheckerState, event: TraceRecord['event']): boolean {
+  return event.type === 'GroupDeleted' || event.type === 'OffsetsRemoved' || losesGroups(checkerState, event);
 }

@@ -8,7 +8,7 @@ interface Acknowledged {
 
 /** Matches generated values such as `v-17`. Other values carry no order. */
 const NUMBERED = /^v(\d*)-(\d+)/;
-const MOST_KEPT = 500;
+const MAX_TRACKED_RECORDS = 500;
 
 /**
  * Checks that an idempotent producer's acknowledged offsets are distinct and follow the send order. This holds only
@@ -20,10 +20,10 @@ export function producedInOrder(): Invariant {
   let lossCount = 0;
   return {
     id: 'produced-in-order',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
-      if (ghosts.losses.length > lossCount) {
-        lossCount = ghosts.losses.length;
+      if (checkerState.losses.length > lossCount) {
+        lossCount = checkerState.losses.length;
         orders.clear();
       }
       if (event.type === 'LeaderElected' && event.strategy === 'unclean') orders.clear();
@@ -45,7 +45,7 @@ export function producedInOrder(): Invariant {
         );
         if (wrong) {
           const detail = `${partitionKey(event)}: ${event.client} was told offset ${event.baseOffset + i} for ${value}, which does not fit its other records`;
-          ghosts.breaches.push({ invariant: 'produced-in-order', at: record.id, detail });
+          checkerState.violations.push({ invariant: 'produced-in-order', at: record.id, detail });
           return;
         }
       }
@@ -62,7 +62,7 @@ function insert(order: Acknowledged, number: number, offset: number): boolean {
     (at > 0 && (offsets[at - 1] ?? -1) >= offset) || (at < offsets.length && (offsets[at] ?? Infinity) <= offset);
   numbers.splice(at, 0, number);
   offsets.splice(at, 0, offset);
-  if (numbers.length > MOST_KEPT) {
+  if (numbers.length > MAX_TRACKED_RECORDS) {
     numbers.shift();
     offsets.shift();
   }

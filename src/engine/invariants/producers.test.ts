@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { BatchProducer } from '../broker/contract/trace.ts';
 import type { TraceRecord } from '../machine/contract.ts';
-import { breachesOf, newChecker, observe } from './checker.ts';
+import { violationsOf, newChecker, observe } from './checker.ts';
 
 type Event = TraceRecord['event'];
 const ORDERS = { topic: 'orders', partition: 0 } as const;
@@ -12,7 +12,7 @@ function breaches(events: readonly Event[], timeOf = (i: number): number => i): 
   events.forEach((event, i) =>
     observe(checker, { id: { atUs: timeOf(i), rank: 0, step: i }, host: 'b1', event } as unknown as TraceRecord),
   );
-  return breachesOf(checker).map((breach) => breach.invariant);
+  return violationsOf(checker).map((breach) => breach.invariant);
 }
 
 function appended(baseOffset: number, producer: Partial<BatchProducer> | null, count = 1): Event {

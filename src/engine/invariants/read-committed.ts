@@ -1,8 +1,8 @@
-import { isWrittenAnew } from './as-clients-see-it.ts';
-import { partitionKey, type Ghosts, type Invariant } from './invariant.ts';
+import { mayBeRewritten } from './client-view.ts';
+import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
-import { newTransactionOffsets, uncountedOffset } from './transaction-offsets.ts';
-import { newWholeTransactions, tornTransaction } from './whole-transactions.ts';
+import { newTransactionOffsets, checkTransactionOffsets } from './transaction-offsets.ts';
+import { newAtomicityState, checkAtomicity } from './transaction-atomicity.ts';
 
 /**
  * Checks that a `read_committed` consumer receives exactly the non-transactional and committed records in its offset
@@ -13,33 +13,34 @@ import { newWholeTransactions, tornTransaction } from './whole-transactions.ts';
 export function readCommitted(): Invariant {
   /** The log end offset of each replica when its broker last started. */
   const endAtStart = new Map<string, number>();
-  const whole = newWholeTransactions();
+  const atomicity = newAtomicityState();
   const offsets = newTransactionOffsets();
   return {
     id: 'read-committed',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
-      const torn = tornTransaction(whole, record, ghosts);
-      const uncounted = uncountedOffset(offsets, event, ghosts);
-      if (torn !== null) ghosts.breaches.push({ invariant: 'read-committed', at: record.id, detail: torn });
-      if (uncounted !== null) ghosts.breaches.push({ invariant: 'read-committed', at: record.id, detail: uncounted });
-      if (event.type === 'BrokerStarting') noteStart(endAtStart, event.brokerId, ghosts);
+      const torn = checkAtomicity(atomicity, record, checkerState);
+      const uncounted = checkTransactionOffsets(offsets, event, checkerState);
+      if (torn !== null) checkerState.violations.push({ invariant: 'read-committed', at: record.id, detail: torn });
+      if (uncounted !== null)
+        checkerState.violations.push({ invariant: 'read-committed', at: record.id, detail: uncounted });
+      if (event.type === 'BrokerStarting') recordStart(endAtStart, event.brokerId, checkerState);
       if (event.type !== 'RecordsConsumed' || event.isolation !== 'read_committed') return;
       const key = partitionKey(event);
-      if (event.baseOffset < (ghosts.cleanedBelow.get(key) ?? 0) || ghosts.unclean.has(key)) return;
-      const committed = ghosts.committed.get(key) ?? [];
-      const loaded = (): readonly ShadowBatch[] => loadedAtStart(endAtStart, key, ghosts);
+      if (event.baseOffset < (checkerState.cleanedBelow.get(key) ?? 0) || checkerState.unclean.has(key)) return;
+      const committed = checkerState.committed.get(key) ?? [];
+      const loaded = (): readonly ShadowBatch[] => loadedAtStart(endAtStart, key, checkerState);
       const visible = visibleCount(committed, event, loaded);
       if (visible === null || event.values.length === visible) return;
-      if (isWrittenAnew(ghosts, event)) return;
+      if (mayBeRewritten(checkerState, event)) return;
       const detail = `${event.client} was given ${event.values.length} records of ${key} between ${event.baseOffset} and ${event.nextOffset}, of which ${visible} are committed`;
-      ghosts.breaches.push({ invariant: 'read-committed', at: record.id, detail });
+      checkerState.violations.push({ invariant: 'read-committed', at: record.id, detail });
     },
   };
 }
 
-function noteStart(endAtStart: Map<string, number>, brokerId: number, ghosts: Ghosts): void {
-  for (const [key, log] of ghosts.logs.replicas)
+function recordStart(endAtStart: Map<string, number>, brokerId: number, checkerState: CheckerState): void {
+  for (const [key, log] of checkerState.logs.replicas)
     if (key.startsWith(`${brokerId}/`)) endAtStart.set(key, log.at(-1)?.endOffset ?? 0);
 }
 
@@ -47,7 +48,7 @@ function noteStart(endAtStart: Map<string, number>, brokerId: number, ghosts: Gh
 function loadedAtStart(
   endAtStart: ReadonlyMap<string, number>,
   partition: string,
-  { logs }: Ghosts,
+  { logs }: CheckerState,
 ): readonly ShadowBatch[] {
   return [...endAtStart].flatMap(([key, end]) =>
     key.endsWith(`/${partition}`) ? (logs.replicas.get(key) ?? []).filter((batch) => batch.endOffset <= end) : [],

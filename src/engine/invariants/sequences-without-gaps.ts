@@ -9,7 +9,7 @@ import { replicaKey, type ShadowBatch } from './shadow-logs.ts';
 export function sequencesWithoutGaps(): Invariant {
   return {
     id: 'sequences-without-gaps',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
       if (
         event.type !== 'RecordsAppended' ||
@@ -22,11 +22,12 @@ export function sequencesWithoutGaps(): Invariant {
       // The coordinator writes transactional offsets with sequence 0, which is not validated
       // (AppendOrigin.COORDINATOR).
       if (baseSequence < 0 || event.topic === '__consumer_offsets') return;
-      const log = ghosts.logs.replicas.get(replicaKey(event.brokerId, event.topic, event.partition)) ?? [];
+      const log = checkerState.logs.replicas.get(replicaKey(event.brokerId, event.topic, event.partition)) ?? [];
       const last = lastOf(log, producerId);
       const key = partitionKey(event);
       // The broker may have no producer state for cleaned records.
-      if (last === null || last.producer === null || last.baseOffset < (ghosts.cleanedBelow.get(key) ?? 0)) return;
+      if (last === null || last.producer === null || last.baseOffset < (checkerState.cleanedBelow.get(key) ?? 0))
+        return;
       const count = last.endOffset - last.baseOffset;
       const expected =
         last.producer.producerEpoch === producerEpoch && last.producer.marker === null
@@ -35,7 +36,7 @@ export function sequencesWithoutGaps(): Invariant {
       const isAfterMarker = last.producer.marker !== null && last.producer.producerEpoch === producerEpoch;
       if (baseSequence === expected || isAfterMarker) return;
       const detail = `${key}: producer ${producerId} in epoch ${producerEpoch} wrote sequence ${baseSequence} at offset ${event.baseOffset}, expected ${expected}`;
-      ghosts.breaches.push({ invariant: 'sequences-without-gaps', at: record.id, detail });
+      checkerState.violations.push({ invariant: 'sequences-without-gaps', at: record.id, detail });
     },
   };
 }

@@ -48,9 +48,9 @@ export function applyToShadowLogs(logs: ShadowLogs, event: BrokerTrace): void {
       return;
     }
     case 'LogTruncated':
-      return cutShadowLog(logs, replicaKey(event.brokerId, event.topic, event.partition), event.to);
+      return truncateShadowLog(logs, replicaKey(event.brokerId, event.topic, event.partition), event.to);
     case 'LogRecovered':
-      return cutShadowLog(logs, replicaKey(event.brokerId, event.topic, event.partition), event.logEndOffset);
+      return truncateShadowLog(logs, replicaKey(event.brokerId, event.topic, event.partition), event.logEndOffset);
     case 'ReplicaStopped':
       if (event.deleted) logs.replicas.delete(replicaKey(event.brokerId, event.topic, event.partition));
       return;
@@ -60,7 +60,7 @@ export function applyToShadowLogs(logs: ShadowLogs, event: BrokerTrace): void {
 }
 
 /** Removes the batches at or beyond `endOffset`. */
-export function cutShadowLog(logs: ShadowLogs, key: string, endOffset: number): void {
+export function truncateShadowLog(logs: ShadowLogs, key: string, endOffset: number): void {
   const log = logs.replicas.get(key);
   if (log === undefined) return;
   while (log.length > 0 && (log[log.length - 1]?.endOffset ?? 0) > endOffset) log.pop();

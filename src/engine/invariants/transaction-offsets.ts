@@ -1,6 +1,6 @@
 import type { TraceRecord } from '../machine/contract.ts';
 import { losesGroups } from './groups-outlive-coordinators.ts';
-import { partitionKey, type Ghosts } from './invariant.ts';
+import { partitionKey, type CheckerState } from './invariant.ts';
 
 type Event = TraceRecord['event'];
 
@@ -33,7 +33,11 @@ export function newTransactionOffsets(): TransactionOffsets {
  * Checks that a committed transaction's offsets take effect when its markers are written or, after a coordinator
  * change, before the next transaction's offsets are accepted. Returns the violation, or null.
  */
-export function uncountedOffset(offsets: TransactionOffsets, event: Event, ghosts: Ghosts): string | null {
+export function checkTransactionOffsets(
+  offsets: TransactionOffsets,
+  event: Event,
+  checkerState: CheckerState,
+): string | null {
   if (event.type === 'TransactionOffsetsSent') return onSent(offsets, event);
   if (
     event.type === 'TransactionBegun' &&
@@ -49,15 +53,15 @@ export function uncountedOffset(offsets: TransactionOffsets, event: Event, ghost
     event.state === 'CompleteCommit' &&
     offsets.undisturbed.has(event.transactionalId)
   )
-    return demand(offsets, (sent) => sent.transactionalId === event.transactionalId);
-  offsets.sent = losesGroups(ghosts, event) ? [] : offsets.sent.filter((sent) => !settles(event, sent));
+    return checkDueOffsets(offsets, (sent) => sent.transactionalId === event.transactionalId);
+  offsets.sent = losesGroups(checkerState, event) ? [] : offsets.sent.filter((sent) => !settles(event, sent));
   return null;
 }
 
 function onSent(offsets: TransactionOffsets, event: Extract<Event, { type: 'TransactionOffsetsSent' }>): string | null {
   const { transactionalId, group } = event;
   const isOwn = (sent: SentOffset): boolean => sent.transactionalId === transactionalId && sent.group === group;
-  const wrong = demand(offsets, isOwn);
+  const wrong = checkDueOffsets(offsets, isOwn);
   const added = event.offsets.map((one) => ({
     transactionalId,
     group,
@@ -73,7 +77,7 @@ function onSent(offsets: TransactionOffsets, event: Extract<Event, { type: 'Tran
 }
 
 /** Reports a committed offset among those due that is still pending. */
-function demand(offsets: TransactionOffsets, isDue: (sent: SentOffset) => boolean): string | null {
+function checkDueOffsets(offsets: TransactionOffsets, isDue: (sent: SentOffset) => boolean): string | null {
   const lacking = offsets.sent.find((sent) => sent.isCommitted && isDue(sent));
   if (lacking === undefined) return null;
   offsets.sent = offsets.sent.filter((sent) => !sent.isCommitted || !isDue(sent));

@@ -21,10 +21,10 @@ export function znodesKeepTheirRules(): Invariant {
   let lastZxid = 0;
   return {
     id: 'znodes-keep-their-rules',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
       const fail = (detail: string): void => {
-        ghosts.breaches.push({ invariant: 'znodes-keep-their-rules', at: record.id, detail });
+        checkerState.violations.push({ invariant: 'znodes-keep-their-rules', at: record.id, detail });
       };
       const forget = (path: string): void => {
         const owner = znodes.get(path)?.owner ?? null;

@@ -12,10 +12,10 @@ export function zooKeeperAgreement(): Invariant {
   let lastZxid = 0;
   return {
     id: 'zookeeper-agreement',
-    onTrace(record, ghosts) {
+    onTrace(record, checkerState) {
       const { event } = record;
       const fail = (detail: string): void => {
-        ghosts.breaches.push({ invariant: 'zookeeper-agreement', at: record.id, detail });
+        checkerState.violations.push({ invariant: 'zookeeper-agreement', at: record.id, detail });
       };
       const agree = ({
         zxid,

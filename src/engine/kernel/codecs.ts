@@ -23,6 +23,6 @@ export const NO_CODECS: Codecs = {
   decompress: (codec) => notLoaded(`to open ${codec}`),
 };
 
-function notLoaded(asked: string): never {
-  assert(false, `codecs loaded before the run, asked ${asked}`);
+function notLoaded(operation: string): never {
+  assert(false, `codecs loaded before the run, asked ${operation}`);
 }

@@ -98,11 +98,11 @@ export function readFile(tree: FileTree, path: string): Uint8Array | null {
 
 /** Appends at dataEnd; creates the file if needed. */
 export function appendToFile(tree: FileTree, path: string, bytes: Uint8Array): FileTree {
-  return mapSet(tree, path, grownFile(mapGet(tree, path) ?? EMPTY_FILE, bytes));
+  return mapSet(tree, path, appendedFile(mapGet(tree, path) ?? EMPTY_FILE, bytes));
 }
 
 /** Returns the file with `bytes` appended to its data. */
-export function grownFile(file: FileImage, bytes: Uint8Array, modifiedMs: EpochMs = file.modifiedMs): FileImage {
+export function appendedFile(file: FileImage, bytes: Uint8Array, modifiedMs: EpochMs = file.modifiedMs): FileImage {
   const dataEnd = file.dataEnd + bytes.length;
   const extents = bytes.length === 0 ? file.extents : arrayPush(file.extents, bytes);
   return {
@@ -126,7 +126,7 @@ export function withGeneration(file: FileImage, generation: number): FileImage {
   };
 }
 
-export function modifiedAt(file: FileImage, modifiedMs: EpochMs): FileImage {
+export function withModifiedTime(file: FileImage, modifiedMs: EpochMs): FileImage {
   return {
     sizeBytes: file.sizeBytes,
     dataEnd: file.dataEnd,
@@ -158,12 +158,14 @@ export function resizeFile(tree: FileTree, path: string, sizeBytes: number): Fil
   return mapSet(
     tree,
     path,
-    sizeBytes >= dataEnd ? { sizeBytes, dataEnd, extents, generation, origin, modifiedMs } : cutFile(file, sizeBytes),
+    sizeBytes >= dataEnd
+      ? { sizeBytes, dataEnd, extents, generation, origin, modifiedMs }
+      : truncatedFile(file, sizeBytes),
   );
 }
 
 /** Returns the file truncated to `sizeBytes`. */
-export function cutFile(file: FileImage, sizeBytes: number): FileImage {
+export function truncatedFile(file: FileImage, sizeBytes: number): FileImage {
   const kept: Uint8Array[] = [];
   let left = sizeBytes;
   for (const extent of arrayToList(file.extents)) {
@@ -189,14 +191,14 @@ export interface WriteInPlace {
 }
 
 export function writeIntoFile(tree: FileTree, path: string, write: WriteInPlace): FileTree {
-  return mapSet(tree, path, writtenOver(mapGet(tree, path) ?? EMPTY_FILE, write));
+  return mapSet(tree, path, overwrittenFile(mapGet(tree, path) ?? EMPTY_FILE, write));
 }
 
 /**
  * Overwrites bytes in place. The data after them is merged into one extent, so that sequential overwrites, as in an
  * index, stay cheap.
  */
-function writtenOver(file: FileImage, { position, bytes }: WriteInPlace): FileImage {
+function overwrittenFile(file: FileImage, { position, bytes }: WriteInPlace): FileImage {
   const end = position + bytes.length;
   assert(position >= 0 && end <= file.dataEnd, `a write within ${file.dataEnd} bytes, got [${position}, ${end})`);
   const tail: Uint8Array[] = [];
@@ -231,7 +233,7 @@ function extentAt(file: FileImage, index: number): Uint8Array {
 /** Sets when a file was last modified. */
 export function touchFile(tree: FileTree, path: string, modifiedMs: EpochMs): FileTree {
   const file = mapGet(tree, path);
-  return file === undefined ? tree : mapSet(tree, path, modifiedAt(file, modifiedMs));
+  return file === undefined ? tree : mapSet(tree, path, withModifiedTime(file, modifiedMs));
 }
 
 /** Renames a file, or a folder and its contents. */

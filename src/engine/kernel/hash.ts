@@ -2,33 +2,33 @@
  * The state of the trace hash, as two 32-bit words. It uses only integer operations, so every JavaScript engine gives
  * the same result.
  */
-export interface TraceLanes {
+export interface TraceHashState {
   readonly a: number;
   readonly b: number;
 }
 
-export const INITIAL_LANES: TraceLanes = { a: 0x811c9dc5 | 0, b: 0x9e3779b9 | 0 };
+export const INITIAL_HASH_STATE: TraceHashState = { a: 0x811c9dc5 | 0, b: 0x9e3779b9 | 0 };
 
 /** Mixes a 32-bit word into the first half of the hash state, in the style of FNV-1a. */
-export function mixA(lane: number, word: number): number {
-  const mixed = Math.imul(lane ^ word, 0x01000193);
+export function mixA(half: number, word: number): number {
+  const mixed = Math.imul(half ^ word, 0x01000193);
   return (mixed ^ (mixed >>> 15)) | 0;
 }
 
-export function mixB(lane: number, word: number): number {
-  const mixed = Math.imul(lane ^ Math.imul(word, 0x85ebca6b), 0xc2b2ae35);
+export function mixB(half: number, word: number): number {
+  const mixed = Math.imul(half ^ Math.imul(word, 0x85ebca6b), 0xc2b2ae35);
   return (mixed << 13) | (mixed >>> 19) | 0;
 }
 
 /** Combines the hash states of machines, in rank order, into 16 hex digits. */
-export function combinedHash(machines: readonly TraceLanes[]): string {
+export function combinedHash(machines: readonly TraceHashState[]): string {
   let a = 0;
   let b = 0;
-  for (const lanes of machines) {
-    a = mixA(a, lanes.a);
-    b = mixB(b, lanes.b);
+  for (const hashState of machines) {
+    a = mixA(a, hashState.a);
+    b = mixB(b, hashState.b);
   }
-  return lanesToHex({ a, b });
+  return hashStateToHex({ a, b });
 }
 
 /** Hashes a string with FNV-1a over its UTF-16 units, followed by `avalanche`. */
@@ -47,8 +47,8 @@ export function avalanche(word: number): number {
 }
 
 /** Formats a hash state as 16 hex digits. */
-export function lanesToHex(lanes: TraceLanes): string {
-  return hex8(lanes.a) + hex8(lanes.b);
+export function hashStateToHex(hashState: TraceHashState): string {
+  return hex8(hashState.a) + hex8(hashState.b);
 }
 
 function hex8(word: number): string {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { allocateFrom, ARENA_BYTES, newArena, utf8Decode, utf8Encode, utf8Length } from './bytes.ts';
 import {
   appendToFile,
-  cutFile,
+  truncatedFile,
   deleteFile,
   emptyTree,
   listPaths,
@@ -24,7 +24,7 @@ import {
 } from './persistent-array.ts';
 import { emptyMap, mapDelete, mapEntries, mapForEach, mapGet, mapSet, type PersistentMap } from './persistent-map.ts';
 import { changedKeys } from './map-changes.ts';
-import { below, drawAt, streamKey } from './random.ts';
+import { scaleDraw, drawAt, streamKey } from './random.ts';
 import { unboxed } from './units.ts';
 
 describe('random streams', () => {
@@ -47,7 +47,7 @@ describe('random streams', () => {
     const key = streamKey({ seed: 1, owner: 'zk1', purpose: 'spread' });
     const buckets = Array.from({ length: 16 }, () => 0);
     for (let n = 0; n < 16_000; n++) {
-      const bucket = below(drawAt(key, n), 16);
+      const bucket = scaleDraw(drawAt(key, n), 16);
       buckets[bucket] = (buckets[bucket] ?? 0) + 1;
     }
     for (const count of buckets) expect(count).toBeGreaterThan(850);
@@ -222,7 +222,7 @@ describe('files', () => {
     let tree = appendToFile(emptyTree(), 'f', bytes(1, 2, 3));
     tree = appendToFile(tree, 'f', bytes(4, 5));
     const file = mapGet(tree, 'f');
-    expect(file && cutFile(file, 4).dataEnd).toBe(4);
+    expect(file && truncatedFile(file, 4).dataEnd).toBe(4);
     expect(readFile(resizeFile(tree, 'f', 4), 'f')).toEqual(bytes(1, 2, 3, 4));
   });
 });

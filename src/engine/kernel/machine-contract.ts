@@ -26,7 +26,7 @@ export interface StepContext {
 }
 
 /** The disk functions of a context with no disk faults. */
-export const SOUND_DISK: Pick<StepContext, 'diskFailure' | 'flippedBits'> = {
+export const HEALTHY_DISK: Pick<StepContext, 'diskFailure' | 'flippedBits'> = {
   diskFailure: () => null,
   flippedBits: () => null,
 };

@@ -73,16 +73,16 @@ export function arrayTruncate<T>(array: PersistentArray<T>, length: number): Per
   if (length >= array.length) return array;
   if (length <= 0) return EMPTY;
   let { shift } = array;
-  let root = cutAfter(array.root, shift, length - 1);
+  let root = truncateNode(array.root, shift, length - 1);
   for (; shift > 0 && root.length === 1; shift -= BITS) root = root[0] as TreeNode<T>;
   return { length, shift, root };
 }
 
 /** Returns the node without the items after index `last`. */
-function cutAfter<T>(node: TreeNode<T>, shift: number, last: number): TreeNode<T> {
+function truncateNode<T>(node: TreeNode<T>, shift: number, last: number): TreeNode<T> {
   const slot = (last >> shift) & MASK;
   const kept = node.slice(0, slot + 1);
-  if (shift > 0) kept[slot] = cutAfter(kept[slot] as TreeNode<T>, shift - BITS, last);
+  if (shift > 0) kept[slot] = truncateNode(kept[slot] as TreeNode<T>, shift - BITS, last);
   return kept;
 }
 

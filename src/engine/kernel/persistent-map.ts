@@ -34,7 +34,7 @@ const WIDTH = 1 << BITS;
 const MASK = WIDTH - 1;
 const FLAT_SIZE = 16;
 /** A trie becomes flat again only at this smaller size, so that a map near the limit does not switch back and forth. */
-const FLAT_AGAIN_SIZE = 8;
+const FLATTEN_SIZE = 8;
 const NO_KEYS: readonly string[] = [];
 const EMPTY: PersistentMap<never> = { size: 0, root: null, keys: NO_KEYS, values: [] };
 
@@ -134,7 +134,7 @@ function deleteInTrie<V>(
 ): PersistentMap<V> {
   if (find(root, target.key, target.hash) === null) return map;
   const smaller = trie(map.size - 1, remove(root, target, 0));
-  return smaller.size > FLAT_AGAIN_SIZE ? smaller : mapFrom(mapEntries(smaller));
+  return smaller.size > FLATTEN_SIZE ? smaller : mapFrom(mapEntries(smaller));
 }
 
 /** Keys in ascending code-unit order. */
@@ -162,20 +162,20 @@ export function mapForEach<V>(map: PersistentMap<V>, visit: (value: V, key: stri
 }
 
 /** Returns the minimum of `measure` over all entries without sorting them, or Infinity for an empty map. */
-export function mapLeast<V>(map: PersistentMap<V>, measure: (value: V, key: string) => number): number {
-  if (map.root !== null) return leastIn(map.root, measure);
+export function mapMin<V>(map: PersistentMap<V>, measure: (value: V, key: string) => number): number {
+  if (map.root !== null) return minInNode(map.root, measure);
   let least = Infinity;
   for (let i = 0; i < map.values.length; i++)
     least = Math.min(least, measure(map.values[i] as V, map.keys[i] as string));
   return least;
 }
 
-function leastIn<V>(node: Node<V>, measure: (value: V, key: string) => number): number {
+function minInNode<V>(node: Node<V>, measure: (value: V, key: string) => number): number {
   let least = Infinity;
   if (node.kind === 'leaf')
     for (let leaf: Leaf<V> | null = node; leaf !== null; leaf = leaf.others)
       least = Math.min(least, measure(leaf.value, leaf.key));
-  else for (const slot of node.slots) if (slot !== null) least = Math.min(least, leastIn(slot, measure));
+  else for (const slot of node.slots) if (slot !== null) least = Math.min(least, minInNode(slot, measure));
   return least;
 }
 

@@ -22,7 +22,7 @@ export function drawAt(key: number, n: number): number {
 }
 
 /** Scales a uint32 to an integer in [0, bound). `bound` must be at most 2^21. */
-export function below(draw: number, bound: number): number {
+export function scaleDraw(draw: number, bound: number): number {
   return Math.floor((draw / 4294967296) * bound);
 }
 

@@ -11,8 +11,8 @@ import { flushAwaiting, flushLog, logIdOfOperation, onFlushDone } from './flush.
 import { arrayToList } from '../kernel/persistent-array.ts';
 import { segmentList, type LogState } from './log-state.ts';
 import {
-  appended,
-  copied,
+  appendTestBatch,
+  replicateBatches,
   fileBytes,
   fileSize,
   newTestDisk,
@@ -100,7 +100,7 @@ describe('appendAsLeader', () => {
 
   test('stamps the append time and recomputes the CRC with LogAppendTime', () => {
     const disk = newTestDisk();
-    const { info } = appended(
+    const { info } = appendTestBatch(
       newTestLog(disk, { 'message.timestamp.type': 'LogAppendTime' }),
       { timestampMs: 5 },
       disk,
@@ -128,7 +128,7 @@ describe('index entries', () => {
     const size = testBatch({ count: 2 }).length;
     let log = newTestLog(disk, { 'index.interval.bytes': String(size) });
     for (let i = 0; i < 6; i++)
-      log = appended(log, { count: 2, timestampMs: TEST_NOW_MS + (i === 4 ? 50 : i) }, disk).log;
+      log = appendTestBatch(log, { count: 2, timestampMs: TEST_NOW_MS + (i === 4 ? 50 : i) }, disk).log;
     // It takes two batches to exceed the interval, so the start positions of the third and fifth are indexed.
     expect(arrayToList(log.active.offsetIndex)).toEqual([
       { offset: 5, position: 2 * size },
@@ -143,8 +143,8 @@ describe('index entries', () => {
   test('are added per batch when a follower appends several at once', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'index.interval.bytes': '0' });
-    log = copied(log, [testBatch({ baseOffset: 0, partitionLeaderEpoch: 0 })], disk);
-    log = copied(
+    log = replicateBatches(log, [testBatch({ baseOffset: 0, partitionLeaderEpoch: 0 })], disk);
+    log = replicateBatches(
       log,
       [1, 2, 3].map((offset) =>
         testBatch({ baseOffset: offset, partitionLeaderEpoch: 0, timestampMs: TEST_NOW_MS - offset }),
@@ -166,8 +166,8 @@ describe('index entries', () => {
       fileSize(disk, 'orders-0/00000000000000000000.index'),
       fileSize(disk, 'orders-0/00000000000000000000.timeindex'),
     ]).toEqual([10485760, 10485756]);
-    log = appended(log, {}, disk).log;
-    log = appended(log, {}, disk).log;
+    log = appendTestBatch(log, {}, disk).log;
+    log = appendTestBatch(log, {}, disk).log;
     perform(disk);
     expect([
       fileSize(disk, 'orders-0/00000000000000000000.index'),
@@ -185,57 +185,61 @@ describe('a segment rolls', () => {
   test('when the batches would exceed segment.bytes', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(2 * testBatch().length) });
-    for (let i = 0; i < 5; i++) log = appended(log, {}, disk).log;
+    for (let i = 0; i < 5; i++) log = appendTestBatch(log, {}, disk).log;
     expect(bases(log)).toEqual([0, 2, 4]);
   });
 
   test('by record timestamps, not by the clock', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.ms': '1000' });
-    log = appended(log, { timestampMs: 5000 }, disk).log;
+    log = appendTestBatch(log, { timestampMs: 5000 }, disk).log;
     disk.scope.context.nowMs += 999_999;
-    log = appended(log, { timestampMs: 6000 }, disk).log;
+    log = appendTestBatch(log, { timestampMs: 6000 }, disk).log;
     expect(bases(log)).toEqual([0]);
-    const rolled = appended(log, { timestampMs: 6001 }, disk);
+    const rolled = appendTestBatch(log, { timestampMs: 6001 }, disk);
     expect([bases(rolled.log), rolled.info.rolledTo]).toEqual([[0, 2], 2]);
-    expect(bases(appended(rolled.log, { timestampMs: 10 }, disk).log)).toEqual([0, 2]);
+    expect(bases(appendTestBatch(rolled.log, { timestampMs: 10 }, disk).log)).toEqual([0, 2]);
   });
 
   test('by the clock when records have no timestamp', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.ms': '1000' });
-    log = appended(log, { timestampMs: -1 }, disk).log;
+    log = appendTestBatch(log, { timestampMs: -1 }, disk).log;
     disk.scope.context.nowMs += 1001;
-    expect(bases(appended(log, { timestampMs: -1 }, disk).log)).toEqual([0, 1]);
+    expect(bases(appendTestBatch(log, { timestampMs: -1 }, disk).log)).toEqual([0, 1]);
   });
 
   test('when an index is full, with one time index slot reserved for the roll', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.index.bytes': '36', 'index.interval.bytes': '0' });
-    for (let i = 0; i < 5; i++) log = appended(log, { timestampMs: TEST_NOW_MS + i }, disk).log;
+    for (let i = 0; i < 5; i++) log = appendTestBatch(log, { timestampMs: TEST_NOW_MS + i }, disk).log;
     // 36 bytes hold three time entries, and the second and third appends fill the two usable ones.
     expect(bases(log)).toEqual([0, 3]);
   });
 
   test('at the appended offset when it is too far from the base offset', () => {
     const disk = newTestDisk();
-    const log = copied(newTestLog(disk), [testBatch({ baseOffset: 0, partitionLeaderEpoch: 0 })], disk);
+    const log = replicateBatches(newTestLog(disk), [testBatch({ baseOffset: 0, partitionLeaderEpoch: 0 })], disk);
     const far = 2147483648;
-    expect(bases(copied(log, [testBatch({ baseOffset: far - 1, partitionLeaderEpoch: 0 })], disk))).toEqual([0]);
-    expect(bases(copied(log, [testBatch({ baseOffset: far, partitionLeaderEpoch: 0 })], disk))).toEqual([0, far]);
-    // An empty segment also rolls in this case.
-    expect(bases(copied(newTestLog(disk), [testBatch({ baseOffset: far, partitionLeaderEpoch: 0 })], disk))).toEqual([
+    expect(bases(replicateBatches(log, [testBatch({ baseOffset: far - 1, partitionLeaderEpoch: 0 })], disk))).toEqual([
+      0,
+    ]);
+    expect(bases(replicateBatches(log, [testBatch({ baseOffset: far, partitionLeaderEpoch: 0 })], disk))).toEqual([
       0,
       far,
     ]);
+    // An empty segment also rolls in this case.
+    expect(
+      bases(replicateBatches(newTestLog(disk), [testBatch({ baseOffset: far, partitionLeaderEpoch: 0 })], disk)),
+    ).toEqual([0, far]);
   });
 
   test('and is flushed in the background, which advances the recovery point to the new base offset', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(testBatch().length) });
-    log = appended(log, {}, disk).log;
+    log = appendTestBatch(log, {}, disk).log;
     perform(disk);
-    log = appended(log, {}, disk).log;
+    log = appendTestBatch(log, {}, disk).log;
     const flushes = perform(disk).flatMap((effect) =>
       effect.type === 'flush' && effect.operation !== 0 ? [effect] : [],
     );
@@ -255,7 +259,7 @@ describe('a segment rolls', () => {
 
   test('without advancing the recovery point if the flush fails', () => {
     const disk = newTestDisk();
-    let log = flushLog(appended(newTestLog(disk), {}, disk).log, disk.scope);
+    let log = flushLog(appendTestBatch(newTestLog(disk), {}, disk).log, disk.scope);
     const operation = flushAwaiting(log, 1) ?? -1;
     log = onFlushDone(log, operation, 'EIO', disk.scope);
     log = onFlushDone(onFlushDone(log, operation, null, disk.scope), operation, null, disk.scope);
@@ -266,7 +270,7 @@ describe('a segment rolls', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'flush.messages': '3' });
     const flushesAfter = (count: number): number => {
-      log = appended(log, { count }, disk).log;
+      log = appendTestBatch(log, { count }, disk).log;
       return perform(disk).filter((effect) => effect.type === 'flush' && effect.operation !== 0).length;
     };
     expect([flushesAfter(2), flushesAfter(1), flushesAfter(1), flushesAfter(2)]).toEqual([0, 3, 0, 3]);
@@ -276,7 +280,11 @@ describe('a segment rolls', () => {
 describe('appendAsFollower', () => {
   test("keeps the leader's offsets and epochs and rejects offsets below the log end", () => {
     const disk = newTestDisk();
-    const log = copied(newTestLog(disk), [testBatch({ baseOffset: 10, count: 2, partitionLeaderEpoch: 3 })], disk);
+    const log = replicateBatches(
+      newTestLog(disk),
+      [testBatch({ baseOffset: 10, count: 2, partitionLeaderEpoch: 3 })],
+      disk,
+    );
     expect([log.logEndOffset, log.leaderEpochs]).toEqual([12, [{ epoch: 3, startOffset: 10 }]]);
     const back = appendAsFollower(log, [testBatch({ baseOffset: 11, partitionLeaderEpoch: 3 })], disk.scope);
     expect(back).toMatchObject({ error: 'UNEXPECTED_APPEND_OFFSET' });

@@ -1,4 +1,4 @@
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { unreachable } from '../kernel/assert.ts';
 import { MAX_INT, type EpochMs, type LeaderEpoch, type Offset } from '../kernel/units.ts';
 import { batchError, partitionLeaderEpoch, producerId } from '../protocol/record-batch.ts';
@@ -7,7 +7,7 @@ import type { BatchEntry } from './batch-list.ts';
 import { flushLog, unflushedCount } from './flush.ts';
 import {
   corruptMessage,
-  recodeForTopic,
+  recompressForTopic,
   validateClientBatches,
   type AppendError,
   type AppendOrigin,
@@ -23,9 +23,9 @@ import {
   findDuplicate,
   type ProducerBatch,
   type ProducerBatchHeader,
-  type ProducerRefusal,
+  type ProducerRejection,
 } from './producer-state.ts';
-import { atMapEnd, noteBatches, type NotedBatches, type ProducerStore } from './producer-store.ts';
+import { updateMapEndOffset, applyBatches, type AppliedBatches, type ProducerStore } from './producer-store.ts';
 import { rollSegment } from './roll.ts';
 import { appendToSegment, appendToTxnIndex, preallocateIndexes, shouldRoll, type BatchSet } from './segment.ts';
 import { NO_TIMESTAMP } from './segment-index.ts';
@@ -78,7 +78,7 @@ export function appendAsLeader(
   const only = batches[0];
   if (only === undefined) return nothingAppended(log);
   const logAppendTimeMs = log.config.messageTimestampType === 'LogAppendTime' ? scope.context.nowMs : NO_TIMESTAMP;
-  const recoded = recodeForTopic(only, rules, (sizeBytes) => context.allocate(sizeBytes));
+  const recoded = recompressForTopic(only, rules, (sizeBytes) => context.allocate(sizeBytes));
   if (!recoded.ok) return { log, error: recoded.error, message: recoded.message, recordErrors: recoded.recordErrors };
   const stamped = stampForAppend(
     recoded.batch,
@@ -110,16 +110,16 @@ function checkFollowerSet(log: LogState, batches: readonly BatchEntry[], first: 
   let lastOffset = -1;
   for (const entry of batches) {
     if (lastOffset >= entry.lastOffset)
-      return refuse(log, 'OFFSETS_OUT_OF_ORDER', `Out of order offsets found in append to ${logName(log)}`);
+      return reject(log, 'OFFSETS_OUT_OF_ORDER', `Out of order offsets found in append to ${logName(log)}`);
     lastOffset = entry.lastOffset;
     if (batchError(entry.bytes) !== null)
-      return refuse(log, 'CORRUPT_MESSAGE', corruptMessage(entry.bytes, logName(log)));
+      return reject(log, 'CORRUPT_MESSAGE', corruptMessage(entry.bytes, logName(log)));
   }
   if (first.baseOffset >= log.logEndOffset) return null;
   const message =
     `Unexpected offset in append to ${logName(log)}. First offset ${first.baseOffset} is less than the next offset ${log.logEndOffset}. ` +
     `Last offset in append: ${lastOffset}. Log start offset = ${log.logStartOffset}`;
-  return refuse(log, 'UNEXPECTED_APPEND_OFFSET', message);
+  return reject(log, 'UNEXPECTED_APPEND_OFFSET', message);
 }
 
 /**
@@ -129,7 +129,7 @@ function checkFollowerSet(log: LogState, batches: readonly BatchEntry[], first: 
 function appendSet(
   log: LogState,
   set: BatchSet,
-  how: { readonly origin: AppendOrigin; readonly logAppendTimeMs: EpochMs },
+  params: { readonly origin: AppendOrigin; readonly logAppendTimeMs: EpochMs },
   scope: LogScope,
 ): AppendResult {
   const { config } = log;
@@ -137,16 +137,16 @@ function appendSet(
   for (const entry of set.batches) next = assignEpoch(next, entry.leaderEpoch, entry.baseOffset, scope);
   if (set.sizeBytes > config.segmentBytes) {
     const message = `Message batch size is ${set.sizeBytes} bytes in append to partition ${logName(log)}, which exceeds the maximum configured segment size of ${config.segmentBytes}.`;
-    return refuse(next, 'RECORD_LIST_TOO_LARGE', message);
+    return reject(next, 'RECORD_LIST_TOO_LARGE', message);
   }
   const firstOffset = set.batches[0]?.baseOffset ?? log.logEndOffset;
   const rolls = shouldRoll(next.active, set, config, scope.context.nowMs);
   next = rolls ? rollSegment(next, firstOffset, scope) : openIndexes(next, scope);
-  const produced = noteProducers(next.producers, set, { origin: how.origin, partition: logName(log) });
+  const produced = analyzeProducerState(next.producers, set, { origin: params.origin, partition: logName(log) });
   const rolledTo = rolls ? next.active.baseOffset : null;
   switch (produced.outcome) {
     case 'refused':
-      return refuse(next, produced.error, produced.message);
+      return reject(next, produced.error, produced.message);
     case 'duplicate':
       return { log: next, error: null, info: duplicateInfo(log, produced.batch, rolledTo) };
     case 'new':
@@ -154,7 +154,7 @@ function appendSet(
       return {
         log: next,
         error: null,
-        info: appendInfo(next, set, { firstOffset, logAppendTimeMs: how.logAppendTimeMs, rolledTo }),
+        info: appendInfo(next, set, { firstOffset, logAppendTimeMs: params.logAppendTimeMs, rolledTo }),
       };
     default:
       return unreachable(produced);
@@ -164,12 +164,12 @@ function appendSet(
 /** Creates the index files. Kafka's roll check opens them, so even a duplicate append does this. */
 function openIndexes(log: LogState, scope: LogScope): LogState {
   const active = preallocateIndexes(log.active, scope);
-  return active === log.active ? log : changed(copyLog(log), { active });
+  return active === log.active ? log : assignFields(copyLog(log), { active });
 }
 
 function write(
   log: LogState,
-  what: { readonly set: BatchSet; readonly noted: NotedBatches },
+  what: { readonly set: BatchSet; readonly noted: AppliedBatches },
   scope: LogScope,
 ): LogState {
   const { set, noted } = what;
@@ -181,7 +181,7 @@ function write(
 }
 
 type ProducerOutcome =
-  | { readonly outcome: 'new'; readonly noted: NotedBatches }
+  | { readonly outcome: 'new'; readonly noted: AppliedBatches }
   | { readonly outcome: 'duplicate'; readonly batch: ProducerBatch }
   | { readonly outcome: 'refused'; readonly error: AppendError; readonly message: string };
 
@@ -192,38 +192,38 @@ const NONE_ABORTED: readonly AbortedTxn[] = [];
  * checked for duplicates and sequence, and only a follower accepts an older epoch. The leader has already verified that
  * the partition is in the transaction (`transaction.partition.verification.enable`).
  */
-function noteProducers(
+function analyzeProducerState(
   before: ProducerStore,
   set: BatchSet,
-  how: { readonly origin: AppendOrigin; readonly partition: string },
+  params: { readonly origin: AppendOrigin; readonly partition: string },
 ): ProducerOutcome {
   const headers: ProducerBatchHeader[] = [];
   for (const entry of set.batches) if (producerId(entry.bytes) >= 0) headers.push(producerHeader(entry.bytes));
   const endOffset = set.lastOffset + 1;
   if (headers.length === 0)
-    return { outcome: 'new', noted: { store: atMapEnd(before, endOffset), aborted: NONE_ABORTED } };
+    return { outcome: 'new', noted: { store: updateMapEndOffset(before, endOffset), aborted: NONE_ABORTED } };
   for (const header of headers) {
-    const answer = answerWithoutAppend(before, header, how);
+    const answer = checkDuplicateOrError(before, header, params);
     if (answer !== null) return answer;
   }
-  return { outcome: 'new', noted: noteBatches(before, headers, endOffset) };
+  return { outcome: 'new', noted: applyBatches(before, headers, endOffset) };
 }
 
-function answerWithoutAppend(
+function checkDuplicateOrError(
   store: ProducerStore,
   header: ProducerBatchHeader,
-  how: { readonly origin: AppendOrigin; readonly partition: string },
+  params: { readonly origin: AppendOrigin; readonly partition: string },
 ): ProducerOutcome | null {
   const { producers } = store;
-  const duplicate = how.origin === 'client' ? findDuplicate(producers, header) : null;
+  const duplicate = params.origin === 'client' ? findDuplicate(producers, header) : null;
   if (duplicate !== null) return { outcome: 'duplicate', batch: duplicate };
-  if (how.origin === 'replication') return null;
-  const refusal: ProducerRefusal | null =
-    checkProducerEpoch(producers, header, how.partition) ??
-    (how.origin === 'client'
-      ? checkProducer(producers, header, how.partition)
-      : checkCoordinatorEpoch(producers, header, how.partition)) ??
-    checkTransaction(producers, header, how.partition);
+  if (params.origin === 'replication') return null;
+  const refusal: ProducerRejection | null =
+    checkProducerEpoch(producers, header, params.partition) ??
+    (params.origin === 'client'
+      ? checkProducer(producers, header, params.partition)
+      : checkCoordinatorEpoch(producers, header, params.partition)) ??
+    checkTransaction(producers, header, params.partition);
   return refusal === null ? null : { outcome: 'refused', ...refusal };
 }
 
@@ -246,18 +246,18 @@ function batchSet(batches: readonly Uint8Array[]): BatchSet {
 function appendInfo(
   log: LogState,
   set: BatchSet,
-  how: Pick<AppendInfo, 'firstOffset' | 'logAppendTimeMs' | 'rolledTo'>,
+  params: Pick<AppendInfo, 'firstOffset' | 'logAppendTimeMs' | 'rolledTo'>,
 ): AppendInfo {
   return {
-    firstOffset: how.firstOffset,
+    firstOffset: params.firstOffset,
     lastOffset: set.lastOffset,
     maxTimestampMs: set.maxTimestampMs,
-    logAppendTimeMs: how.logAppendTimeMs,
+    logAppendTimeMs: params.logAppendTimeMs,
     logStartOffset: log.logStartOffset,
     sizeBytes: set.sizeBytes,
     batches: set.batches.map((entry) => entry.bytes),
     duplicate: false,
-    rolledTo: how.rolledTo,
+    rolledTo: params.rolledTo,
   };
 }
 
@@ -290,6 +290,6 @@ function nothingAppended(log: LogState): AppendResult {
   return { log, error: null, info };
 }
 
-function refuse(log: LogState, error: AppendError, message: string): AppendResult {
+function reject(log: LogState, error: AppendError, message: string): AppendResult {
   return { log, error, message, recordErrors: NO_RECORD_ERRORS };
 }

@@ -15,7 +15,7 @@ import {
   encodeMetaProperties,
   hasCleanShutdownFile,
   readMetaProperties,
-  takeCleanShutdownFile,
+  deleteCleanShutdownFile,
   verifyMetaProperties,
   writeCleanShutdownFile,
 } from './meta-properties.ts';
@@ -127,7 +127,7 @@ describe('other files', () => {
     perform(disk);
     expect(text(fileBytes(disk, '.kafka_cleanshutdown'))).toBe('{"version":0,"brokerEpoch":-1}');
     expect(hasCleanShutdownFile(disk.files, '')).toBe(true);
-    takeCleanShutdownFile('', disk.scope);
+    deleteCleanShutdownFile('', disk.scope);
     perform(disk);
     expect(fileExists(disk.files, '.kafka_cleanshutdown')).toBe(false);
   });

@@ -1,4 +1,4 @@
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { randomUuid } from '../kernel/random.ts';
 import type { Uuid } from '../kernel/units.ts';
 import { writeTextAtomically, type PartitionOffset } from './checkpoint-files.ts';
@@ -18,7 +18,7 @@ export function closeLog(log: LogState, scope: LogScope): LogState {
   const { store, path } = takeSnapshot(log.producers, log.dir, scope);
   if (path !== null) scope.effects.push({ type: 'flush', owner: LOG_OWNER, operation: UNAWAITED_OPERATION, path });
   const active: Segment = sealIndexes(log.active, scope);
-  const closed: LogState = changed(copyLog(log), { active, producers: store });
+  const closed: LogState = assignFields(copyLog(log), { active, producers: store });
   for (let i = Math.max(0, floorSegmentIndex(log, log.recoveryPoint)); i < segmentCount(closed); i++) {
     const segment = segmentAt(closed, i);
     if (segment !== undefined) flushSegment(segment, UNAWAITED_OPERATION, scope);
@@ -41,14 +41,14 @@ export function assignTopicId(log: LogState, topicId: Uuid, scope: Pick<LogScope
     return { log, error: 'INCONSISTENT_TOPIC_ID', message };
   }
   writeTextAtomically(`${log.dir}/${PARTITION_METADATA}`, encodePartitionMetadata(topicId), scope);
-  return { log: changed(copyLog(log), { topicId }), error: null };
+  return { log: assignFields(copyLog(log), { topicId }), error: null };
 }
 
 /**
  * Renames a deleted log's directory to a unique name and returns it (UnifiedLog.renameDir). The files are removed
  * later, but the name can be reused immediately.
  */
-export function retireLog(log: LogState, scope: LogScope): string {
+export function markLogDeleted(log: LogState, scope: LogScope): string {
   const parent = log.dir.slice(0, log.dir.length - logName(log).length);
   const uniqueId = randomUuid(() => scope.context.draw('deleted-log'));
   const dir = parent + deletedDirName(log.topic, log.partition, uniqueId);

@@ -59,12 +59,12 @@ export function parseLogDirName(name: string): { readonly topic: string; readonl
 }
 
 const DELETE_DIR_SUFFIX = '-delete';
-const LONGEST_NAME = 255;
+const MAX_NAME_LENGTH = 255;
 
 /** Returns the unique directory name for a deleted log, shortening a long topic name (LocalLog.logDeleteDirName). */
 export function deletedDirName(topic: string, partition: PartitionId, uniqueId: Uuid): string {
   const suffix = `-${partition}.${uniqueId}${DELETE_DIR_SUFFIX}`;
-  return topic.slice(0, LONGEST_NAME - suffix.length) + suffix;
+  return topic.slice(0, MAX_NAME_LENGTH - suffix.length) + suffix;
 }
 
 /** Returns whether a directory is marked for deletion. */
@@ -78,7 +78,7 @@ const MARKED_DIR = /^\S+-\S+\.\S+-(delete|future|stray)$/;
  * Returns Kafka's fatal startup error for a directory that is neither a partition's nor marked as deleted, future or
  * stray. Returns null for a valid name (LocalLog.parseTopicPartitionName).
  */
-export function logDirProblem(name: string): string | null {
+export function validateLogDirName(name: string): string | null {
   const isMarked = /-(delete|future|stray)$/.test(name);
   const stem = isMarked ? name.slice(0, Math.max(0, name.lastIndexOf('.'))) : name;
   if (parseLogDirName(stem) !== null && (!isMarked || MARKED_DIR.test(name))) return null;

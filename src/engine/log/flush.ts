@@ -1,4 +1,4 @@
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import type { DiskError } from '../kernel/system.ts';
 import type { Offset } from '../kernel/units.ts';
 import type { LogScope } from './log-scope.ts';
@@ -36,7 +36,7 @@ export function flushUpTo(log: LogState, offset: Offset, scope: LogScope, by: Pe
     filesLeft += flushSegment(segment, operation, scope);
   }
   const pending = { operation, recoveryPoint: offset, filesLeft, by };
-  return changed(copyLog(log), {
+  return assignFields(copyLog(log), {
     pendingFlushes: [...log.pendingFlushes, pending],
     nextOperation: (log.nextOperation + 1) % OPERATIONS_PER_LOG,
   });
@@ -74,16 +74,16 @@ export function onFlushDone(log: LogState, operation: number, error: DiskError |
   const done = log.pendingFlushes.find((pending) => pending.operation === operation);
   if (done === undefined) return log;
   if (error !== null)
-    return changed(copyLog(log), { pendingFlushes: log.pendingFlushes.filter((pending) => pending !== done) });
+    return assignFields(copyLog(log), { pendingFlushes: log.pendingFlushes.filter((pending) => pending !== done) });
   if (done.filesLeft > 1) {
     const pendingFlushes = log.pendingFlushes.map((pending) =>
       pending === done ? { ...pending, filesLeft: pending.filesLeft - 1 } : pending,
     );
-    return changed(copyLog(log), { pendingFlushes });
+    return assignFields(copyLog(log), { pendingFlushes });
   }
   const pendingFlushes = log.pendingFlushes.filter((pending) => pending !== done);
-  if (done.recoveryPoint <= log.recoveryPoint) return changed(copyLog(log), { pendingFlushes });
-  return changed(copyLog(log), {
+  if (done.recoveryPoint <= log.recoveryPoint) return assignFields(copyLog(log), { pendingFlushes });
+  return assignFields(copyLog(log), {
     pendingFlushes,
     recoveryPoint: done.recoveryPoint,
     lastFlushedMs: scope.context.nowMs,

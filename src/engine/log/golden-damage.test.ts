@@ -3,8 +3,8 @@ import { assert } from '../kernel/assert.ts';
 import { readFile, replaceFile, type FileTree } from '../kernel/files.ts';
 import { baseOffset, batchError, lastOffset } from '../protocol/record-batch.ts';
 import { closeLog } from './close.ts';
-import { damageAt } from './damage.ts';
-import { indexProblem } from './index-check.ts';
+import { corruptRangeAt } from './corruption.ts';
+import { validateIndexes } from './index-check.ts';
 import { loadLog, type LoadResult } from './load.ts';
 import type { LogConfig } from './log-config.ts';
 import { lastStableOffset, segmentList, updateHighWatermark, type LogState } from './log-state.ts';
@@ -17,7 +17,7 @@ import {
   GOLDEN_DIR,
   GOLDEN_FOLDERS,
 } from '../../testing/golden-segments.ts';
-import { appended, fileBytes, newTestDisk, perform, type TestDisk } from './test-support.ts';
+import { appendTestBatch, fileBytes, newTestDisk, perform, type TestDisk } from './test-support.ts';
 
 /** `npm run test:fuzz` corrupts every byte, and the normal suite only a sample. */
 const EVERY_BYTE = import.meta.env.MODE === 'fuzz';
@@ -82,7 +82,7 @@ function checkSound(
   }
   assert(log.logEndOffset >= end, `a log end of ${end} or more, got ${log.logEndOffset}`);
   for (const segment of segmentList(log)) {
-    assert(indexProblem(segment, { index: 0, timeIndex: 0 }) === null, 'indexes that agree with their batches');
+    assert(validateIndexes(segment, { index: 0, timeIndex: 0 }) === null, 'indexes that agree with their batches');
     const sizeBytes = fileBytes(disk, segment.paths.log)?.length ?? 0;
     assert(sizeBytes === segment.sizeBytes, `${segment.sizeBytes} bytes in ${segment.paths.log}, got ${sizeBytes}`);
   }
@@ -99,7 +99,7 @@ function readThrough(log: LogState): void {
   const stretches = segmentList(log).flatMap((segment) => segment.damaged);
   for (let offset = log.logStartOffset; offset < log.logEndOffset;) {
     const read = readLog(log, { startOffset: offset, maxBytes: 1, upperBound: log.logEndOffset, minOneMessage: true });
-    const damage = damageAt(stretches, offset);
+    const damage = corruptRangeAt(stretches, offset);
     assert(
       read.error === (damage === undefined ? null : 'CORRUPT_MESSAGE'),
       `CORRUPT_MESSAGE where there is damage alone, got ${read.error} at ${offset}`,
@@ -125,7 +125,7 @@ function live(
     return loaded.message;
   }
   checkSound(loaded.log, disk, { bodies: how.bodies, crcsWereChecked: !how.cleanShutdown });
-  const { log } = appended(loaded.log, {}, disk);
+  const { log } = appendTestBatch(loaded.log, {}, disk);
   closeLog(log, disk.scope);
   perform(disk);
   const again = load(disk, config, true);

@@ -7,7 +7,7 @@ import {
   positionAt,
   type BatchList,
 } from './batch-list.ts';
-import { damageAt, isDamagedPosition } from './damage.ts';
+import { corruptRangeAt, isCorruptPosition } from './corruption.ts';
 import { lastTimeEntry, OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES } from './segment-index.ts';
 import type { Segment } from './segment.ts';
 
@@ -21,7 +21,7 @@ export interface IndexSizes {
  * Returns the first error in a segment's indexes, or null. It runs Kafka's sanityCheck and then compares each entry
  * with the batches. `Simplified:` Kafka 3.9 does not check indexes at startup and would use a corrupt one.
  */
-export function indexProblem(segment: Segment, sizes: IndexSizes): string | null {
+export function validateIndexes(segment: Segment, sizes: IndexSizes): string | null {
   return (
     offsetIndexSanity(segment, sizes.index) ??
     timeIndexSanity(segment, sizes.timeIndex) ??
@@ -42,7 +42,7 @@ export function offsetIndexSanity(
   }
   return sizeBytes % OFFSET_ENTRY_BYTES === 0
     ? null
-    : oddSize('Index', { path: paths.index, sizeBytes, entryBytes: OFFSET_ENTRY_BYTES });
+    : invalidSizeMessage('Index', { path: paths.index, sizeBytes, entryBytes: OFFSET_ENTRY_BYTES });
 }
 
 /** TimeIndex.sanityCheck: the message of its CorruptIndexException, or null. */
@@ -60,10 +60,10 @@ export function timeIndexSanity(
     return `${found} offset is ${last.offset} which is less than the first offset ${baseOffset}`;
   return sizeBytes % TIME_ENTRY_BYTES === 0
     ? null
-    : oddSize('Time index', { path: paths.timeIndex, sizeBytes, entryBytes: TIME_ENTRY_BYTES });
+    : invalidSizeMessage('Time index', { path: paths.timeIndex, sizeBytes, entryBytes: TIME_ENTRY_BYTES });
 }
 
-function oddSize(
+function invalidSizeMessage(
   kind: string,
   file: { readonly path: string; readonly sizeBytes: number; readonly entryBytes: number },
 ): string {
@@ -75,7 +75,7 @@ function offsetIndexMismatch({ offsetIndex, batches, damaged, paths }: Segment):
   for (let i = 0; i < offsetIndex.length; i++) {
     const entry = arrayGet(offsetIndex, i);
     const before = arrayGet(offsetIndex, i - 1);
-    if (entry === undefined || isDamagedPosition(damaged, entry.position)) continue;
+    if (entry === undefined || isCorruptPosition(damaged, entry.position)) continue;
     const ascends = before === undefined || (entry.offset > before.offset && entry.position > before.position);
     if (!ascends || !pointsToBatch(batches, entry)) {
       return `Index file ${paths.index} is corrupt, entry ${i} (offset ${entry.offset}, position ${entry.position}) does not agree with the batches of its segment`;
@@ -95,7 +95,7 @@ function pointsToBatch(batches: BatchList, entry: { readonly offset: number; rea
 function timeIndexMismatch({ timeIndex, batches, damaged, paths }: Segment): string | null {
   for (let i = 0; i < timeIndex.length; i++) {
     const entry = arrayGet(timeIndex, i);
-    if (entry === undefined || damageAt(damaged, entry.offset) !== undefined) continue;
+    if (entry === undefined || corruptRangeAt(damaged, entry.offset) !== undefined) continue;
     const ascends = entry.timestampMs > (arrayGet(timeIndex, i - 1)?.timestampMs ?? -1);
     const holder = indexOfOffset(batches, entry.offset);
     const agrees =

@@ -2,7 +2,7 @@ import type { Codecs } from '../kernel/codecs.ts';
 import { NO_EPOCH, type EpochMs, type LeaderEpoch, type Offset } from '../kernel/units.ts';
 import { readRecords, type BatchRecord } from '../protocol/record-batch.ts';
 import { batchAt, indexOfOffset, indexOfPosition, maxTimestampAt, positionAt, type BatchEntry } from './batch-list.ts';
-import { nextDamageFrom } from './damage.ts';
+import { nextCorruptPosition } from './corruption.ts';
 import { latestLeaderEpoch, segmentList, type LogState } from './log-state.ts';
 import { lookupOffset, lookupTimestamp, NO_TIMESTAMP } from './segment-index.ts';
 import { retentionTimestampMs, type Segment } from './segment.ts';
@@ -72,7 +72,7 @@ function searchTimestamp(
   const segment = segmentList(log).find((each) => retentionTimestampMs(each) >= timestampMs);
   if (segment === undefined) return null;
   const { position, first } = scanStart(segment, timestampMs, log.logStartOffset);
-  const damagedAt = nextDamageFrom(segment.damaged, position);
+  const damagedAt = nextCorruptPosition(segment.damaged, position);
   for (let i = first; i < segment.batches.length; i++) {
     if (positionAt(segment.batches, i) > damagedAt) return 'CORRUPT_MESSAGE';
     if (maxTimestampAt(segment.batches, i) < timestampMs) continue;

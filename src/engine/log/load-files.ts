@@ -28,7 +28,7 @@ export interface Folder {
  * deletes `.deleted` and `.cleaned` files and the `.swap` files of an unfinished split. Other `.swap` files replace the
  * segments in their range.
  */
-export function settleTemporaryFiles(folder: Folder, scope: Pick<LogScope, 'effects'>): Folder {
+export function cleanUpTemporaryFiles(folder: Folder, scope: Pick<LogScope, 'effects'>): Folder {
   const { dir, names } = folder;
   if (!names.some(isTemporary)) return folder;
   const cleaned = names.filter((name) => name.endsWith(CLEANED_SUFFIX));
@@ -59,14 +59,18 @@ function isTemporary(name: string): boolean {
   return name.endsWith(DELETED_SUFFIX) || name.endsWith(CLEANED_SUFFIX) || name.endsWith(SWAP_SUFFIX);
 }
 
-function removeFiles(folder: Folder, doomed: (name: string) => boolean, scope: Pick<LogScope, 'effects'>): Folder {
+function removeFiles(
+  folder: Folder,
+  shouldRemove: (name: string) => boolean,
+  scope: Pick<LogScope, 'effects'>,
+): Folder {
   let { files } = folder;
-  for (const name of folder.names.filter(doomed)) {
+  for (const name of folder.names.filter(shouldRemove)) {
     const path = `${folder.dir}/${name}`;
     scope.effects.push({ type: 'delete', path });
     files = deleteFile(files, path);
   }
-  return { dir: folder.dir, files, names: folder.names.filter((name) => !doomed(name)) };
+  return { dir: folder.dir, files, names: folder.names.filter((name) => !shouldRemove(name)) };
 }
 
 /** Returns the offset range of the `.swap` segments, which is empty if there are none. */

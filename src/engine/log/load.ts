@@ -1,4 +1,4 @@
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { emptyTree, namesInFolder, readFile, type FileTree } from '../kernel/files.ts';
 import { arrayFrom, arrayToList, emptyArray } from '../kernel/persistent-array.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
@@ -16,8 +16,8 @@ import {
   PARTITION_METADATA,
   SNAPSHOT_SUFFIX,
 } from './file-names.ts';
-import { indexProblem } from './index-check.ts';
-import { deleteOrphanedIndexes, settleTemporaryFiles, type Folder } from './load-files.ts';
+import { validateIndexes } from './index-check.ts';
+import { deleteOrphanedIndexes, cleanUpTemporaryFiles, type Folder } from './load-files.ts';
 import type { LogConfig } from './log-config.ts';
 import type { LogScope } from './log-scope.ts';
 import { writeEpochCheckpoint, type LogState } from './log-state.ts';
@@ -32,12 +32,12 @@ import {
   type ProducerStore,
   type Snapshot,
 } from './producer-store.ts';
-import { NO_DAMAGE } from './damage.ts';
-import { recoverSegment, type CutReason } from './recovery.ts';
+import { NO_CORRUPT_RANGES } from './corruption.ts';
+import { recoverSegment, type TruncationCause } from './recovery.ts';
 import { scanSegment } from './scan.ts';
 import { sharedWithFile } from './shared-batches.ts';
-import { readEnd, readWhole } from './start-reads.ts';
-import { retireSegments, retireSegmentSnapshots } from './retire.ts';
+import { readLogTail, readEntireFile } from './startup-reads.ts';
+import { markSegmentsDeleted, markSegmentSnapshotsDeleted } from './delayed-deletion.ts';
 import { copySegment, createSegment, emptySegment, nextOffset, preallocateIndexes, type Segment } from './segment.ts';
 import { decodeOffsetIndex, decodeTimeIndex, lastTimeEntry } from './segment-index.ts';
 import { decodeTxnIndex } from './txn-index.ts';
@@ -58,26 +58,30 @@ export interface LoadOptions {
 }
 
 /** What recovery did. All fields are zero or empty if nothing needed recovery. */
-export interface Recovered {
+export interface RecoveryInfo {
   /** The base offsets of the recovered segments. */
   readonly segments: readonly Offset[];
   /** The bytes discarded from the first invalid batch on, including later segments. */
   readonly discardedBytes: number;
   /** The position of the first invalid batch and why it was invalid, or null if nothing was truncated. */
-  readonly cut: { readonly reason: CutReason; readonly segmentBaseOffset: Offset; readonly position: number } | null;
+  readonly cut: {
+    readonly reason: TruncationCause;
+    readonly segmentBaseOffset: Offset;
+    readonly position: number;
+  } | null;
   /** The index errors that forced segments to be recovered. */
   readonly indexProblems: readonly string[];
 }
 
-const NOTHING_RECOVERED: Recovered = { segments: [], discardedBytes: 0, cut: null, indexProblems: [] };
+const NOTHING_RECOVERED: RecoveryInfo = { segments: [], discardedBytes: 0, cut: null, indexProblems: [] };
 
-export type LoadResult = { readonly ok: true; readonly log: LogState; readonly recovered: Recovered } | LoadRefusal;
+export type LoadResult = { readonly ok: true; readonly log: LogState; readonly recovered: RecoveryInfo } | LoadError;
 
 /**
  * A failure to load a log. An IOException takes the log dir offline (KAFKA_STORAGE_ERROR), and a KafkaException stops
  * the broker from starting.
  */
-export interface LoadRefusal {
+export interface LoadError {
   readonly ok: false;
   readonly exception: 'IOException' | 'KafkaException';
   readonly message: string;
@@ -102,10 +106,10 @@ export function loadLog(files: FileTree, options: LoadOptions, scope: LogScope):
   const dir = (options.parent ?? '') + logDirName(options.topic, options.partition);
   const metadata = readPartitionMetadata(files, dir);
   if (!metadata.ok) return { ok: false, exception: 'IOException', message: metadata.message };
-  readWhole(files, `${dir}/${PARTITION_METADATA}`, scope);
+  readEntireFile(files, `${dir}/${PARTITION_METADATA}`, scope);
   const epochs = readEpochs(files, dir, scope);
   if (!epochs.ok) return epochs;
-  const folder = settleTemporaryFiles({ dir, files, names: namesInFolder(files, dir) }, scope);
+  const folder = cleanUpTemporaryFiles({ dir, files, names: namesInFolder(files, dir) }, scope);
   deleteOrphanedIndexes(folder, scope);
   const loading = openSegments(folder, { ...options, leaderEpochs: epochs.entries }, scope);
   if (typeof loading === 'string') return { ok: false, exception: 'KafkaException', message: loading };
@@ -117,12 +121,12 @@ export function loadLog(files: FileTree, options: LoadOptions, scope: LogScope):
   };
 }
 
-interface Loading extends LoadOptions {
+interface LoadState extends LoadOptions {
   readonly dir: string;
   readonly segments: readonly Segment[];
   readonly leaderEpochs: EpochCache;
   readonly snapshots: readonly Snapshot[];
-  readonly recovered: Recovered;
+  readonly recovered: RecoveryInfo;
   /** Segments dropped from the log. Their files are renamed once the log state exists. */
   readonly doomed: readonly Segment[];
 }
@@ -131,12 +135,12 @@ function readEpochs(
   files: FileTree,
   dir: string,
   scope: LogScope,
-): { readonly ok: true; readonly entries: EpochCache } | LoadRefusal {
+): { readonly ok: true; readonly entries: EpochCache } | LoadError {
   const path = `${dir}/${LEADER_EPOCH_CHECKPOINT}`;
   const text = readText(files, path);
   // Kafka creates an empty file if none exists.
   if (text === null) scope.effects.push({ type: 'append', path, bytes: EMPTY_BYTES });
-  readWhole(files, path, scope);
+  readEntireFile(files, path, scope);
   const read = decodeEpochCheckpoint(text ?? '', path);
   if (!read.ok) return { ok: false, exception: 'IOException', message: read.message };
   const impossible = read.entries.find((entry) => entry.epoch < 0 || entry.startOffset < 0);
@@ -158,9 +162,9 @@ function openSegments(
   folder: Folder,
   options: LoadOptions & { readonly leaderEpochs: EpochCache },
   scope: LogScope,
-): Loading | string {
+): LoadState | string {
   const { dir, files } = folder;
-  let loading: Loading = {
+  let loading: LoadState = {
     ...options,
     dir,
     segments: [],
@@ -183,7 +187,7 @@ function openSegments(
     if (opened.how === 'asItIs') loading = { ...loading, segments: [...loading.segments, opened.segment] };
     else
       loading = recoverOne(
-        withIndexProblem(loading, opened.problem),
+        withIndexError(loading, opened.problem),
         { segment: opened.segment, position: loading.segments.length, nextBaseOffset },
         files,
         scope,
@@ -208,7 +212,7 @@ function segmentBases({ names }: Folder): readonly Offset[] {
   return bases;
 }
 
-function withIndexProblem(loading: Loading, problem: string | null): Loading {
+function withIndexError(loading: LoadState, problem: string | null): LoadState {
   if (problem === null) return loading;
   return {
     ...loading,
@@ -244,11 +248,14 @@ function openSegment(
   const { baseOffset, paths } = empty;
   const txnBytes = readFile(files, paths.txnIndex);
   const lastModifiedMs = mapGet(files, paths.log)?.modifiedMs ?? empty.lastModifiedMs;
-  const segment: Segment = changed(copySegment(empty), { txnIndex: txnBytes === null ? null : [], lastModifiedMs });
+  const segment: Segment = assignFields(copySegment(empty), {
+    txnIndex: txnBytes === null ? null : [],
+    lastModifiedMs,
+  });
   const indexBytes = readFile(files, paths.index);
   if (indexBytes === null)
     return { how: 'toRecover', segment, problem: `Offset index file ${paths.index} does not exist` };
-  readWhole(files, paths.txnIndex, scope);
+  readEntireFile(files, paths.txnIndex, scope);
   const txns = decodeTxnIndex(txnBytes ?? EMPTY_BYTES, { path: paths.txnIndex, baseOffset });
   if (!txns.ok)
     return txns.reason === 'corrupt'
@@ -260,11 +267,11 @@ function openSegment(
   // A segment that will be recovered is not scanned here.
   const offsetIndex = decodeOffsetIndex(indexBytes, baseOffset);
   const { batches, sizeBytes, damaged } = start.recoveredLater
-    ? { batches: emptyBatches(), sizeBytes: file.length, damaged: NO_DAMAGE }
+    ? { batches: emptyBatches(), sizeBytes: file.length, damaged: NO_CORRUPT_RANGES }
     : scanSegment(file, { from: baseOffset, below: start.nextBaseOffset }, offsetIndex);
   const timeIndex = decodeTimeIndex(timeIndexBytes ?? EMPTY_BYTES, baseOffset);
   const last = lastTimeEntry(timeIndex, baseOffset);
-  const opened: Segment = changed(copySegment(segment), {
+  const opened: Segment = assignFields(copySegment(segment), {
     batches: sharedWithFile(batches, mapGet(files, paths.log)),
     damaged,
     sizeBytes,
@@ -277,7 +284,7 @@ function openSegment(
     rollingTimestampMs: batches.length === 0 ? null : batchAt(batches, 0).maxTimestampMs,
   });
   if (start.recoveredLater) return { how: 'asItIs', segment: opened };
-  const problem = indexProblem(opened, {
+  const problem = validateIndexes(opened, {
     index: fileSizeBytes(files, paths.index),
     timeIndex: fileSizeBytes(files, paths.timeIndex),
   });
@@ -296,11 +303,11 @@ function fileSizeBytes(files: FileTree, path: string): number {
  * (LogLoader.recoverSegment).
  */
 function recoverOne(
-  loading: Loading,
+  loading: LoadState,
   at: { readonly segment: Segment; readonly position: number; readonly nextBaseOffset: Offset },
   files: FileTree,
   scope: LogScope,
-): Loading {
+): LoadState {
   const { dir, config, logStartOffset } = loading;
   const { segment, position } = at;
   const before = sourceOfSegments(loading.segments, logStartOffset);
@@ -323,7 +330,7 @@ function recoverOne(
     scope,
   );
   const { leaderEpochs, truncatedBytes, cut } = outcome;
-  const sound: Segment = changed(copySegment(outcome.segment), {
+  const sound: Segment = assignFields(copySegment(outcome.segment), {
     batches: sharedWithFile(outcome.segment.batches, mapGet(files, segment.paths.log)),
   });
   const { snapshots } = takeSnapshot(outcome.producers, dir, scope).store;
@@ -344,7 +351,7 @@ function recoverOne(
 }
 
 /** Recovers the segments from the recovery point on. If one is truncated, all later ones are discarded. */
-function recoverUnflushed(loading: Loading, files: FileTree, scope: LogScope): Loading {
+function recoverUnflushed(loading: LoadState, files: FileTree, scope: LogScope): LoadState {
   let current = loading;
   const below = current.segments.filter((segment) => segment.baseOffset <= loading.recoveryPoint).length;
   for (let position = Math.max(0, below - 1); position < current.segments.length; position++) {
@@ -357,7 +364,7 @@ function recoverUnflushed(loading: Loading, files: FileTree, scope: LogScope): L
   return current;
 }
 
-function discardAfter(loading: Loading, position: number): Loading {
+function discardAfter(loading: LoadState, position: number): LoadState {
   const doomed = loading.segments.slice(position + 1);
   const lostBytes = doomed.reduce((sum, segment) => sum + segment.sizeBytes, 0);
   return {
@@ -369,28 +376,28 @@ function discardAfter(loading: Loading, position: number): Loading {
 }
 
 function finish(
-  loading: Loading,
+  loading: LoadState,
   found: { readonly topicId: Uuid | null; readonly storedEpochs: EpochCache },
   scope: LogScope,
 ): LogState {
   const last = loading.segments[loading.segments.length - 1];
   const keep = last !== undefined && nextOffset(last) >= loading.logStartOffset;
-  if (last !== undefined) readEnd(last, scope);
+  if (last !== undefined) readLogTail(last, scope);
   // If the log ends below logStartOffset, its newer files were lost and none of its segments can be used.
   const segments = keep ? loading.segments : [];
   const doomed = keep ? loading.doomed : [...loading.segments, ...loading.doomed];
   const log = initialState(loading, { segments, topicId: found.topicId }, scope);
-  const retired = retireSegments(log, doomed, scope);
+  const retired = markSegmentsDeleted(log, doomed, scope);
   const active = preallocateIndexes(
     keep ? log.active : createSegment(loading.dir, loading.logStartOffset, loading.config, scope),
     scope,
   );
-  const settled = retireSegmentSnapshots(
+  const settled = markSegmentSnapshotsDeleted(
     { ...retired, active },
     doomed.map((segment) => segment.baseOffset),
     scope,
   );
-  const leaderEpochs = settleEpochs(settled, loading.logStartOffset, keep);
+  const leaderEpochs = trimEpochs(settled, loading.logStartOffset, keep);
   if (!sameEpochs(leaderEpochs, found.storedEpochs)) writeEpochCheckpoint(loading.dir, leaderEpochs, scope);
   const producers = loadProducers(
     settled,
@@ -401,7 +408,7 @@ function finish(
 }
 
 function initialState(
-  loading: Loading,
+  loading: LoadState,
   found: { readonly segments: readonly Segment[]; readonly topicId: Uuid | null },
   scope: LogScope,
 ): LogState {
@@ -438,7 +445,7 @@ function initialState(
  * Trims the epochs to the log's range. The checkpoint can hold later epochs, because its rewrite on truncation is not
  * awaited.
  */
-function settleEpochs(log: LogState, logStartOffsetCheckpoint: Offset, keep: boolean): EpochCache {
+function trimEpochs(log: LogState, logStartOffsetCheckpoint: Offset, keep: boolean): EpochCache {
   const upToEnd = truncateEpochsFromEnd(keep ? log.leaderEpochs : [], log.logEndOffset);
   return truncateEpochsFromStart(upToEnd, logStartOffsetCheckpoint);
 }
@@ -452,18 +459,18 @@ function sameEpochs(a: EpochCache, b: EpochCache): boolean {
 
 function loadProducers(
   log: LogState,
-  how: { readonly cleanShutdown: boolean; readonly restart: boolean },
+  params: { readonly cleanShutdown: boolean; readonly restart: boolean },
   scope: LogScope,
 ): ProducerStore {
   const segments = [...arrayToList(log.rolled), log.active];
   const bases = segments.map((segment) => segment.baseOffset);
-  const known = how.restart ? restartProducers(log.producers, log.dir, log.logStartOffset, scope) : log.producers;
+  const known = params.restart ? restartProducers(log.producers, log.dir, log.logStartOffset, scope) : log.producers;
   const tidy = removeStraySnapshots(known, log.dir, bases, scope);
   const goal = {
     dir: log.dir,
     lastOffset: log.logEndOffset,
     expirationMs: log.config.producerIdExpirationMs,
-    reloadFromCleanShutdown: how.cleanShutdown,
+    reloadFromCleanShutdown: params.cleanShutdown,
     source: sourceOfSegments(segments, log.logStartOffset),
   };
   return rebuildProducers(tidy, goal, scope);

@@ -8,8 +8,8 @@ import {
   type ConfigValue,
 } from '../configs/config-def.ts';
 import { CONFIG_TABLES, findConfig } from '../configs/config-tables.ts';
-import { numberConfig, standInFor } from '../configs/effective-configs.ts';
-import { judgeConfig } from '../configs/judge-config.ts';
+import { numberConfig, topicConfigDefault } from '../configs/effective-configs.ts';
+import { validateConfigValue } from '../configs/validate-config-value.ts';
 
 export type { ConfigTexts };
 
@@ -55,7 +55,7 @@ export interface LogConfig {
  * An invalid topic config. Kafka's admin manager wraps a ConfigException's message but passes an
  * InvalidConfigurationException's through.
  */
-export interface ConfigRefusal {
+export interface TopicConfigError {
   readonly error: 'INVALID_CONFIG';
   readonly message: string;
   readonly exception: 'ConfigException' | 'InvalidConfigurationException';
@@ -65,35 +65,35 @@ export interface ConfigRefusal {
  * Validates topic overrides as CreateTopics and IncrementalAlterConfigs do (LogConfig.validate): names, then values in
  * definition order, then conflicts among the effective values. Returns Kafka's error, or null.
  */
-export function validateTopicConfigs(overrides: ConfigTexts, brokerConfigs: ConfigTexts = {}): ConfigRefusal | null {
+export function validateTopicConfigs(overrides: ConfigTexts, brokerConfigs: ConfigTexts = {}): TopicConfigError | null {
   for (const name of Object.keys(overrides)) {
     if (findConfig('topic', name) === undefined)
-      return refusal('InvalidConfigurationException', `Unknown topic config name: ${name}`);
+      return configError('InvalidConfigurationException', `Unknown topic config name: ${name}`);
   }
   for (const def of CONFIG_TABLES.topic) {
     const text = overrides[def.name];
-    const message = text === undefined ? null : judgeConfig(def, text);
-    if (message !== null) return refusal('ConfigException', message);
+    const message = text === undefined ? null : validateConfigValue(def, text);
+    if (message !== null) return configError('ConfigException', message);
   }
-  return conflictOf((name) => valueInForce(name, brokerConfigs, overrides));
+  return conflictOf((name) => effectiveValue(name, brokerConfigs, overrides));
 }
 
 /** LogConfig.validateTopicLogConfigValues, in ZooKeeper mode and without tiered storage. */
-function conflictOf(valueOf: (name: string) => ConfigValue): ConfigRefusal | null {
+function conflictOf(valueOf: (name: string) => ConfigValue): TopicConfigError | null {
   const [minLag, maxLag] = [valueOf('min.compaction.lag.ms'), valueOf('max.compaction.lag.ms')];
   if (Number(minLag) > Number(maxLag)) {
     const lags = [
       `min.compaction.lag.ms (${printConfigValue(minLag, 'LONG')})`,
       `max.compaction.lag.ms (${printConfigValue(maxLag, 'LONG')})`,
     ];
-    return refusal('InvalidConfigurationException', `conflict topic config setting ${lags.join(' > ')}`);
+    return configError('InvalidConfigurationException', `conflict topic config setting ${lags.join(' > ')}`);
   }
   if (valueOf('remote.log.delete.on.disable') === true || valueOf('remote.log.copy.disable') === true) {
     const names = '`remote.log.delete.on.disable` or `remote.log.copy.disable`';
-    return refusal('InvalidConfigurationException', `It is invalid to set ${names} under Zookeeper's mode.`);
+    return configError('InvalidConfigurationException', `It is invalid to set ${names} under Zookeeper's mode.`);
   }
   if (valueOf('remote.storage.enable') !== true) return null;
-  return refusal(
+  return configError(
     'ConfigException',
     'Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log storage.',
   );
@@ -109,10 +109,10 @@ export function effectiveTopicConfig(
   overrides: ConfigTexts,
 ): { readonly text: string; readonly source: 'topic' | 'broker' | 'default' } {
   const override = overrides[def.name];
-  return override === undefined ? standInFor(def, brokerConfigs) : { text: override, source: 'topic' };
+  return override === undefined ? topicConfigDefault(def, brokerConfigs) : { text: override, source: 'topic' };
 }
 
-function valueInForce(name: string, brokerConfigs: ConfigTexts, overrides: ConfigTexts): ConfigValue {
+function effectiveValue(name: string, brokerConfigs: ConfigTexts, overrides: ConfigTexts): ConfigValue {
   const def = required(findConfig('topic', name), `a topic config called ${name}`);
   const parsed = parseConfigValue(name, def.type, effectiveTopicConfig(def, brokerConfigs, overrides).text);
   return required(parsed.ok ? parsed.value : null, `a validated value of ${name}`);
@@ -120,7 +120,7 @@ function valueInForce(name: string, brokerConfigs: ConfigTexts, overrides: Confi
 
 /** Resolves a log's configs from validated broker configs and topic overrides (LogConfig.fromProps). */
 export function resolveLogConfig(brokerConfigs: ConfigTexts, overrides: ConfigTexts): LogConfig {
-  const valueOf = (name: string): ConfigValue => valueInForce(name, brokerConfigs, overrides);
+  const valueOf = (name: string): ConfigValue => effectiveValue(name, brokerConfigs, overrides);
   const number = (name: string): number => Number(valueOf(name));
   const policies = listOf(valueOf('cleanup.policy')).map((policy) => policy.toLowerCase());
   const differenceMaxMs = number('message.timestamp.difference.max.ms');
@@ -150,8 +150,8 @@ export function resolveLogConfig(brokerConfigs: ConfigTexts, overrides: ConfigTe
     compressionZstdLevel: number('compression.zstd.level'),
     messageTimestampType: valueOf('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
     // The older `difference` config applies while the newer ones have their default values.
-    messageTimestampBeforeMaxMs: unlessNever(number('message.timestamp.before.max.ms'), differenceMaxMs),
-    messageTimestampAfterMaxMs: unlessNever(number('message.timestamp.after.max.ms'), differenceMaxMs),
+    messageTimestampBeforeMaxMs: valueOrFallback(number('message.timestamp.before.max.ms'), differenceMaxMs),
+    messageTimestampAfterMaxMs: valueOrFallback(number('message.timestamp.after.max.ms'), differenceMaxMs),
     leaderReplicationThrottledReplicas: listOf(valueOf('leader.replication.throttled.replicas')),
     followerReplicationThrottledReplicas: listOf(valueOf('follower.replication.throttled.replicas')),
     producerIdExpirationMs: numberConfig('broker', 'producer.id.expiration.ms', brokerConfigs),
@@ -165,14 +165,14 @@ export function maxSegmentMs(config: LogConfig): number {
     : config.segmentMs;
 }
 
-function unlessNever(value: number, standIn: number): number {
-  return value === MAX_LONG ? standIn : value;
+function valueOrFallback(value: number, fallback: number): number {
+  return value === MAX_LONG ? fallback : value;
 }
 
 function listOf(value: ConfigValue): readonly string[] {
   return typeof value === 'object' ? value : [];
 }
 
-function refusal(exception: ConfigRefusal['exception'], message: string): ConfigRefusal {
+function configError(exception: TopicConfigError['exception'], message: string): TopicConfigError {
   return { error: 'INVALID_CONFIG', exception, message };
 }

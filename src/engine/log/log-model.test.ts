@@ -15,8 +15,8 @@ import { abortedTransactions, batchesBetween, readLog } from './read.ts';
 import { deleteOldSegments, incrementLogStartOffset } from './retention.ts';
 import { encodeOffsetIndex, encodeTimeIndex } from './segment-index.ts';
 import {
-  appended,
-  copied,
+  appendTestBatch,
+  replicateBatches,
   fileBytes,
   fileSize,
   newTestDisk,
@@ -128,7 +128,7 @@ function perform1(world: World, act: Action): void {
   switch (act.do) {
     case 'lead': {
       if (act.newEpoch) model.epoch += 1;
-      world.log = appended(
+      world.log = appendTestBatch(
         world.log,
         { count: act.count, timestampMs: TEST_NOW_MS + model.end },
         disk,
@@ -144,7 +144,7 @@ function perform1(world: World, act: Action): void {
         at += count;
         return batch;
       });
-      world.log = copied(world.log, batches, disk);
+      world.log = replicateBatches(world.log, batches, disk);
       for (const batch of batches) write(world, lastOffset(batch) - baseOffset(batch) + 1, baseOffset(batch));
       return;
     }
@@ -347,12 +347,12 @@ function checkFiles(log: LogState, disk: TestDisk): void {
     checkIndexFile(
       fileBytes(disk, paths.index),
       encodeOffsetIndex(segment.offsetIndex, segment.baseOffset),
-      segment.leftovers.offsets * 8,
+      segment.deferred.offsets * 8,
     );
     checkIndexFile(
       fileBytes(disk, paths.timeIndex),
       encodeTimeIndex(segment.timeIndex, segment.baseOffset),
-      segment.leftovers.times * 12,
+      segment.deferred.times * 12,
     );
     expect(fileBytes(disk, paths.txnIndex)).toEqual(
       segment.txnIndex === null ? null : encodeTxnIndex(segment.txnIndex),
@@ -420,12 +420,12 @@ describe('any sequence of operations', () => {
   test('keeps 1000 batches in order across chunk boundaries and truncations', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk);
-    for (let i = 0; i < 1000; i++) log = appended(log, {}, disk).log;
+    for (let i = 0; i < 1000; i++) log = appendTestBatch(log, {}, disk).log;
     const whole = log;
     for (const cut of [999, 960, 640, 639, 65, 64, 63, 1, 0]) {
       log = truncateTo(log, cut, disk.scope).log;
       expect(batchesBetween(log, 0, 1000).map(baseOffset)).toEqual(Array.from({ length: cut }, (_, i) => i));
-      expect(appended(log, {}, disk).info.firstOffset).toBe(cut);
+      expect(appendTestBatch(log, {}, disk).info.firstOffset).toBe(cut);
     }
     expect(batchesBetween(whole, 0, 1000).length).toBe(1000);
   });

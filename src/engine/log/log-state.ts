@@ -1,4 +1,4 @@
-import { changed, type Mutable } from '../kernel/mutable.ts';
+import { assignFields, type Mutable } from '../kernel/mutable.ts';
 import { arrayForEach, arrayGet, type PersistentArray } from '../kernel/persistent-array.ts';
 import type { EpochMs, LeaderEpoch, Offset, PartitionId, Uuid } from '../kernel/units.ts';
 import { indexOfOffset, positionAt } from './batch-list.ts';
@@ -167,7 +167,7 @@ export function copyLog(log: LogState): Mutable<LogState> {
 
 /** Applies a new config (UnifiedLog.updateConfig). Existing segments keep their index size and jitter. */
 export function withLogConfig(log: LogState, config: LogConfig): LogState {
-  return changed(copyLog(log), { config });
+  return assignFields(copyLog(log), { config });
 }
 
 /**
@@ -211,7 +211,7 @@ export function assignEpoch(
 export function withEpochs(log: LogState, leaderEpochs: EpochCache, scope: Pick<LogScope, 'effects'>): LogState {
   if (leaderEpochs === log.leaderEpochs) return log;
   writeEpochCheckpoint(log.dir, leaderEpochs, scope);
-  return changed(copyLog(log), { leaderEpochs });
+  return assignFields(copyLog(log), { leaderEpochs });
 }
 
 export function writeEpochCheckpoint(dir: string, leaderEpochs: EpochCache, scope: Pick<LogScope, 'effects'>): void {

@@ -43,7 +43,7 @@ export interface RecordError {
   readonly message: string;
 }
 
-export interface AppendRefusal {
+export interface AppendRejection {
   readonly error: AppendError;
   readonly message: string;
   readonly recordErrors: readonly RecordError[];
@@ -63,18 +63,18 @@ export interface ValidationRules {
  * (UnifiedLog.analyzeAndValidateRecords), then that there is one batch with valid records (LogValidator). `Simplified:`
  * the records of an uncompressed batch are only inspected if a topic config restricts them.
  */
-export function validateClientBatches(batches: readonly Uint8Array[], rules: ValidationRules): AppendRefusal | null {
+export function validateClientBatches(batches: readonly Uint8Array[], rules: ValidationRules): AppendRejection | null {
   const { partition, config, origin } = rules;
   for (const batch of batches) {
     if (batch.length > config.maxMessageBytes) {
       const message = `The record batch size in the append to ${partition} is ${batch.length} bytes which exceeds the maximum configured value of ${config.maxMessageBytes}.`;
-      return refusal('MESSAGE_TOO_LARGE', message);
+      return rejection('MESSAGE_TOO_LARGE', message);
     }
-    if (batchError(batch) !== null) return refusal('CORRUPT_MESSAGE', corruptMessage(batch, partition));
+    if (batchError(batch) !== null) return rejection('CORRUPT_MESSAGE', corruptMessage(batch, partition));
   }
   const only = batches[0];
   if (only === undefined) return null;
-  if (batches.length > 1) return refusal('INVALID_RECORD', 'Compressed outer record has more than one batch');
+  if (batches.length > 1) return rejection('INVALID_RECORD', 'Compressed outer record has more than one batch');
   return (origin === 'client' ? validateBatch(only, partition) : null) ?? validateRecords(only, rules);
 }
 
@@ -83,42 +83,42 @@ export function corruptMessage(batch: Uint8Array, partition: string): string {
   return `Record is corrupt (stored crc = ${storedCrc(batch)}) in topic partition ${partition}.`;
 }
 
-function validateBatch(batch: Uint8Array, partition: string): AppendRefusal | null {
+function validateBatch(batch: Uint8Array, partition: string): AppendRejection | null {
   const [first, last, count] = [baseOffset(batch), lastOffset(batch), recordCount(batch)];
   if (first !== 0)
-    return refusal(
+    return rejection(
       'INVALID_RECORD',
       `The baseOffset of the record batch in the append to ${partition} should be 0, but it is ${first}`,
     );
   if (last < first)
-    return refusal(
+    return rejection(
       'INVALID_RECORD',
       `Batch has an invalid offset range: [${first}, ${last}] in topic partition ${partition}`,
     );
   if (count <= 0)
-    return refusal(
+    return rejection(
       'INVALID_RECORD',
       `Invalid reported count for record batch: ${count} in topic partition ${partition}`,
     );
   if (last - first + 1 !== count) {
-    return refusal(
+    return rejection(
       'INVALID_RECORD',
       `Inconsistent batch offset range [${first}, ${last}] and count of records ${count} in topic partition ${partition}`,
     );
   }
   if (isControlBatch(batch))
-    return refusal(
+    return rejection(
       'INVALID_RECORD',
       `Clients are not allowed to write control records in topic partition ${partition}`,
     );
   if (producerId(batch) < 0 || baseSequence(batch) >= 0) return null;
-  return refusal(
+  return rejection(
     'INVALID_RECORD',
     `Invalid sequence number ${baseSequence(batch)} in record batch with producerId ${producerId(batch)} in topic partition ${partition}`,
   );
 }
 
-function validateRecords(batch: Uint8Array, rules: ValidationRules): AppendRefusal | null {
+function validateRecords(batch: Uint8Array, rules: ValidationRules): AppendRejection | null {
   const { config, partition } = rules;
   const limitsTime =
     config.messageTimestampType === 'CreateTime' &&
@@ -126,9 +126,12 @@ function validateRecords(batch: Uint8Array, rules: ValidationRules): AppendRefus
   if (codecOf(batch) === 'none' && !config.compact && !limitsTime && !isLogAppendTime(batch)) return null;
   const read = readRecords(batch, rules.codecs);
   if (!read.ok)
-    return refusal('INVALID_RECORD', `Found invalid record structure in topic partition ${partition}: ${read.detail}`);
+    return rejection(
+      'INVALID_RECORD',
+      `Found invalid record structure in topic partition ${partition}: ${read.detail}`,
+    );
   if (read.records.some((record, i) => record.offset !== baseOffset(batch) + i))
-    return refusal(
+    return rejection(
       'INVALID_RECORD',
       `Inner record offsets of a batch are not consecutive in topic partition ${partition}`,
     );
@@ -143,7 +146,7 @@ function validateRecords(batch: Uint8Array, rules: ValidationRules): AppendRefus
       });
     } else if (timestampMessage !== null) timestampErrors.push({ batchIndex, message: timestampMessage });
   });
-  return recordRefusal(keyErrors, timestampErrors);
+  return combineRecordErrors(keyErrors, timestampErrors);
 }
 
 /** The codec and level with which a topic stores a batch. */
@@ -170,17 +173,18 @@ export function targetCompression(config: LogConfig, batch: Uint8Array): TopicCo
   }
 }
 
-export type Recoded = { readonly ok: true; readonly batch: Uint8Array } | ({ readonly ok: false } & AppendRefusal);
+export type RecompressResult =
+  { readonly ok: true; readonly batch: Uint8Array } | ({ readonly ok: false } & AppendRejection);
 
 /**
  * Recompresses a validated batch if the topic's `compression.type` requires another codec, and checks its size again.
  * Otherwise it returns the same bytes.
  */
-export function recodeForTopic(
+export function recompressForTopic(
   batch: Uint8Array,
   rules: ValidationRules,
   allocate: (sizeBytes: number) => Uint8Array,
-): Recoded {
+): RecompressResult {
   const { config, partition, codecs } = rules;
   const target = targetCompression(config, batch);
   if (target.codec === codecOf(batch) || isControlBatch(batch)) return { ok: true, batch };
@@ -188,12 +192,12 @@ export function recodeForTopic(
   if (!read.ok)
     return {
       ok: false,
-      ...refusal('INVALID_RECORD', `Found invalid record structure in topic partition ${partition}: ${read.detail}`),
+      ...rejection('INVALID_RECORD', `Found invalid record structure in topic partition ${partition}: ${read.detail}`),
     };
   const recoded = buildCompressedBatch(read.records, identityOf(batch), target, { codecs, allocate });
   if (recoded.length <= config.maxMessageBytes) return { ok: true, batch: recoded };
   const message = `Message batch size is ${recoded.length} bytes in append to partition ${partition} which exceeds the maximum configured size of ${config.maxMessageBytes}.`;
-  return { ok: false, ...refusal('MESSAGE_TOO_LARGE', message) };
+  return { ok: false, ...rejection('MESSAGE_TOO_LARGE', message) };
 }
 
 function identityOf(batch: Uint8Array): BatchFields {
@@ -220,10 +224,10 @@ function timestampError(record: BatchRecord, batch: Uint8Array, rules: Validatio
 /**
  * Combines record errors. Any timestamp error makes the result INVALID_TIMESTAMP (LogValidator.processRecordErrors).
  */
-function recordRefusal(
+function combineRecordErrors(
   keyErrors: readonly RecordError[],
   timestampErrors: readonly RecordError[],
-): AppendRefusal | null {
+): AppendRejection | null {
   const recordErrors = [...keyErrors, ...timestampErrors].sort((a, b) => a.batchIndex - b.batchIndex);
   if (recordErrors.length === 0) return null;
   if (timestampErrors.length > 0)
@@ -239,6 +243,6 @@ function recordRefusal(
   return { error: 'INVALID_RECORD', message, recordErrors };
 }
 
-function refusal(error: AppendError, message: string): AppendRefusal {
+function rejection(error: AppendError, message: string): AppendRejection {
   return { error, message, recordErrors: [] };
 }

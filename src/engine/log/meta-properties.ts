@@ -87,6 +87,6 @@ export function hasCleanShutdownFile(files: FileTree, prefix: string): boolean {
 }
 
 /** Deletes the marker at startup, so that a later crash counts as unclean. */
-export function takeCleanShutdownFile(prefix: string, scope: Pick<LogScope, 'effects'>): void {
+export function deleteCleanShutdownFile(prefix: string, scope: Pick<LogScope, 'effects'>): void {
   scope.effects.push({ type: 'delete', path: prefix + CLEAN_SHUTDOWN_FILE });
 }

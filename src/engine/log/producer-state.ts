@@ -47,7 +47,7 @@ export interface ProducerMarker {
 export type ProducerError =
   'INVALID_PRODUCER_EPOCH' | 'OUT_OF_ORDER_SEQUENCE_NUMBER' | 'TRANSACTION_COORDINATOR_FENCED' | 'INVALID_TXN_STATE';
 
-export interface ProducerRefusal {
+export interface ProducerRejection {
   readonly error: ProducerError;
   readonly message: string;
 }
@@ -80,7 +80,7 @@ export function checkProducerEpoch(
   producers: Producers,
   batch: ProducerBatchHeader,
   partition: string,
-): ProducerRefusal | null {
+): ProducerRejection | null {
   const entry = findProducer(producers, batch.producerId);
   const { producerId, baseOffset, producerEpoch } = batch;
   if (entry === undefined || producerEpoch >= entry.producerEpoch) return null;
@@ -95,7 +95,7 @@ export function checkCoordinatorEpoch(
   producers: Producers,
   batch: ProducerBatchHeader,
   partition: string,
-): ProducerRefusal | null {
+): ProducerRejection | null {
   const known = findProducer(producers, batch.producerId)?.coordinatorEpoch ?? NO_COORDINATOR_EPOCH;
   if (batch.marker === null || known <= batch.marker.coordinatorEpoch) return null;
   return {
@@ -111,7 +111,7 @@ export function checkTransaction(
   producers: Producers,
   batch: ProducerBatchHeader,
   partition: string,
-): ProducerRefusal | null {
+): ProducerRejection | null {
   if (
     batch.isTransactional ||
     batch.isControl ||
@@ -133,7 +133,7 @@ export function checkProducer(
   producers: Producers,
   batch: ProducerBatchHeader,
   partition: string,
-): ProducerRefusal | null {
+): ProducerRejection | null {
   const entry = findProducer(producers, batch.producerId);
   if (entry === undefined || entry.producerEpoch === NO_PRODUCER_EPOCH) return null;
   const { producerId, baseOffset, producerEpoch, baseSequence } = batch;

@@ -50,7 +50,7 @@ export function emptyProducerStore(snapshots: readonly Snapshot[]): ProducerStor
 }
 
 /** The updated store, and the aborted transactions to add to the transaction index. */
-export interface NotedBatches {
+export interface AppliedBatches {
   readonly store: ProducerStore;
   readonly aborted: readonly AbortedTxn[];
 }
@@ -61,11 +61,11 @@ const NONE_ABORTED: readonly AbortedTxn[] = [];
  * Applies the producer batches of one append. As in Kafka, all the set's transactions start before any completes, so an
  * index entry's last stable offset can come from a later transaction in the set.
  */
-export function noteBatches(
+export function applyBatches(
   before: ProducerStore,
   batches: readonly ProducerBatchHeader[],
   endOffset: Offset,
-): NotedBatches {
+): AppliedBatches {
   let { producers, transactions } = before;
   const completed: CompletedTxn[] = [];
   for (const batch of batches) {
@@ -88,23 +88,23 @@ export function noteBatches(
     if (txn.isAborted) aborted.push(abortedTxn(transactions, txn));
     transactions = completeTransaction(transactions, txn);
   }
-  return { store: storeAt(before, { producers, transactions, mapEndOffset: endOffset }), aborted };
+  return { store: copyStore(before, { producers, transactions, mapEndOffset: endOffset }), aborted };
 }
 
 /** Applies one batch. A batch without a producer id only advances `mapEndOffset`. */
-export function noteBatch(store: ProducerStore, batch: ProducerBatchHeader): NotedBatches {
+export function applyBatch(store: ProducerStore, batch: ProducerBatchHeader): AppliedBatches {
   const endOffset = batch.lastOffset + 1;
-  if (batch.producerId >= 0) return noteBatches(store, [batch], endOffset);
-  return { store: atMapEnd(store, endOffset), aborted: NONE_ABORTED };
+  if (batch.producerId >= 0) return applyBatches(store, [batch], endOffset);
+  return { store: updateMapEndOffset(store, endOffset), aborted: NONE_ABORTED };
 }
 
 /** Advances `mapEndOffset` past batches that have no producer id (ProducerStateManager.updateMapEndOffset). */
-export function atMapEnd(store: ProducerStore, endOffset: Offset): ProducerStore {
-  return storeAt(store, { producers: store.producers, transactions: store.transactions, mapEndOffset: endOffset });
+export function updateMapEndOffset(store: ProducerStore, endOffset: Offset): ProducerStore {
+  return copyStore(store, { producers: store.producers, transactions: store.transactions, mapEndOffset: endOffset });
 }
 
 /** Copies the store field by field, because it runs on every append. */
-function storeAt(
+function copyStore(
   store: ProducerStore,
   to: Pick<ProducerStore, 'producers' | 'transactions' | 'mapEndOffset'>,
 ): ProducerStore {
@@ -151,19 +151,19 @@ export function takeSnapshot(
 export function deleteSnapshots(
   store: ProducerStore,
   dir: string,
-  doomed: (offset: Offset) => boolean,
+  shouldDelete: (offset: Offset) => boolean,
   scope: LogScope,
 ): ProducerStore {
-  const kept = store.snapshots.filter((snapshot) => !doomed(snapshot.offset));
+  const kept = store.snapshots.filter((snapshot) => !shouldDelete(snapshot.offset));
   if (kept.length === store.snapshots.length) return store;
   for (const snapshot of store.snapshots) {
-    if (doomed(snapshot.offset)) scope.effects.push({ type: 'delete', path: snapshotPath(dir, snapshot.offset) });
+    if (shouldDelete(snapshot.offset)) scope.effects.push({ type: 'delete', path: snapshotPath(dir, snapshot.offset) });
   }
   return { ...store, snapshots: kept };
 }
 
 /** Renames the snapshots of deleted segments to `.deleted`; returns the new paths, for the deletion that follows later. */
-export function retireSnapshots(
+export function markSnapshotsDeleted(
   store: ProducerStore,
   dir: string,
   bases: readonly Offset[],
@@ -225,7 +225,7 @@ interface ReloadTarget {
 }
 
 /** ProducerStateManager.removeExpiredProducers. */
-export function forgetSilentProducers(store: ProducerStore, nowMs: EpochMs, expirationMs: number): ProducerStore {
+export function removeExpiredProducers(store: ProducerStore, nowMs: EpochMs, expirationMs: number): ProducerStore {
   const producers = withoutExpired(store.producers, nowMs, expirationMs);
   return producers === store.producers ? store : { ...store, producers };
 }
@@ -260,7 +260,7 @@ export function rebuildProducers(
       rebuilt = { ...rebuilt, mapEndOffset: from };
       if (bases.includes(base)) rebuilt = takeSnapshot(rebuilt, dir, scope).store;
       const to = Math.min(source.segmentBases[i + 1] ?? lastOffset, lastOffset);
-      for (const header of source.headersBetween(from, to, scope)) rebuilt = noteBatch(rebuilt, header).store;
+      for (const header of source.headersBetween(from, to, scope)) rebuilt = applyBatch(rebuilt, header).store;
     }
   }
   return takeSnapshot({ ...rebuilt, mapEndOffset: lastOffset }, dir, scope).store;

@@ -5,14 +5,14 @@ import { assignEpoch, positionOf, updateHighWatermark, type LogState } from './l
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, MAX_TIMESTAMP, offsetForTimestamp } from './list-offsets.ts';
 import { batchesBetween, bytesBetween, readLog, type ReadRequest } from './read.ts';
 import { incrementLogStartOffset } from './retention.ts';
-import { appended, newTestDisk, newTestLog, testBatch, type TestDisk } from './test-support.ts';
+import { appendTestBatch, newTestDisk, newTestLog, testBatch, type TestDisk } from './test-support.ts';
 
 const SIZE = testBatch({ count: 3 }).length;
 
 /** Batches of three records at offsets 0, 3, 6, ...; two batches a segment. */
 function logOf(disk: TestDisk, batchCount: number): LogState {
   let log = newTestLog(disk, { 'segment.bytes': String(2 * SIZE) });
-  for (let i = 0; i < batchCount; i++) log = appended(log, { count: 3, timestampMs: 1000 + i }, disk).log;
+  for (let i = 0; i < batchCount; i++) log = appendTestBatch(log, { count: 3, timestampMs: 1000 + i }, disk).log;
   return log;
 }
 
@@ -103,7 +103,7 @@ describe('ListOffsets', () => {
   test('finds the earliest, latest and maximum-timestamp offsets', () => {
     const disk = newTestDisk();
     let log = logOf(disk, 2);
-    log = appended(log, { timestampMs: 900 }, disk, 2).log;
+    log = appendTestBatch(log, { timestampMs: 900 }, disk, 2).log;
     log = assignEpoch(log, 4, 7, disk.scope);
     expect(offsetForTimestamp(log, EARLIEST_TIMESTAMP, NO_CODECS)).toEqual({
       timestampMs: -1,

@@ -1,7 +1,7 @@
 import type { FlippedBit } from '../kernel/system.ts';
 import type { Offset } from '../kernel/units.ts';
 import { batchAt, bytesAt, indexOfOffset, indexOfPosition, positionAt } from './batch-list.ts';
-import { damageAt, nextDamageFrom } from './damage.ts';
+import { corruptRangeAt, nextCorruptPosition } from './corruption.ts';
 import {
   floorSegmentIndex,
   logName,
@@ -42,7 +42,7 @@ export interface ReadData {
 export type ReadResult =
   ReadData | { readonly error: 'OFFSET_OUT_OF_RANGE' | 'CORRUPT_MESSAGE'; readonly message: string };
 
-const NOTHING: ReadData = {
+const EMPTY_READ: ReadData = {
   error: null,
   batches: [],
   sizeBytes: 0,
@@ -63,26 +63,26 @@ export function readLog(log: LogState, request: ReadRequest): ReadResult {
   }
   if (startOffset > log.logEndOffset)
     return outOfRange(log, startOffset, `but we only have log segments upto ${log.logEndOffset}.`);
-  if (startOffset >= upperBound) return NOTHING;
+  if (startOffset >= upperBound) return EMPTY_READ;
   for (let i = Math.max(0, floorSegmentIndex(log, startOffset)); i < segmentCount(log); i++) {
     const segment = segmentAt(log, i) ?? log.active;
-    const damage = damageAt(segment.damaged, startOffset);
+    const damage = corruptRangeAt(segment.damaged, startOffset);
     if (damage !== undefined) return corrupt(segment, damage.position);
     const first = indexOfOffset(segment.batches, startOffset);
     if (first < segment.batches.length) return readSegment(segment, first, request);
   }
-  return NOTHING;
+  return EMPTY_READ;
 }
 
 function readSegment(segment: Segment, first: number, request: ReadRequest): ReadResult {
   const startPosition = positionAt(segment.batches, first);
   let end = indexOfOffset(segment.batches, request.upperBound);
   if (segment.damaged.length > 0)
-    end = Math.min(end, indexOfPosition(segment.batches, nextDamageFrom(segment.damaged, startPosition)));
-  if (first >= end) return NOTHING;
+    end = Math.min(end, indexOfPosition(segment.batches, nextCorruptPosition(segment.damaged, startPosition)));
+  if (first >= end) return EMPTY_READ;
   const firstSize = bytesAt(segment.batches, first).length;
   const limit = request.minOneMessage ? Math.max(request.maxBytes, firstSize) : request.maxBytes;
-  if (limit < firstSize) return { ...NOTHING, firstEntryIncomplete: true };
+  if (limit < firstSize) return { ...EMPTY_READ, firstEntryIncomplete: true };
   const last = lastWithin(segment, { first, end, endPosition: startPosition + limit });
   const sizeBytes = positionAt(segment.batches, last) + bytesAt(segment.batches, last).length - startPosition;
   return {
@@ -133,7 +133,7 @@ const HEADER_UP_TO_MAGIC_BYTES = 17;
  * Returns the position of the first batch with a flipped header bit that a read from `startOffset` would scan, starting
  * at its offset index entry. Returns `Infinity` if there is none.
  */
-export function spoiltHeaderFrom(log: LogState, startOffset: Offset, flipped: readonly FlippedBit[]): number {
+export function firstCorruptHeader(log: LogState, startOffset: Offset, flipped: readonly FlippedBit[]): number {
   const { segmentBaseOffset } = positionOf(log, startOffset);
   const { batches, offsetIndex, baseOffset } = segmentAt(log, floorSegmentIndex(log, segmentBaseOffset)) ?? log.active;
   const from = lookupOffset(offsetIndex, baseOffset, startOffset).position;

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { utf8Encode } from '../kernel/bytes.ts';
 import { deleteFile, fileExists, listPaths, replaceFile, resizeFile } from '../kernel/files.ts';
 import { closeLog, logStartEntry } from './close.ts';
-import { logDirProblem } from './file-names.ts';
+import { validateLogDirName } from './file-names.ts';
 import { loadLog } from './load.ts';
 import { assignEpoch, segmentList, updateHighWatermark, type LogState } from './log-state.ts';
 import { batchesBetween } from './read.ts';
 import { incrementLogStartOffset } from './retention.ts';
 import {
-  appended,
+  appendTestBatch,
   fileBytes,
   fileSize,
   newTestDisk,
@@ -27,7 +27,7 @@ const SMALL_SEGMENTS = { 'segment.bytes': String(2 * SIZE) };
 
 function logOf(disk: TestDisk, count: number, configs: Readonly<Record<string, string>> = {}): LogState {
   let log = newTestLog(disk, configs);
-  for (let i = 0; i < count; i++) log = appended(log, { timestampMs: TEST_NOW_MS + i }, disk).log;
+  for (let i = 0; i < count; i++) log = appendTestBatch(log, { timestampMs: TEST_NOW_MS + i }, disk).log;
   perform(disk);
   return log;
 }
@@ -61,7 +61,7 @@ describe('recovery after an unclean shutdown', () => {
     disk.files = resizeFile(disk.files, SEGMENT_0, 2 * SIZE + left);
     const { log, recovered } = reload(disk, { cleanShutdown: false });
     expect([log.logEndOffset, recovered.discardedBytes, fileSize(disk, SEGMENT_0)]).toEqual([2, left, 2 * SIZE]);
-    expect(appended(log, {}, disk).info.firstOffset).toBe(2);
+    expect(appendTestBatch(log, {}, disk).info.firstOffset).toBe(2);
   });
 
   test('truncates at a corrupt batch and discards later segments', () => {
@@ -119,7 +119,7 @@ describe('recovery after an unclean shutdown', () => {
   test('restores epochs missing from the checkpoint from the batches', () => {
     const disk = newTestDisk();
     let log = logOf(disk, 1);
-    log = appended(log, {}, disk, 4).log;
+    log = appendTestBatch(log, {}, disk, 4).log;
     perform(disk);
     disk.files = replaceFile(disk.files, 'orders-0/leader-epoch-checkpoint', utf8Encode('0\n1\n0 0\n'));
     expect(reload(disk, { cleanShutdown: false }).log.leaderEpochs).toEqual([
@@ -132,7 +132,7 @@ describe('recovery after an unclean shutdown', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk);
     for (let sequence = 0; sequence < 3; sequence++)
-      log = appended(log, { producerId: 7, producerEpoch: 1, baseSequence: sequence }, disk).log;
+      log = appendTestBatch(log, { producerId: 7, producerEpoch: 1, baseSequence: sequence }, disk).log;
     perform(disk);
     const loaded = reload(disk, { cleanShutdown: false }).log;
     expect(loaded.producers.producers).toMatchObject([
@@ -155,7 +155,7 @@ describe('log directory names', () => {
   test.each(['lost+found', 'orders', 'orders-', '-0', 'orders-x', 'orders-0-delete', 'orders-99999999999'])(
     "rejects %s with Kafka's message",
     (name) => {
-      expect(logDirProblem(name)).toBe(
+      expect(validateLogDirName(name)).toBe(
         `Found directory ${name}, '${name}' is not in the form of topic-partition or topic-partition.uniqueId-delete (if marked for deletion).\n` +
           "Kafka's log directories (and children) should only contain Kafka topic data.",
       );
@@ -165,7 +165,7 @@ describe('log directory names', () => {
   test.each(['orders-0', 'a-b-12', 'orders-0.77aa-delete', 'orders-0.77aa-future', 'orders-0.77aa-stray'])(
     'accepts %s',
     (name) => {
-      expect(logDirProblem(name)).toBeNull();
+      expect(validateLogDirName(name)).toBeNull();
     },
   );
 });

@@ -1,5 +1,5 @@
 import { copySegment } from './segment.ts';
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { arrayPush } from '../kernel/persistent-array.ts';
 import { MAX_INT, NO_EPOCH, type Offset } from '../kernel/units.ts';
 import {
@@ -13,11 +13,11 @@ import {
 } from '../protocol/record-batch.ts';
 import { batchEntry, MAGIC_AT, producerHeader } from './batch-header.ts';
 import { batchesFrom, type BatchEntry } from './batch-list.ts';
-import { NO_DAMAGE } from './damage.ts';
+import { NO_CORRUPT_RANGES } from './corruption.ts';
 import { assignEpochStart, latestEpoch, type EpochCache } from './epoch-cache.ts';
 import type { LogConfig } from './log-config.ts';
 import type { LogScope } from './log-scope.ts';
-import { atMapEnd, noteBatches, type ProducerStore } from './producer-store.ts';
+import { updateMapEndOffset, applyBatches, type ProducerStore } from './producer-store.ts';
 import type { Segment } from './segment.ts';
 import {
   emptyIndex,
@@ -32,7 +32,7 @@ import {
 import { appendAbortedTxn, encodeTxnIndex, type TxnIndex } from './txn-index.ts';
 
 /** The smallest valid length field in any message format. A smaller one is treated as corruption. */
-const LEAST_LENGTH = 14;
+const MIN_BATCH_LENGTH = 14;
 const MAGIC = 2;
 
 /**
@@ -43,7 +43,7 @@ export function batchBytesAt(file: Uint8Array, position: number): Uint8Array | n
   if (position >= file.length - (MAGIC_AT + 1)) return null;
   const header = file.subarray(position, position + LOG_OVERHEAD_BYTES);
   const sizeBytes = batchSizeBytes(header);
-  if (sizeBytes - LOG_OVERHEAD_BYTES < LEAST_LENGTH || position + sizeBytes > file.length) return null;
+  if (sizeBytes - LOG_OVERHEAD_BYTES < MIN_BATCH_LENGTH || position + sizeBytes > file.length) return null;
   return file.subarray(position, position + sizeBytes);
 }
 
@@ -57,7 +57,7 @@ export interface OffsetRange {
  * Why recovery truncated a segment: a partial batch, an invalid length, magic, CRC or offset, or a preceding control
  * batch with no readable marker.
  */
-export type CutReason = 'incompleteBatch' | 'recordSize' | 'magic' | 'crc' | 'offset' | 'controlRecord';
+export type TruncationCause = 'incompleteBatch' | 'recordSize' | 'magic' | 'crc' | 'offset' | 'controlRecord';
 
 export interface RecoveredSegment {
   readonly segment: Segment;
@@ -65,7 +65,7 @@ export interface RecoveredSegment {
   readonly producers: ProducerStore;
   readonly truncatedBytes: number;
   /** Null if nothing was truncated. */
-  readonly cut: CutReason | null;
+  readonly cut: TruncationCause | null;
 }
 
 /** The input for recovering a segment: its `.log` and the state after the earlier segments. */
@@ -93,8 +93,8 @@ export function recoverSegment(segment: Segment, source: RecoverySource, scope: 
   scope.effects.push({ type: 'replace', path: paths.timeIndex, bytes: encodeTimeIndex(rebuilt.timeIndex, baseOffset) });
   if (rebuilt.txnIndex !== null)
     scope.effects.push({ type: 'replace', path: paths.txnIndex, bytes: encodeTxnIndex(rebuilt.txnIndex) });
-  const recovered: Segment = changed(copySegment(segment), {
-    damaged: NO_DAMAGE,
+  const recovered: Segment = assignFields(copySegment(segment), {
+    damaged: NO_CORRUPT_RANGES,
     batches: batchesFrom(rebuilt.entries),
     sizeBytes: rebuilt.sizeBytes,
     offsetIndex: rebuilt.offsetIndex,
@@ -110,7 +110,7 @@ export function recoverSegment(segment: Segment, source: RecoverySource, scope: 
   return { segment: recovered, leaderEpochs, producers, truncatedBytes, cut: truncatedBytes > 0 ? rebuilt.cut : null };
 }
 
-interface Rebuilt {
+interface RebuildState {
   readonly entries: BatchEntry[];
   sizeBytes: number;
   offsetIndex: OffsetIndex;
@@ -121,26 +121,26 @@ interface Rebuilt {
   rollingTimestampMs: number | null;
   leaderEpochs: EpochCache;
   producers: ProducerStore;
-  cut: CutReason | null;
+  cut: TruncationCause | null;
 }
 
-function rebuild(segment: Segment, source: RecoverySource): Rebuilt {
+function rebuild(segment: Segment, source: RecoverySource): RebuildState {
   const { baseOffset } = segment;
-  const rebuilt = nothingRebuilt(segment, source);
+  const rebuilt = initialRebuildState(segment, source);
   let lastIndexedAt = 0;
   while (rebuilt.cut === null) {
     const bytes = batchBytesAt(source.file, rebuilt.sizeBytes);
     rebuilt.cut = bytes === null ? endReason(source.file, rebuilt.sizeBytes) : batchReason(bytes);
     if (bytes === null || rebuilt.cut !== null) break;
     const entry = batchEntry(bytes, rebuilt.sizeBytes);
-    if (!offsetsAreSound(rebuilt.entries, entry, { from: baseOffset, below: source.nextBaseOffset })) {
+    if (!offsetsAreValid(rebuilt.entries, entry, { from: baseOffset, below: source.nextBaseOffset })) {
       rebuilt.cut = 'offset';
       break;
     }
-    noteTimestamp(rebuilt, entry);
+    updateMaxTimestamp(rebuilt, entry);
     if (entry.position - lastIndexedAt > source.config.indexIntervalBytes) {
       rebuilt.offsetIndex = arrayPush(rebuilt.offsetIndex, { offset: entry.lastOffset, position: entry.position });
-      noteTimeEntry(rebuilt, baseOffset);
+      appendTimeEntry(rebuilt, baseOffset);
       lastIndexedAt = entry.position;
     }
     rebuilt.entries.push(entry);
@@ -151,13 +151,13 @@ function rebuild(segment: Segment, source: RecoverySource): Rebuilt {
         startOffset: entry.baseOffset,
       });
     }
-    noteProducer(rebuilt, entry);
+    updateProducerState(rebuilt, entry);
   }
-  noteTimeEntry(rebuilt, baseOffset);
+  appendTimeEntry(rebuilt, baseOffset);
   return rebuilt;
 }
 
-function nothingRebuilt(segment: Segment, source: RecoverySource): Rebuilt {
+function initialRebuildState(segment: Segment, source: RecoverySource): RebuildState {
   return {
     entries: [],
     sizeBytes: 0,
@@ -175,15 +175,15 @@ function nothingRebuilt(segment: Segment, source: RecoverySource): Rebuilt {
 }
 
 /** Returns why there is no complete batch at `position`, or null at the exact end of the file. */
-function endReason(file: Uint8Array, position: number): CutReason | null {
+function endReason(file: Uint8Array, position: number): TruncationCause | null {
   if (position === file.length) return null;
   if (position >= file.length - (MAGIC_AT + 1)) return 'incompleteBatch';
-  return batchSizeBytes(file.subarray(position, position + LOG_OVERHEAD_BYTES)) - LOG_OVERHEAD_BYTES < LEAST_LENGTH
+  return batchSizeBytes(file.subarray(position, position + LOG_OVERHEAD_BYTES)) - LOG_OVERHEAD_BYTES < MIN_BATCH_LENGTH
     ? 'recordSize'
     : 'incompleteBatch';
 }
 
-function batchReason(bytes: Uint8Array): CutReason | null {
+function batchReason(bytes: Uint8Array): TruncationCause | null {
   if (batchError(bytes) === null) return null;
   if (magic(bytes) !== MAGIC) return 'magic';
   return bytes.length < BATCH_OVERHEAD_BYTES ? 'recordSize' : 'crc';
@@ -193,10 +193,10 @@ function batchReason(bytes: Uint8Array): CutReason | null {
  * Applies a batch to producer state (LogSegment.updateProducerState). An unreadable control batch is retained, but the
  * log is truncated after it.
  */
-function noteProducer(rebuilt: Rebuilt, entry: BatchEntry): void {
+function updateProducerState(rebuilt: RebuildState, entry: BatchEntry): void {
   const endOffset = entry.lastOffset + 1;
   if (producerId(entry.bytes) < 0) {
-    rebuilt.producers = atMapEnd(rebuilt.producers, endOffset);
+    rebuilt.producers = updateMapEndOffset(rebuilt.producers, endOffset);
     return;
   }
   const header = producerHeader(entry.bytes);
@@ -204,26 +204,26 @@ function noteProducer(rebuilt: Rebuilt, entry: BatchEntry): void {
     rebuilt.cut = 'controlRecord';
     return;
   }
-  const { store, aborted } = noteBatches(rebuilt.producers, [header], endOffset);
+  const { store, aborted } = applyBatches(rebuilt.producers, [header], endOffset);
   rebuilt.producers = store;
   for (const txn of aborted) rebuilt.txnIndex = appendAbortedTxn(rebuilt.txnIndex, txn);
 }
 
 /** Checks a batch's offsets, because the CRC does not cover the base offset. */
-export function offsetsAreSound(before: readonly BatchEntry[], entry: BatchEntry, range: OffsetRange): boolean {
+export function offsetsAreValid(before: readonly BatchEntry[], entry: BatchEntry, range: OffsetRange): boolean {
   if (entry.baseOffset < range.from || entry.lastOffset < entry.baseOffset) return false;
   if (entry.lastOffset >= range.below || entry.lastOffset - range.from > MAX_INT) return false;
   return entry.baseOffset > (before[before.length - 1]?.lastOffset ?? -1);
 }
 
-function noteTimestamp(rebuilt: Rebuilt, entry: BatchEntry): void {
+function updateMaxTimestamp(rebuilt: RebuildState, entry: BatchEntry): void {
   if (rebuilt.rollingTimestampMs === null) rebuilt.rollingTimestampMs = entry.maxTimestampMs;
   if (entry.maxTimestampMs <= rebuilt.maxTimestampMs) return;
   rebuilt.maxTimestampMs = entry.maxTimestampMs;
   rebuilt.offsetOfMaxTimestamp = entry.lastOffset;
 }
 
-function noteTimeEntry(rebuilt: Rebuilt, baseOffset: Offset): void {
+function appendTimeEntry(rebuilt: RebuildState, baseOffset: Offset): void {
   const last = lastTimeEntry(rebuilt.timeIndex, baseOffset);
   if (rebuilt.maxTimestampMs <= last.timestampMs) return;
   rebuilt.timeIndex = maybeAppendTime(

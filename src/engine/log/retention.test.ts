@@ -4,7 +4,7 @@ import { closeLog } from './close.ts';
 import { segmentList, updateHighWatermark, type LogState } from './log-state.ts';
 import { deleteOldSegments, incrementLogStartOffset } from './retention.ts';
 import {
-  appended,
+  appendTestBatch,
   fileBytes,
   fileSize,
   newTestDisk,
@@ -21,7 +21,7 @@ const SIZE = testBatch().length;
 /** Builds a committed log with one batch per segment and timestamps a second apart. */
 function logOf(disk: TestDisk, count: number, configs: Readonly<Record<string, string>> = {}): LogState {
   let log = newTestLog(disk, { 'segment.bytes': String(SIZE), ...configs });
-  for (let i = 0; i < count; i++) log = appended(log, { timestampMs: TEST_NOW_MS + 1000 * i }, disk).log;
+  for (let i = 0; i < count; i++) log = appendTestBatch(log, { timestampMs: TEST_NOW_MS + 1000 * i }, disk).log;
   perform(disk);
   return updateHighWatermark(log, count);
 }
@@ -52,7 +52,7 @@ describe('retention', () => {
   test('keeps a segment with a future timestamp and all later ones', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(SIZE), 'retention.ms': '5000' });
-    for (const timestampMs of [1, TEST_NOW_MS * 2, 2, 3]) log = appended(log, { timestampMs }, disk).log;
+    for (const timestampMs of [1, TEST_NOW_MS * 2, 2, 3]) log = appendTestBatch(log, { timestampMs }, disk).log;
     expect(bases(deleteOldSegments(updateHighWatermark(log, 4), disk.scope).log)).toEqual([1, 2, 3]);
   });
 
@@ -60,7 +60,7 @@ describe('retention', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'segment.bytes': String(SIZE) });
     for (let i = 0; i < 3; i++) {
-      log = appended(log, { timestampMs: -1 }, disk).log;
+      log = appendTestBatch(log, { timestampMs: -1 }, disk).log;
       perform(disk);
       disk.scope.context.nowMs += 1000;
     }

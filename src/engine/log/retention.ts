@@ -1,11 +1,11 @@
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { arrayFrom, arrayToList } from '../kernel/persistent-array.ts';
 import type { EpochMs, Offset } from '../kernel/units.ts';
 import { truncateEpochsFromStart } from './epoch-cache.ts';
 import type { LogScope } from './log-scope.ts';
 import { copyLog, logSizeBytes, segmentList, withEpochs, type LogState } from './log-state.ts';
 import { onLogStartIncremented } from './producer-store.ts';
-import { retireSegments, retireSegmentSnapshots } from './retire.ts';
+import { markSegmentsDeleted, markSegmentSnapshotsDeleted } from './delayed-deletion.ts';
 import { rollSegment } from './roll.ts';
 import { openTimeIndex, retentionTimestampMs, type Segment } from './segment.ts';
 
@@ -31,7 +31,7 @@ export function incrementLogStartOffset(
 ): LogStartIncrement {
   if (offset > log.highWatermark) return { log, error: 'OFFSET_OUT_OF_RANGE', changed: false };
   if (offset <= log.logStartOffset) return { log, error: null, changed: false };
-  const raised: LogState = changed(copyLog(log), {
+  const raised: LogState = assignFields(copyLog(log), {
     logStartOffset: offset,
     recoveryPoint: Math.max(log.recoveryPoint, offset),
     producers: onLogStartIncremented(log.producers, offset),
@@ -53,12 +53,12 @@ export function deleteOldSegments(
 ): { readonly log: LogState; readonly deleted: readonly SegmentsDeleted[] } {
   const deleted: SegmentsDeleted[] = [];
   const run = (current: LogState, reason: DeletionReason): LogState => {
-    const { doomed, firstKept } = deletableSegments(current, retentionRule(current, reason, scope.context.nowMs));
+    const { doomed, firstRetained } = deletableSegments(current, retentionRule(current, reason, scope.context.nowMs));
     if (doomed.length > 0) deleted.push({ reason, baseOffsets: doomed.map((segment) => segment.baseOffset) });
     const left = doomed.length === 0 ? current : deleteSegments(current, doomed, scope);
-    if (reason !== 'retention.ms' || firstKept !== current.active || current.config.retentionMs < 0) return left;
+    if (reason !== 'retention.ms' || firstRetained !== current.active || current.config.retentionMs < 0) return left;
     const active = openTimeIndex(left.active, scope);
-    return active === left.active ? left : changed(copyLog(left), { active });
+    return active === left.active ? left : assignFields(copyLog(left), { active });
   };
   let kept = run(log, 'logStartOffset');
   if (kept.config.delete) {
@@ -83,24 +83,25 @@ function retentionRule(log: LogState, reason: DeletionReason, nowMs: EpochMs): R
   };
 }
 
-interface Judged {
+interface DeletableSegments {
   readonly doomed: readonly Segment[];
   /** The first segment that the rule retained, or null if the scan ended before one. */
-  readonly firstKept: Segment | null;
+  readonly firstRetained: Segment | null;
 }
 
 /** Returns the oldest segments that match the rule and are fully committed. An empty last segment is never included. */
-function deletableSegments(log: LogState, rule: RetentionRule): Judged {
+function deletableSegments(log: LogState, rule: RetentionRule): DeletableSegments {
   const segments = segmentList(log);
   const doomed: Segment[] = [];
   for (const [index, segment] of segments.entries()) {
     const next = segments[index + 1];
     const end = next?.baseOffset ?? log.logEndOffset;
     if (log.highWatermark < end) break;
-    if (!rule(segment, next) || (next === undefined && segment.sizeBytes === 0)) return { doomed, firstKept: segment };
+    if (!rule(segment, next) || (next === undefined && segment.sizeBytes === 0))
+      return { doomed, firstRetained: segment };
     doomed.push(segment);
   }
-  return { doomed, firstKept: null };
+  return { doomed, firstRetained: null };
 }
 
 function deleteSegments(log: LogState, doomed: readonly Segment[], scope: LogScope): LogState {
@@ -109,8 +110,8 @@ function deleteSegments(log: LogState, doomed: readonly Segment[], scope: LogSco
   const left = arrayToList(rolled.rolled).slice(doomed.length);
   const newStart = left[0]?.baseOffset ?? rolled.active.baseOffset;
   const started = incrementLogStartOffset(rolled, newStart, scope).log;
-  const removed = retireSegments({ ...started, rolled: arrayFrom(left) }, doomed, scope);
-  return retireSegmentSnapshots(
+  const removed = markSegmentsDeleted({ ...started, rolled: arrayFrom(left) }, doomed, scope);
+  return markSegmentSnapshotsDeleted(
     removed,
     doomed.map((segment) => segment.baseOffset),
     scope,

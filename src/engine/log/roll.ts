@@ -1,5 +1,5 @@
 import { copyLog } from './log-state.ts';
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { assert } from '../kernel/assert.ts';
 import { arrayPush } from '../kernel/persistent-array.ts';
 import type { Offset } from '../kernel/units.ts';
@@ -7,7 +7,7 @@ import { flushUpTo } from './flush.ts';
 import { LOG_OWNER, UNAWAITED_OPERATION, type LogScope } from './log-scope.ts';
 import type { LogState } from './log-state.ts';
 import { takeSnapshot } from './producer-store.ts';
-import { retireSegments } from './retire.ts';
+import { markSegmentsDeleted } from './delayed-deletion.ts';
 import { createSegment, sealIndexes } from './segment.ts';
 
 /**
@@ -26,7 +26,7 @@ export function rollSegment(log: LogState, expectedOffset: Offset, scope: LogSco
 function sealActive(log: LogState, baseOffset: Offset, scope: LogScope): LogState {
   assert(baseOffset > log.active.baseOffset, 'a new segment above the active one');
   const rolled = arrayPush(log.rolled, sealIndexes(log.active, scope));
-  return changed(copyLog(log), { rolled, active: createSegment(log.dir, baseOffset, log.config, scope) });
+  return assignFields(copyLog(log), { rolled, active: createSegment(log.dir, baseOffset, log.config, scope) });
 }
 
 /**
@@ -35,6 +35,6 @@ function sealActive(log: LogState, baseOffset: Offset, scope: LogScope): LogStat
  */
 function replaceEmptyActive(log: LogState, scope: LogScope): LogState {
   assert(log.active.sizeBytes === 0, 'an empty active segment to replace');
-  const retired = retireSegments(log, [log.active], scope);
+  const retired = markSegmentsDeleted(log, [log.active], scope);
   return { ...retired, active: createSegment(log.dir, log.active.baseOffset, log.config, scope) };
 }

@@ -3,15 +3,15 @@ import type { Offset } from '../kernel/units.ts';
 import { baseOffset, BATCH_OVERHEAD_BYTES, batchError, magic } from '../protocol/record-batch.ts';
 import { batchEntry } from './batch-header.ts';
 import { batchesFrom, lastOffsetAt, type BatchEntry, type BatchList } from './batch-list.ts';
-import { NO_DAMAGE, type DamagedStretch } from './damage.ts';
-import { batchBytesAt, offsetsAreSound, type OffsetRange } from './recovery.ts';
+import { NO_CORRUPT_RANGES, type CorruptRange } from './corruption.ts';
+import { batchBytesAt, offsetsAreValid, type OffsetRange } from './recovery.ts';
 import type { OffsetIndex, OffsetIndexEntry } from './segment-index.ts';
 
 export interface ScannedLog {
   readonly batches: BatchList;
   /** The end of the file, or the position after which no valid batch was found. */
   readonly sizeBytes: number;
-  readonly damaged: readonly DamagedStretch[];
+  readonly damaged: readonly CorruptRange[];
 }
 
 const MAGIC = 2;
@@ -23,21 +23,25 @@ const MAGIC = 2;
  */
 export function scanBatches(file: Uint8Array, range: OffsetRange, offsetIndex: OffsetIndex): ScannedLog {
   const entries: BatchEntry[] = [];
-  const damaged: DamagedStretch[] = [];
+  const damaged: CorruptRange[] = [];
   let position = 0;
   for (;;) {
-    const entry = soundEntry({ file, range, entries }, position);
+    const entry = validEntry({ file, range, entries }, position);
     if (entry !== null) {
       entries.push(entry);
       position += entry.sizeBytes;
       continue;
     }
-    const next = position < file.length ? readableBehind({ file, range, entries }, position, offsetIndex) : null;
+    const next = position < file.length ? resumePoint({ file, range, entries }, position, offsetIndex) : null;
     if (next === null) break;
     damaged.push({ position, end: next.position, from: endOf(entries, range), to: next.offset });
     position = next.position;
   }
-  return { batches: batchesFrom(entries), sizeBytes: position, damaged: damaged.length === 0 ? NO_DAMAGE : damaged };
+  return {
+    batches: batchesFrom(entries),
+    sizeBytes: position,
+    damaged: damaged.length === 0 ? NO_CORRUPT_RANGES : damaged,
+  };
 }
 
 interface Scan {
@@ -51,20 +55,20 @@ function endOf(entries: readonly BatchEntry[], range: OffsetRange): Offset {
   return last === undefined ? range.from : last.lastOffset + 1;
 }
 
-function soundEntry({ file, range, entries }: Scan, position: number): BatchEntry | null {
+function validEntry({ file, range, entries }: Scan, position: number): BatchEntry | null {
   const bytes = batchBytesAt(file, position);
   if (bytes === null || bytes.length < BATCH_OVERHEAD_BYTES || magic(bytes) !== MAGIC) return null;
   const entry = batchEntry(bytes, position);
-  return offsetsAreSound(entries, entry, range) ? entry : null;
+  return offsetsAreValid(entries, entry, range) ? entry : null;
 }
 
 /**
  * Returns the position and offset at which reads resume after a corrupt batch. If an index entry is used, earlier
  * offsets in its batch stay unreachable. The CRC is checked so that garbage is not mistaken for a batch.
  */
-function readableBehind(scan: Scan, position: number, offsetIndex: OffsetIndex): OffsetIndexEntry | null {
+function resumePoint(scan: Scan, position: number, offsetIndex: OffsetIndex): OffsetIndexEntry | null {
   const isSound = (at: number): boolean => {
-    const entry = at > position ? soundEntry(scan, at) : null;
+    const entry = at > position ? validEntry(scan, at) : null;
     return entry !== null && batchError(entry.bytes) === null;
   };
   const next = position + (batchBytesAt(scan.file, position)?.length ?? 0);

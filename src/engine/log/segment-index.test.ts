@@ -12,7 +12,7 @@ import {
   type OffsetIndexEntry,
   type TimeIndexEntry,
 } from './segment-index.ts';
-import { appended, newTestDisk, newTestLog, TEST_NOW_MS } from './test-support.ts';
+import { appendTestBatch, newTestDisk, newTestLog, TEST_NOW_MS } from './test-support.ts';
 
 /** More entries than fit in the warm section, the last 8192 bytes, which is searched first. */
 const MANY = 3000;
@@ -56,7 +56,7 @@ describe('index lookup', () => {
 function logOfTimestamps(timestamps: readonly number[]): LogState {
   const disk = newTestDisk();
   let log = newTestLog(disk, { 'segment.bytes': '2000', 'index.interval.bytes': '200' });
-  for (const ms of timestamps) log = appended(log, { timestampMs: TEST_NOW_MS + ms }, disk).log;
+  for (const ms of timestamps) log = appendTestBatch(log, { timestampMs: TEST_NOW_MS + ms }, disk).log;
   return log;
 }
 

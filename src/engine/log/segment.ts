@@ -1,4 +1,4 @@
-import { changed, type Mutable } from '../kernel/mutable.ts';
+import { assignFields, type Mutable } from '../kernel/mutable.ts';
 import { assert } from '../kernel/assert.ts';
 import { EMPTY_BYTES } from '../kernel/bytes.ts';
 import { arrayPush } from '../kernel/persistent-array.ts';
@@ -15,7 +15,7 @@ import {
   type BatchEntry,
   type BatchList,
 } from './batch-list.ts';
-import { damageAt, NO_DAMAGE, truncateDamage, type DamagedStretch } from './damage.ts';
+import { corruptRangeAt, NO_CORRUPT_RANGES, truncateCorruptRanges, type CorruptRange } from './corruption.ts';
 import { segmentPaths, type SegmentPaths } from './file-names.ts';
 import { maxSegmentMs, type LogConfig } from './log-config.ts';
 import { LOG_OWNER, type LogScope } from './log-scope.ts';
@@ -52,7 +52,7 @@ export interface Segment {
   readonly sizeBytes: number;
   readonly batches: BatchList;
   /** The corrupt ranges between `batches` that were found at load, in order. Usually empty. */
-  readonly damaged: readonly DamagedStretch[];
+  readonly damaged: readonly CorruptRange[];
   readonly offsetIndex: OffsetIndex;
   readonly timeIndex: TimeIndex;
   readonly txnIndex: TxnIndex;
@@ -61,7 +61,7 @@ export interface Segment {
    */
   readonly indexFiles: 'absent' | 'timeIndexOnly' | 'trimmed' | 'preallocated';
   /** Truncated index entries stay in the files until new ones overwrite them. */
-  readonly leftovers: IndexLeftovers;
+  readonly deferred: StaleIndexEntries;
   readonly maxIndexBytes: number;
   /** The maximum timestamp, or -1, and the last offset of its batch. `Simplified:` Kafka computes these lazily. */
   readonly maxTimestampMs: EpochMs;
@@ -77,12 +77,12 @@ export interface Segment {
 }
 
 /** The number of stale entries after the live ones in each index file. Usually zero. */
-export interface IndexLeftovers {
+export interface StaleIndexEntries {
   readonly offsets: number;
   readonly times: number;
 }
 
-const NO_LEFTOVERS: IndexLeftovers = { offsets: 0, times: 0 };
+const NO_STALE_ENTRIES: StaleIndexEntries = { offsets: 0, times: 0 };
 
 /**
  * The batches of one append, from a Produce request or a Fetch response. Positions are relative to the start of the
@@ -106,12 +106,12 @@ export function emptySegment(
     baseOffset,
     sizeBytes: 0,
     batches: emptyBatches(),
-    damaged: NO_DAMAGE,
+    damaged: NO_CORRUPT_RANGES,
     offsetIndex: emptyIndex(),
     timeIndex: emptyIndex(),
     txnIndex: null,
     indexFiles: 'absent',
-    leftovers: NO_LEFTOVERS,
+    deferred: NO_STALE_ENTRIES,
     maxIndexBytes: config.segmentIndexBytes,
     maxTimestampMs: NO_TIMESTAMP,
     offsetOfMaxTimestamp: baseOffset,
@@ -138,14 +138,14 @@ export function createSegment(dir: string, baseOffset: Offset, config: LogConfig
 export function preallocateIndexes(segment: Segment, scope: LogScope): Segment {
   if (segment.indexFiles === 'preallocated') return segment;
   fillIndexFiles(segment, scope);
-  return changed(copySegment(segment), { indexFiles: 'preallocated' });
+  return assignFields(copySegment(segment), { indexFiles: 'preallocated' });
 }
 
 /** Creates the time index file, as Kafka does when it reads a segment's maximum timestamp. */
 export function openTimeIndex(segment: Segment, scope: LogScope): Segment {
   if (segment.indexFiles !== 'absent') return segment;
   scope.effects.push({ type: 'resize', path: segment.paths.timeIndex, sizeBytes: indexSizes(segment).timeIndex });
-  return changed(copySegment(segment), { indexFiles: 'timeIndexOnly' });
+  return assignFields(copySegment(segment), { indexFiles: 'timeIndexOnly' });
 }
 
 /**
@@ -178,7 +178,7 @@ export function appendToSegment(before: Segment, set: BatchSet, config: LogConfi
   const segment = preallocateIndexes(before, scope);
   const next = copySegment(segment);
   for (const entry of set.batches) {
-    next.batches = pushBatch(next.batches, placed(entry, segment.sizeBytes));
+    next.batches = pushBatch(next.batches, atSegmentPosition(entry, segment.sizeBytes));
     scope.effects.push({ type: 'append', path: segment.paths.log, bytes: entry.bytes });
   }
   if (segment.sizeBytes === 0) next.rollingTimestampMs = set.batches[0]?.maxTimestampMs ?? null;
@@ -199,7 +199,7 @@ export function appendToSegment(before: Segment, set: BatchSet, config: LogConfi
 }
 
 /** Converts an entry's position from set-relative to segment-relative. */
-function placed(entry: BatchEntry, setStartsAt: number): BatchEntry {
+function atSegmentPosition(entry: BatchEntry, setStartsAt: number): BatchEntry {
   return {
     baseOffset: entry.baseOffset,
     lastOffset: entry.lastOffset,
@@ -222,7 +222,7 @@ export function copySegment(segment: Segment): Mutable<Segment> {
     timeIndex: segment.timeIndex,
     txnIndex: segment.txnIndex,
     indexFiles: segment.indexFiles,
-    leftovers: segment.leftovers,
+    deferred: segment.deferred,
     maxIndexBytes: segment.maxIndexBytes,
     maxTimestampMs: segment.maxTimestampMs,
     offsetOfMaxTimestamp: segment.offsetOfMaxTimestamp,
@@ -236,7 +236,7 @@ export function copySegment(segment: Segment): Mutable<Segment> {
 }
 
 function addIndexEntries(segment: Mutable<Segment>, entry: OffsetIndexEntry, scope: LogScope): void {
-  const { offsets, times } = segment.leftovers;
+  const { offsets, times } = segment.deferred;
   const bytes = scope.context.allocate(OFFSET_ENTRY_BYTES);
   encodeOffsetEntry(bytes, 0, entry, segment.baseOffset);
   writeEntry(
@@ -244,7 +244,7 @@ function addIndexEntries(segment: Mutable<Segment>, entry: OffsetIndexEntry, sco
     offsets,
     scope,
   );
-  if (offsets > 0) segment.leftovers = { offsets: offsets - 1, times };
+  if (offsets > 0) segment.deferred = { offsets: offsets - 1, times };
   segment.offsetIndex = arrayPush(segment.offsetIndex, entry);
   addMaxTimestampEntry(segment, scope);
 }
@@ -254,7 +254,7 @@ function addMaxTimestampEntry(segment: Mutable<Segment>, scope: LogScope): void 
   const entry = { timestampMs: segment.maxTimestampMs, offset: segment.offsetOfMaxTimestamp };
   const timeIndex = maybeAppendTime(segment.timeIndex, entry, segment.baseOffset);
   if (timeIndex === segment.timeIndex) return;
-  const { offsets, times } = segment.leftovers;
+  const { offsets, times } = segment.deferred;
   const bytes = scope.context.allocate(TIME_ENTRY_BYTES);
   encodeTimeEntry(bytes, 0, entry, segment.baseOffset);
   writeEntry(
@@ -262,18 +262,18 @@ function addMaxTimestampEntry(segment: Mutable<Segment>, scope: LogScope): void 
     times,
     scope,
   );
-  if (times > 0) segment.leftovers = { offsets, times: times - 1 };
+  if (times > 0) segment.deferred = { offsets, times: times - 1 };
   segment.timeIndex = timeIndex;
 }
 
 /** Writes an index entry after the live ones, overwriting a stale entry if there is one. */
 function writeEntry(
   entry: { readonly path: string; readonly position: number; readonly bytes: Uint8Array },
-  leftovers: number,
+  deferred: number,
   scope: LogScope,
 ): void {
   const { path, position, bytes } = entry;
-  scope.effects.push(leftovers === 0 ? { type: 'append', path, bytes } : { type: 'write', path, position, bytes });
+  scope.effects.push(deferred === 0 ? { type: 'append', path, bytes } : { type: 'write', path, position, bytes });
 }
 
 function fillIndexFiles(segment: Segment, scope: LogScope): void {
@@ -299,7 +299,7 @@ export function appendToTxnIndex(segment: Segment, aborted: readonly AbortedTxn[
   let { txnIndex } = segment;
   for (const txn of aborted) txnIndex = appendAbortedTxn(txnIndex, txn);
   scope.effects.push({ type: 'append', path: segment.paths.txnIndex, bytes: encodeTxnIndex(aborted) });
-  return changed(copySegment(segment), { txnIndex });
+  return assignFields(copySegment(segment), { txnIndex });
 }
 
 /**
@@ -322,7 +322,7 @@ export function sealIndexes(before: Segment, scope: LogScope): Segment {
     path: segment.paths.timeIndex,
     sizeBytes: segment.timeIndex.length * TIME_ENTRY_BYTES,
   });
-  return changed(segment, { indexFiles: 'trimmed', leftovers: NO_LEFTOVERS });
+  return assignFields(segment, { indexFiles: 'trimmed', deferred: NO_STALE_ENTRIES });
 }
 
 /**
@@ -331,24 +331,24 @@ export function sealIndexes(before: Segment, scope: LogScope): Segment {
  */
 export function truncateSegment(segment: Segment, offset: Offset, scope: LogScope): Segment {
   const kept = indexOfOffset(segment.batches, offset);
-  const lost = damageAt(segment.damaged, offset);
+  const lost = corruptRangeAt(segment.damaged, offset);
   const cutAt =
     lost?.position ?? (kept === segment.batches.length ? segment.sizeBytes : positionAt(segment.batches, kept));
   const batches = truncateBatches(segment.batches, kept);
   const offsetIndex = truncateIndex(segment.offsetIndex, offset);
   const timeIndex = truncateIndex(segment.timeIndex, offset);
   const txnIndex = truncateTxnIndex(segment.txnIndex, offset);
-  cutIndexFiles(segment, txnIndex, scope);
+  truncateIndexFiles(segment, txnIndex, scope);
   if (cutAt < segment.sizeBytes) scope.effects.push({ type: 'resize', path: segment.paths.log, sizeBytes: cutAt });
-  const cut: Segment = changed(copySegment(segment), {
+  const cut: Segment = assignFields(copySegment(segment), {
     batches,
-    damaged: truncateDamage(segment.damaged, cutAt),
+    damaged: truncateCorruptRanges(segment.damaged, cutAt),
     offsetIndex,
     timeIndex,
     txnIndex,
     sizeBytes: cutAt,
     indexFiles: 'preallocated',
-    leftovers: leftoversOf(segment, { offsetIndex, timeIndex }),
+    deferred: staleEntriesOf(segment, { offsetIndex, timeIndex }),
     bytesSinceLastIndexEntry: 0,
     createdMs: cutAt === 0 ? scope.context.nowMs : segment.createdMs,
     lastModifiedMs: cutAt < segment.sizeBytes ? scope.context.nowMs : segment.lastModifiedMs,
@@ -358,7 +358,7 @@ export function truncateSegment(segment: Segment, offset: Offset, scope: LogScop
 }
 
 /** Truncates the `.txnindex`. The other indexes keep their stale entries and are extended to full size. */
-function cutIndexFiles(segment: Segment, txnIndex: TxnIndex, scope: LogScope): void {
+function truncateIndexFiles(segment: Segment, txnIndex: TxnIndex, scope: LogScope): void {
   const { paths } = segment;
   if (txnIndex !== segment.txnIndex)
     scope.effects.push({
@@ -369,14 +369,14 @@ function cutIndexFiles(segment: Segment, txnIndex: TxnIndex, scope: LogScope): v
   fillIndexFiles(segment, scope);
 }
 
-function leftoversOf(
-  { offsetIndex, timeIndex, leftovers }: Segment,
+function staleEntriesOf(
+  { offsetIndex, timeIndex, deferred }: Segment,
   cut: Pick<Segment, 'offsetIndex' | 'timeIndex'>,
-): IndexLeftovers {
-  if (cut.offsetIndex.length === offsetIndex.length && cut.timeIndex.length === timeIndex.length) return leftovers;
+): StaleIndexEntries {
+  if (cut.offsetIndex.length === offsetIndex.length && cut.timeIndex.length === timeIndex.length) return deferred;
   return {
-    offsets: offsetIndex.length - cut.offsetIndex.length + leftovers.offsets,
-    times: timeIndex.length - cut.timeIndex.length + leftovers.times,
+    offsets: offsetIndex.length - cut.offsetIndex.length + deferred.offsets,
+    times: timeIndex.length - cut.timeIndex.length + deferred.times,
   };
 }
 

@@ -6,8 +6,8 @@ import { closeLog } from './close.ts';
 import type { LogState } from './log-state.ts';
 import { batchBytes } from './segment.ts';
 import {
-  appended,
-  copied,
+  appendTestBatch,
+  replicateBatches,
   fileBytes,
   newTestDisk,
   newTestLog,
@@ -22,7 +22,7 @@ const SIZE = testBatch().length;
 
 function logOf(disk: TestDisk, count: number): LogState {
   let log = newTestLog(disk);
-  for (let i = 0; i < count; i++) log = appended(log, {}, disk).log;
+  for (let i = 0; i < count; i++) log = appendTestBatch(log, {}, disk).log;
   perform(disk);
   return log;
 }
@@ -65,7 +65,7 @@ describe('a reloaded log', () => {
     const disk = newTestDisk();
     const leader = logOf(disk, CHUNK_BATCHES);
     const other = testBatch({ baseOffset: CHUNK_BATCHES - 1, count: 3 });
-    const follower = copied(newTestLog(disk), [...bytesOf(leader).slice(0, -1), other], disk);
+    const follower = replicateBatches(newTestLog(disk), [...bytesOf(leader).slice(0, -1), other], disk);
     expect([leader, follower].map((log) => batchAt(log.active.batches, CHUNK_BATCHES - 1).lastOffset)).toEqual([
       CHUNK_BATCHES - 1,
       CHUNK_BATCHES + 1,

@@ -102,7 +102,7 @@ export function testBatch(batch: TestBatch = {}): Uint8Array {
 }
 
 /** Appends one batch as the leader and throws if it is rejected. */
-export function appended(
+export function appendTestBatch(
   log: LogState,
   batch: TestBatch,
   disk: TestDisk,
@@ -114,7 +114,7 @@ export function appended(
 }
 
 /** Appends batches as a follower in one set and throws if they are rejected. */
-export function copied(log: LogState, batches: readonly Uint8Array[], disk: TestDisk): LogState {
+export function replicateBatches(log: LogState, batches: readonly Uint8Array[], disk: TestDisk): LogState {
   const result = appendAsFollower(log, batches, disk.scope);
   if (result.error !== null) throw new Error(`${result.error}: ${result.message}`);
   return result.log;

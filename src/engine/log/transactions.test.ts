@@ -10,8 +10,8 @@ import { abortedBetween, abortedTransactions, readLog } from './read.ts';
 import { incrementLogStartOffset } from './retention.ts';
 import { rollSegment } from './roll.ts';
 import {
-  appended,
-  copied,
+  appendTestBatch,
+  replicateBatches,
   fileBytes,
   fileSize,
   newTestDisk,
@@ -45,7 +45,7 @@ function data(written: Written, producerId: number, count = 1): void {
   nextSequences.set(written, sequences);
   const baseSequence = sequences.get(producerId) ?? 0;
   sequences.set(producerId, baseSequence + count);
-  written.log = appended(
+  written.log = appendTestBatch(
     written.log,
     { count, producerId, producerEpoch: 0, baseSequence, isTransactional: true },
     written.disk,
@@ -53,7 +53,7 @@ function data(written: Written, producerId: number, count = 1): void {
 }
 
 function plain(written: Written): void {
-  written.log = appended(written.log, {}, written.disk).log;
+  written.log = appendTestBatch(written.log, {}, written.disk).log;
 }
 
 function markerBatch(marker: Partial<EndTxnMarker> & { readonly producerId: number }): Uint8Array {
@@ -175,7 +175,7 @@ describe('the transaction index', () => {
       testBatch({ baseOffset: 2 }),
       testBatch({ ...txn, producerId: 8, baseOffset: 3 }),
     ];
-    const together = copied(newTestLog(disk), set, disk);
+    const together = replicateBatches(newTestLog(disk), set, disk);
     perform(disk);
     expect(txnIndexOf(disk)).toEqual([{ producerId: 7, firstOffset: 0, lastOffset: 1, lastStableOffset: 3 }]);
     expect(lastStableOffset(updateHighWatermark(together, 4))).toBe(3);
@@ -371,6 +371,6 @@ test('a transaction reopened by truncation holds nothing back if compaction remo
     0,
   ]);
   expect([cut.highWatermark, lastStableOffset(cut)]).toEqual([2, 2]);
-  const behind = updateHighWatermark(appended(cut, {}, disk).log, 3);
+  const behind = updateHighWatermark(appendTestBatch(cut, {}, disk).log, 3);
   expect(lastStableOffset(behind)).toBe(1);
 });

@@ -4,11 +4,11 @@ import { arrayToList } from '../kernel/persistent-array.ts';
 import { baseOffset } from '../protocol/record-batch.ts';
 import { flushLog, onFlushDone } from './flush.ts';
 import { assignEpoch, segmentList, updateHighWatermark, type LogState } from './log-state.ts';
-import { deleteDueFiles, nextDeletionMs } from './retire.ts';
+import { deleteDueFiles, nextDeletionMs } from './delayed-deletion.ts';
 import { readLog } from './read.ts';
 import { incrementLogStartOffset } from './retention.ts';
 import {
-  appended,
+  appendTestBatch,
   fileBytes,
   fileSize,
   newTestDisk,
@@ -26,7 +26,7 @@ function logOf(
   configs: Readonly<Record<string, string>> = {},
 ): LogState {
   let log = newTestLog(disk, configs);
-  for (const count of batchCounts) log = appended(log, { count }, disk).log;
+  for (const count of batchCounts) log = appendTestBatch(log, { count }, disk).log;
   log = updateHighWatermark(log, log.logEndOffset);
   perform(disk);
   return log;
@@ -54,7 +54,7 @@ describe('truncateTo', () => {
     const disk = newTestDisk();
     const cut = truncateTo(logOf(disk, [5, 5, 5]), 12, disk.scope).log;
     expect([cut.logEndOffset, cut.highWatermark, cut.active.batches.length]).toEqual([12, 12, 2]);
-    const next = appended(cut, {}, disk);
+    const next = appendTestBatch(cut, {}, disk);
     expect(next.info.firstOffset).toBe(12);
     const read = readLog(next.log, { startOffset: 11, maxBytes: 9999, upperBound: 13, minOneMessage: false });
     expect(read.error === null && read.batches.map(baseOffset)).toEqual([12]);
@@ -110,7 +110,7 @@ describe('truncateTo', () => {
   test('removes index entries from the target on and recomputes the maximum timestamp', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'index.interval.bytes': '0' });
-    for (const timestampMs of [10, 40, 30, 50]) log = appended(log, { timestampMs }, disk).log;
+    for (const timestampMs of [10, 40, 30, 50]) log = appendTestBatch(log, { timestampMs }, disk).log;
     const cut = truncateTo(log, 3, disk.scope).log;
     expect(arrayToList(cut.active.offsetIndex).map((entry) => entry.offset)).toEqual([1, 2]);
     expect(arrayToList(cut.active.timeIndex)).toEqual([{ timestampMs: 40, offset: 1 }]);
@@ -126,10 +126,10 @@ describe('truncateTo', () => {
   test('resets the byte count since the last index entry', () => {
     const disk = newTestDisk();
     let log = newTestLog(disk, { 'index.interval.bytes': String(2 * testBatch().length) });
-    for (let i = 0; i < 4; i++) log = appended(log, {}, disk).log;
+    for (let i = 0; i < 4; i++) log = appendTestBatch(log, {}, disk).log;
     log = truncateTo(log, 3, disk.scope).log;
     const indexed = [0, 1, 2, 3].map(() => {
-      log = appended(log, {}, disk).log;
+      log = appendTestBatch(log, {}, disk).log;
       return arrayToList(log.active.offsetIndex).map((entry) => entry.offset);
     });
     expect(indexed).toEqual([[], [], [], [6]]);
@@ -146,7 +146,7 @@ describe('truncateTo', () => {
     const disk = newTestDisk();
     let log = flushLog(logOf(disk, [5, 5]), disk.scope);
     const flushes = perform(disk).flatMap((effect) => (effect.type === 'flush' ? [effect.operation] : []));
-    log = appended(truncateTo(log, 5, disk.scope).log, { count: 5 }, disk).log;
+    log = appendTestBatch(truncateTo(log, 5, disk.scope).log, { count: 5 }, disk).log;
     for (const operation of flushes) log = onFlushDone(log, operation, null, disk.scope);
     expect([log.logEndOffset, log.recoveryPoint]).toEqual([10, 5]);
   });
@@ -157,12 +157,12 @@ describe('truncateTo', () => {
       'segment.bytes': String(2 * testBatch({ producerId: 7, producerEpoch: 0, baseSequence: 0 }).length),
     });
     for (let sequence = 0; sequence < 5; sequence++)
-      log = appended(log, { producerId: 7, producerEpoch: 0, baseSequence: sequence }, disk).log;
+      log = appendTestBatch(log, { producerId: 7, producerEpoch: 0, baseSequence: sequence }, disk).log;
     const cut = truncateTo(log, 3, disk.scope).log;
     expect(cut.producers.producers).toMatchObject([
       { producerId: 7, batches: [{ lastSequence: 1 }, { lastSequence: 2 }] },
     ]);
-    expect(appended(cut, { producerId: 7, producerEpoch: 0, baseSequence: 3 }, disk).info).toMatchObject({
+    expect(appendTestBatch(cut, { producerId: 7, producerEpoch: 0, baseSequence: 3 }, disk).info).toMatchObject({
       duplicate: false,
       firstOffset: 3,
     });
@@ -179,6 +179,6 @@ describe('truncateFully', () => {
       '00000000000000000100.log',
       'leader-epoch-checkpoint',
     ]);
-    expect(appended(log, {}, disk).info.firstOffset).toBe(100);
+    expect(appendTestBatch(log, {}, disk).info.firstOffset).toBe(100);
   });
 });

@@ -1,4 +1,4 @@
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { assert, required } from '../kernel/assert.ts';
 import { arrayGet, arrayToList, arrayTruncate, emptyArray } from '../kernel/persistent-array.ts';
 import type { Offset } from '../kernel/units.ts';
@@ -16,7 +16,7 @@ import {
 } from './log-state.ts';
 import { onHighWatermarkUpdated, rebuildProducers, restartProducers } from './producer-store.ts';
 import { producerSource } from './producer-source.ts';
-import { retireSegments, retireSegmentSnapshots } from './retire.ts';
+import { markSegmentsDeleted, markSegmentSnapshotsDeleted } from './delayed-deletion.ts';
 import { createSegment, truncateSegment } from './segment.ts';
 import { NO_TRANSACTIONS } from './transactions.ts';
 
@@ -38,10 +38,10 @@ export function truncateTo(log: LogState, target: Offset, scope: LogScope): Trun
   const first = arrayGet(log.rolled, 0) ?? log.active;
   if (first.baseOffset > target) return { log: truncateFully(log, { startAt: target }, scope), truncated: true };
   const doomed = segmentList(log).filter((segment) => segment.baseOffset > target);
-  const retired = retireSegments(log, doomed, scope);
-  const shortened = cutSegments(retired, { target, keptCount: segmentCount(log) - doomed.length }, scope);
+  const retired = markSegmentsDeleted(log, doomed, scope);
+  const shortened = truncateSegments(retired, { target, keptCount: segmentCount(log) - doomed.length }, scope);
   const cut = withEpochs(
-    retireSegmentSnapshots(
+    markSegmentSnapshotsDeleted(
       shortened,
       doomed.map((segment) => segment.baseOffset),
       scope,
@@ -69,13 +69,13 @@ export function truncateTo(log: LogState, target: Offset, scope: LogScope): Trun
   };
 }
 
-function cutSegments(
+function truncateSegments(
   log: LogState,
   cut: { readonly target: Offset; readonly keptCount: number },
   scope: LogScope,
 ): LogState {
   const last = required(segmentAt(log, cut.keptCount - 1), 'a segment at or below the target');
-  return changed(copyLog(log), {
+  return assignFields(copyLog(log), {
     ...endAt(log, cut.target),
     rolled: arrayTruncate(log.rolled, cut.keptCount - 1),
     active: truncateSegment(last, cut.target, scope),
@@ -105,7 +105,7 @@ export function truncateFully(
 ): LogState {
   const { startAt } = target;
   const logStartOffset = target.logStartOffset ?? startAt;
-  const retired = retireSegments(log, [...arrayToList(log.rolled), log.active], scope);
+  const retired = markSegmentsDeleted(log, [...arrayToList(log.rolled), log.active], scope);
   const emptied: LogState = {
     ...retired,
     ...endAt(log, startAt),

@@ -1,5 +1,5 @@
 import { withFlippedBits } from '../kernel/bytes.ts';
-import { cutFile, withGeneration, type FileImage } from '../kernel/files.ts';
+import { truncatedFile, withGeneration, type FileImage } from '../kernel/files.ts';
 import { arrayFrom, arrayToList } from '../kernel/persistent-array.ts';
 import { mapDelete, mapEntries, mapGet, mapSet } from '../kernel/persistent-map.ts';
 import type { DiskEffect, FlippedBit } from '../kernel/system.ts';
@@ -7,7 +7,7 @@ import type { DiskFaults, DiskState } from './contract.ts';
 import { PAGE_BYTES } from './page-ranges.ts';
 
 /** Returns the end of a page's data if it is durable and clean, and otherwise null. */
-export function rottableEnd(disk: DiskState, path: string, page: number): number | null {
+export function corruptibleEnd(disk: DiskState, path: string, page: number): number | null {
   const cached = mapGet(disk.cache, path);
   const stored = mapGet(disk.device, path);
   if (cached === undefined || stored === undefined || stored.generation !== cached.generation) return null;
@@ -16,7 +16,7 @@ export function rottableEnd(disk: DiskState, path: string, page: number): number
 }
 
 /** Returns the file with one bit flipped. */
-export function flipped(file: FileImage, bit: FlippedBit): FileImage {
+export function withFlippedBit(file: FileImage, bit: FlippedBit): FileImage {
   const extents = arrayFrom(withFlippedBits(arrayToList(file.extents), 0, [bit]));
   return {
     sizeBytes: file.sizeBytes,
@@ -38,7 +38,9 @@ export function imageWithRot(disk: DiskState, path: string, image: FileImage): F
     mapGet(disk.faults.rot, path) === undefined
   )
     return image;
-  return image.dataEnd > current.dataEnd ? image : withGeneration(cutFile(current, image.dataEnd), current.generation);
+  return image.dataEnd > current.dataEnd
+    ? image
+    : withGeneration(truncatedFile(current, image.dataEnd), current.generation);
 }
 
 /** Returns the flipped bits after an operation. They move or disappear with their bytes. */

@@ -2,7 +2,7 @@ import type { FileTree } from '../kernel/files.ts';
 import { emptyMap, mapDelete, mapEntries, mapGet, mapSet } from '../kernel/persistent-map.ts';
 import type { ReadEffect } from '../kernel/system.ts';
 import type { ColdPages, PageRange, Reader } from './contract.ts';
-import { changeDisk, count, slowness, transferUs } from './disk-state.ts';
+import { changeDisk, count, slowdownFactor, transferUs } from './disk-state.ts';
 import { overlap, PAGE_BYTES, pageCount, pagesOf, without } from './page-ranges.ts';
 import type { Draft } from './draft.ts';
 
@@ -70,7 +70,7 @@ function fetchRange(draft: Draft, cold: readonly PageRange[], effect: ReadEffect
     reader = { nextPage: ahead.to, windowPages };
     neededPages += to - from;
     if (sequential) sequentialCount += 1;
-    else busyUs += profile.deviceSeekUs * slowness(draft);
+    else busyUs += profile.deviceSeekUs * slowdownFactor(draft);
     busyUs += transferUs(draft, pages * PAGE_BYTES);
   }
   const doneUs = Math.max(draft.nowUs, disk.deviceFreeUs) + busyUs;

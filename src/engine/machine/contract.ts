@@ -1,5 +1,5 @@
 import type { FileImage, FileTree } from '../kernel/files.ts';
-import type { TraceLanes } from '../kernel/hash.ts';
+import type { TraceHashState } from '../kernel/hash.ts';
 import type { PersistentArray } from '../kernel/persistent-array.ts';
 import type { PersistentMap } from '../kernel/persistent-map.ts';
 import type { CloseReason, DiskError, FlippedBit, SystemInput } from '../kernel/system.ts';
@@ -33,7 +33,7 @@ export interface MachineProfile {
   readonly restartDelayUs: number;
   /** The initial retransmission timeout, which doubles up to the maximum. */
   readonly tcpRetransmitUs: number;
-  readonly tcpGreatestRetransmitUs: number;
+  readonly tcpMaxRetransmitUs: number;
   /** Unacknowledged data older than this resets the connection. */
   readonly tcpUserTimeoutUs: number;
   readonly deviceFlushUs: number;
@@ -63,7 +63,7 @@ export interface MachineSpec {
 }
 
 /** The network topology that a machine sees: host names, ranks and link settings. */
-export interface Surroundings {
+export interface Topology {
   /** The roles of each machine, by rank. */
   readonly roles: readonly MachineRoles[];
   /** The default settings of a link, by the roles at its ends. */
@@ -291,7 +291,7 @@ export interface MachineState {
   readonly unanswered: readonly Packet[];
   readonly sequence: number;
   readonly stepCount: number;
-  readonly lanes: TraceLanes;
+  readonly lanes: TraceHashState;
 }
 
 /** The event classes. Events on a machine are ordered by time, class, source and source sequence. */

@@ -1,11 +1,18 @@
-import { cutFile, deleteFile, EMPTY_FILE, modifiedAt, withGeneration, type FileImage } from '../kernel/files.ts';
+import {
+  truncatedFile,
+  deleteFile,
+  EMPTY_FILE,
+  withModifiedTime,
+  withGeneration,
+  type FileImage,
+} from '../kernel/files.ts';
 import { arrayFrom, arrayToList } from '../kernel/persistent-array.ts';
 import { mapDelete, mapGet, mapSet } from '../kernel/persistent-map.ts';
 import type { DiskEffect } from '../kernel/system.ts';
 import { EVENT_CLASS, type DeviceVersion, type DiskState, type JournalEntry } from './contract.ts';
 import { imageWithRot } from './bit-rot.ts';
 import { isFailed } from './disk-failures.ts';
-import { bootOf, changeDisk, count, missingBytes, slowness, transferUs, unstoredBytes } from './disk-state.ts';
+import { bootOf, changeDisk, count, missingBytes, slowdownFactor, transferUs, unstoredBytes } from './disk-state.ts';
 import { schedule, type Draft } from './draft.ts';
 
 /** The number of device versions kept, which exceeds the device-changing steps in one window of the live host. */
@@ -18,7 +25,7 @@ export function startFlush(draft: Draft, effect: Extract<DiskEffect, { type: 'fl
   const unflushedBytes = unstoredBytes(disk, effect.path);
   const startsUs = Math.max(draft.nowUs, disk.deviceFreeUs);
   const doneUs =
-    startsUs + draft.environment.spec.profile.deviceFlushUs * slowness(draft) + transferUs(draft, unflushedBytes);
+    startsUs + draft.environment.spec.profile.deviceFlushUs * slowdownFactor(draft) + transferUs(draft, unflushedBytes);
   changeDisk(draft, {
     deviceFreeUs: doneUs,
     flushing: mapSet(disk.flushing, effect.path, (mapGet(disk.flushing, effect.path) ?? 0) + 1),
@@ -39,11 +46,11 @@ export function startFlush(draft: Draft, effect: Extract<DiskEffect, { type: 'fl
 }
 
 /** Completes a flush by committing the metadata journal and then the file as it was when the flush started. */
-export function completeFlush(draft: Draft, path: string, asked: FileImage | null): void {
+export function completeFlush(draft: Draft, path: string, snapshot: FileImage | null): void {
   abandonFlush(draft, path);
   commitJournal(draft);
-  if (asked === null) return;
-  const image = imageWithRot(draft.state.disk, path, asked);
+  if (snapshot === null) return;
+  const image = imageWithRot(draft.state.disk, path, snapshot);
   const current = mapGet(draft.state.disk.cache, path);
   // If the path was replaced or renamed in the meantime, the device holds a newer or different file.
   if (current === undefined || current.generation < image.generation) return;
@@ -121,7 +128,7 @@ function commitEntry(draft: Draft, entry: JournalEntry): void {
   switch (entry.op) {
     case 'create':
       if (mapGet(disk.device, entry.path) === undefined)
-        changeDevice(draft, entry.path, modifiedAt(EMPTY_FILE, entry.modifiedMs));
+        changeDevice(draft, entry.path, withModifiedTime(EMPTY_FILE, entry.modifiedMs));
       return;
     case 'delete':
       if (mapGet(disk.device, entry.path) !== undefined) changeDevice(draft, entry.path, null);
@@ -132,8 +139,8 @@ function commitEntry(draft: Draft, entry: JournalEntry): void {
       changeDevice(
         draft,
         entry.path,
-        modifiedAt(
-          withGeneration(cutFile(stored, Math.min(entry.sizeBytes, stored.dataEnd)), entry.to),
+        withModifiedTime(
+          withGeneration(truncatedFile(stored, Math.min(entry.sizeBytes, stored.dataEnd)), entry.to),
           entry.modifiedMs,
         ),
       );

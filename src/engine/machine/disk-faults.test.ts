@@ -5,7 +5,7 @@ import type { DiskEffect } from '../kernel/system.ts';
 import type { DiskCommand } from './contract.ts';
 import { firstFailure } from './disk-failures.ts';
 import { onDiskCommand } from './disk-faults.ts';
-import { reckonedDirtyBytes, TestMachineDisk } from './disk.test-support.ts';
+import { computeDirtyBytes, TestMachineDisk } from './disk.test-support.ts';
 
 const PAGE = 4096;
 const append = (path: string, sizeBytes: number): DiskEffect => ({
@@ -82,7 +82,7 @@ describe('bit rot', () => {
     expect(bytes.reduce((count, byte) => count + (byte === 0 ? 0 : 1), 0)).toBe(1);
     expect(bytes[7]).not.toBe(0);
     expect(disk.disk.dirtyBytes).toBe(10);
-    expect(disk.disk.dirtyBytes).toBe(reckonedDirtyBytes(disk.disk));
+    expect(disk.disk.dirtyBytes).toBe(computeDirtyBytes(disk.disk));
     expect(disk.perform({ type: 'read', path: 'data1/log', position: 0, sizeBytes: 10, by: 'read' })).toBeGreaterThan(
       0,
     );

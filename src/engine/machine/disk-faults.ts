@@ -1,7 +1,7 @@
 import { withGeneration } from '../kernel/files.ts';
 import { emptyMap, mapGet, mapSet, mapValues } from '../kernel/persistent-map.ts';
 import type { DiskEffect } from '../kernel/system.ts';
-import { flipped, rotAfter, rotAfterPowerLoss, rottableEnd } from './bit-rot.ts';
+import { withFlippedBit, rotAfter, rotAfterPowerLoss, corruptibleEnd } from './bit-rot.ts';
 import { dropPage } from './cold-reads.ts';
 import type { DiskCommand, DiskFaults, DiskState, RottenBit } from './contract.ts';
 import { changeDevice } from './device.ts';
@@ -70,7 +70,7 @@ function corruptPage(draft: Draft, command: Extract<DiskCommand, { type: 'corrup
   const { path, page } = command;
   const cached = mapGet(disk.cache, path);
   const stored = mapGet(disk.device, path);
-  const end = rottableEnd(disk, path, page);
+  const end = corruptibleEnd(disk, path, page);
   if (cached === undefined || stored === undefined || end === null) return;
   const start = page * PAGE_BYTES;
   const position =
@@ -85,11 +85,11 @@ function corruptPage(draft: Draft, command: Extract<DiskCommand, { type: 'corrup
   const generation = disk.nextGeneration;
   const faults = disk.faults ?? NO_FAULTS;
   changeDisk(draft, {
-    cache: mapSet(disk.cache, path, withGeneration(flipped(cached, bit), generation)),
+    cache: mapSet(disk.cache, path, withGeneration(withFlippedBit(cached, bit), generation)),
     nextGeneration: generation + 1,
     faults: { ...faults, rot: mapSet(faults.rot, path, [...(mapGet(faults.rot, path) ?? []), bit]) },
   });
-  changeDevice(draft, path, withGeneration(flipped(stored, bit), generation));
+  changeDevice(draft, path, withGeneration(withFlippedBit(stored, bit), generation));
   // The cache and device changed alike, so the dirty count is unchanged.
   changeDisk(draft, { dirtyBytes: disk.dirtyBytes });
   dropPage(draft, path, page);

@@ -1,5 +1,5 @@
 import type { FileImage, FileTree } from '../kernel/files.ts';
-import { changed, type Mutable } from '../kernel/mutable.ts';
+import { assignFields, type Mutable } from '../kernel/mutable.ts';
 import { arrayGet, emptyArray } from '../kernel/persistent-array.ts';
 import { emptyMap, mapGet } from '../kernel/persistent-map.ts';
 import type { DiskCounters, DiskState, JournalEntry, MachineProfile } from './contract.ts';
@@ -61,7 +61,7 @@ export function copyDisk(disk: DiskState): Mutable<DiskState> {
 }
 
 export function changeDisk(draft: Draft, fields: Partial<DiskState>): void {
-  draft.state.disk = changed(copyDisk(draft.state.disk), fields);
+  draft.state.disk = assignFields(copyDisk(draft.state.disk), fields);
 }
 
 /** Adds the given amounts to the disk counters. */
@@ -171,10 +171,12 @@ export function throttleLimit(profile: MachineProfile): number {
 
 /** Returns the time that the device takes to transfer the bytes. */
 export function transferUs(draft: Draft, sizeBytes: number): number {
-  return Math.ceil((sizeBytes * 1_000_000 * slowness(draft)) / draft.environment.spec.profile.deviceBytesPerSecond);
+  return Math.ceil(
+    (sizeBytes * 1_000_000 * slowdownFactor(draft)) / draft.environment.spec.profile.deviceBytesPerSecond,
+  );
 }
 
 /** Returns the disk's slowdown factor. */
-export function slowness(draft: Draft): number {
+export function slowdownFactor(draft: Draft): number {
   return draft.state.disk.faults?.slowFactor ?? 1;
 }

@@ -17,7 +17,7 @@ export const TEST_DISK_PROFILE: MachineProfile = {
   loopbackUs: 10,
   restartDelayUs: 5_000_000,
   tcpRetransmitUs: 200_000,
-  tcpGreatestRetransmitUs: 800_000,
+  tcpMaxRetransmitUs: 800_000,
   tcpUserTimeoutUs: 10_000_000,
   deviceFlushUs: 500,
   deviceBytesPerSecond: 1_000_000,
@@ -121,7 +121,7 @@ export class TestMachineDisk {
 }
 
 /** Recomputes the dirty bytes from the files. */
-export function reckonedDirtyBytes(disk: DiskState): number {
+export function computeDirtyBytes(disk: DiskState): number {
   let sum = 0;
   for (const [path] of mapEntries(disk.cache)) sum += unstoredBytes(disk, path);
   return sum;

@@ -3,8 +3,8 @@ import {
   deleteFile,
   fileExists,
   filesInFolder,
-  grownFile,
-  modifiedAt,
+  appendedFile,
+  withModifiedTime,
   renameFile,
   replaceFile,
   resizeFile,
@@ -24,7 +24,7 @@ import { changeDisk, copyDisk, storedContent, unstoredBytes } from './disk-state
 import { firstFailure } from './disk-failures.ts';
 import { accountForFaults } from './disk-faults.ts';
 import { clockMs, trace, type Draft } from './draft.ts';
-import { armWriteBack, heedDirtyLimits } from './write-back.ts';
+import { armWriteBack, applyDirtyLimits } from './write-back.ts';
 
 /** Performs a disk operation on the page cache. A flush also occupies the device and completes later. */
 export function performDiskEffect(draft: Draft, effect: DiskEffect): void {
@@ -82,13 +82,13 @@ function appendToCache(draft: Draft, path: string, bytes: Uint8Array): void {
   const file = mapGet(disk.cache, path);
   if (file === undefined) return writeCache(draft, path, appendToFile(disk.cache, path, bytes), bytes.length);
   const next = copyDisk(disk);
-  next.cache = mapSet(disk.cache, path, grownFile(file, bytes, clockMs(draft)));
+  next.cache = mapSet(disk.cache, path, appendedFile(file, bytes, clockMs(draft)));
   next.dirtyBytes = disk.dirtyBytes + bytes.length;
   next.writtenBytes = disk.writtenBytes + bytes.length;
   if (mapGet(disk.dirtySinceUs, path) === undefined) next.dirtySinceUs = mapSet(disk.dirtySinceUs, path, draft.nowUs);
   draft.state.disk = next;
   armWriteBack(draft);
-  heedDirtyLimits(draft);
+  applyDirtyLimits(draft);
 }
 
 /** Overwrites bytes, loading their page first if it is not cached. The durable data before the position stays valid. */
@@ -124,7 +124,7 @@ function writeCache(draft: Draft, path: string, cache: FileTree, writtenBytes: n
     (created || before.generation !== after.generation || before.sizeBytes !== after.sizeBytes)
   ) {
     const isNewContent = created || before.generation !== after.generation;
-    after = modifiedAt(isNewContent ? withGeneration(after, nextGeneration) : after, clockMs(draft));
+    after = withModifiedTime(isNewContent ? withGeneration(after, nextGeneration) : after, clockMs(draft));
     written = mapSet(cache, path, after);
     if (isNewContent) nextGeneration += 1;
   }
@@ -141,13 +141,13 @@ function writeCache(draft: Draft, path: string, cache: FileTree, writtenBytes: n
   const missingAfter = unstoredBytes(draft.state.disk, path);
   if (missingAfter !== missingBefore) changeDisk(draft, { dirtyBytes: disk.dirtyBytes + missingAfter - missingBefore });
   if (before !== undefined && after !== undefined && after.generation !== before.generation)
-    trimCold(draft, path, entry?.op === 'cut' ? entry.sizeBytes : isWrittenOver(before, after) ? after.dataEnd : 0);
+    trimCold(draft, path, entry?.op === 'cut' ? entry.sizeBytes : isOverwrite(before, after) ? after.dataEnd : 0);
   armWriteBack(draft);
-  heedDirtyLimits(draft);
+  applyDirtyLimits(draft);
 }
 
 /** Returns whether the change was an in-place write rather than a full replacement. */
-function isWrittenOver(before: FileImage, after: FileImage): boolean {
+function isOverwrite(before: FileImage, after: FileImage): boolean {
   return after.origin !== null && after.origin !== before.origin;
 }
 
@@ -162,7 +162,7 @@ function journalEntryOf(
     after !== undefined &&
     after.dataEnd < before.dataEnd &&
     after.generation !== before.generation &&
-    isCutOf(after, before);
+    isTruncationOf(after, before);
   return cut
     ? {
         op: 'cut',
@@ -176,7 +176,7 @@ function journalEntryOf(
 }
 
 /** Returns whether `after` is a truncation of `before`, judging by their shared extents. */
-function isCutOf(after: FileImage, before: FileImage): boolean {
+function isTruncationOf(after: FileImage, before: FileImage): boolean {
   const first = arrayGet(after.extents, 0);
   const original = arrayGet(before.extents, 0);
   return first === undefined

@@ -13,7 +13,7 @@ import type {
   MachineState,
   MachineTrace,
   ProcessSlot,
-  Surroundings,
+  Topology,
 } from './contract.ts';
 import { firstFailure } from './disk-failures.ts';
 import type { Mutable } from '../kernel/mutable.ts';
@@ -28,7 +28,7 @@ export interface MachineEnvironment {
   readonly epochMs: number;
   readonly context: ReusedContext;
   /** Replaced by the world when a machine is added. */
-  surroundings: Surroundings;
+  surroundings: Topology;
   /** Memoizes the keys of the random streams. */
   readonly streamKeys: Record<string, number>;
   /** Memoizes the random stream keys of this machine's links, by peer rank. */
@@ -44,8 +44,8 @@ export interface Draft {
   readonly nowUs: InstantUs;
   readonly effects: MachineEffect[];
   readonly state: DraftState;
-  laneA: number;
-  laneB: number;
+  hashWordA: number;
+  hashWordB: number;
   /** The disk delay added to everything sent in the rest of this step. */
   stallUs: number;
   /** Whether this step's device changes come from an fsync. */
@@ -60,8 +60,8 @@ export function beginDraft(environment: MachineEnvironment, state: MachineState,
     nowUs,
     effects: [],
     state: copyState(state),
-    laneA: state.lanes.a,
-    laneB: state.lanes.b,
+    hashWordA: state.lanes.a,
+    hashWordB: state.lanes.b,
     stallUs: 0,
     flushing: false,
   };
@@ -104,14 +104,14 @@ export function copyState(state: MachineState): DraftState {
 /** Returns the final state, with the hash and step count updated. */
 export function endDraft(draft: Draft): MachineState {
   draft.state.stepCount += 1;
-  draft.state.lanes = { a: draft.laneA, b: draft.laneB };
+  draft.state.lanes = { a: draft.hashWordA, b: draft.hashWordB };
   return draft.state;
 }
 
 /** Folds one 32-bit word into the machine's trace hash. */
 export function fold(draft: Draft, word: number): void {
-  draft.laneA = mixA(draft.laneA, word);
-  draft.laneB = mixB(draft.laneB, word);
+  draft.hashWordA = mixA(draft.hashWordA, word);
+  draft.hashWordB = mixB(draft.hashWordB, word);
 }
 
 export function draw(draft: Draft, purpose: string): number {

@@ -42,12 +42,12 @@ export function popEvent(heap: EventHeap): MachineEvent | undefined {
   const first = items[0];
   const last = items.pop();
   if (first === undefined || last === undefined || items.length === 0) return first;
-  sink(items, last);
+  siftDown(items, last);
   return first;
 }
 
 /** Places `event` at the root and sifts it down. */
-function sink(items: MachineEvent[], event: MachineEvent): void {
+function siftDown(items: MachineEvent[], event: MachineEvent): void {
   const length = items.length;
   let at = 0;
   for (;;) {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { hashString, INITIAL_LANES, mixA, mixB, type TraceLanes } from '../kernel/hash.ts';
+import { hashString, INITIAL_HASH_STATE, mixA, mixB, type TraceHashState } from '../kernel/hash.ts';
 import type { Draft } from './draft.ts';
 import { foldEffect } from './fold-trace.ts';
 import type { ProcessTrace } from './process-kinds.ts';
@@ -25,14 +25,17 @@ function wordsOf(event: ProcessTrace): number[] {
   return [hashString(event.type), ...Object.entries(event).flatMap(wordsOfField)];
 }
 
-function foldedByRule(event: ProcessTrace): TraceLanes {
-  return wordsOf(event).reduce((lanes, word) => ({ a: mixA(lanes.a, word), b: mixB(lanes.b, word) }), INITIAL_LANES);
+function foldedByRule(event: ProcessTrace): TraceHashState {
+  return wordsOf(event).reduce(
+    (lanes, word) => ({ a: mixA(lanes.a, word), b: mixB(lanes.b, word) }),
+    INITIAL_HASH_STATE,
+  );
 }
 
-function folded(event: ProcessTrace): TraceLanes {
-  const draft = { laneA: INITIAL_LANES.a, laneB: INITIAL_LANES.b } as unknown as Draft;
+function folded(event: ProcessTrace): TraceHashState {
+  const draft = { hashWordA: INITIAL_HASH_STATE.a, hashWordB: INITIAL_HASH_STATE.b } as unknown as Draft;
   foldEffect(draft, { type: 'trace', event });
-  return { a: draft.laneA, b: draft.laneB };
+  return { a: draft.hashWordA, b: draft.hashWordB };
 }
 
 describe('trace hash', () => {

@@ -119,7 +119,7 @@ function foldEvent(draft: Draft, event: ProcessTrace): void {
     case 'RecordsAppended':
       return foldAppended(draft, event);
     case 'HighWatermarkAdvanced':
-      return foldWatermark(draft, event);
+      return foldHighWatermark(draft, event);
     case 'RecordsAcknowledged':
       return foldAcknowledged(draft, event);
     case 'RecordsConsumed':
@@ -149,7 +149,7 @@ function foldAppended(draft: Draft, event: Extract<ProcessTrace, { type: 'Record
 }
 
 /** The fast path of `foldFields`, in the field order of `moveHighWatermark`. */
-function foldWatermark(draft: Draft, event: Extract<ProcessTrace, { type: 'HighWatermarkAdvanced' }>): void {
+function foldHighWatermark(draft: Draft, event: Extract<ProcessTrace, { type: 'HighWatermarkAdvanced' }>): void {
   fold(draft, WATERMARK);
   fold(draft, WATERMARK);
   fold(draft, event.brokerId);

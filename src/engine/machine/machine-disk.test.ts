@@ -1,9 +1,9 @@
-import { command, forgetPrograms, newNet, programs, run, told, type Effect, type Net } from './machine.test-support.ts';
+import { command, resetPrograms, newNet, programs, run, told, type Effect, type Net } from './machine.test-support.ts';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { readFile } from '../kernel/files.ts';
 import { nextEventUs, type Runner } from './runner.ts';
 
-beforeEach(forgetPrograms);
+beforeEach(resetPrograms);
 
 describe('disk', () => {
   const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);

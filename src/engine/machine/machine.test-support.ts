@@ -2,14 +2,14 @@ import type { SystemEffect, SystemInput } from '../kernel/system.ts';
 import type { StepContext } from '../kernel/machine-contract.ts';
 import type { LinkSettings, MachineCommand, MachineProfile, TraceRecord } from './contract.ts';
 import { acceptEvent, acceptPacket, newOutput, newRunner, nextEventUs, runEvent, type Runner } from './runner.ts';
-import { surroundingsOf, TEST_PROFILE } from './surroundings.test-support.ts';
+import { topologyOf, TEST_PROFILE } from './topology.test-support.ts';
 
 /**
  * An effect of a test program. The test scripts its reactions, and its state is the list of inputs that it received.
  */
 export type Effect = SystemEffect<never, never>;
 type Input = SystemInput<{ kind: string; text: string; sizeBytes: number }, { text: string }>;
-interface Told {
+interface ReceivedInput {
   readonly atUs: number;
   readonly what: string;
 }
@@ -18,7 +18,7 @@ export const programs = new Map<string, Program>();
 
 function runProgram(
   host: string,
-  before: readonly Told[],
+  before: readonly ReceivedInput[],
   input: Input | { type: 'init' },
   context: StepContext,
 ): object {
@@ -30,7 +30,7 @@ function runProgram(
 const TEST_PROGRAMS = {
   initProcess: (_spec: unknown, start: { host: string }, context: StepContext) =>
     runProgram(start.host, [], { type: 'init' }, context),
-  stepProcess: (state: { host: string; told: Told[] }, input: Input, context: StepContext) =>
+  stepProcess: (state: { host: string; told: ReceivedInput[] }, input: Input, context: StepContext) =>
     runProgram(state.host, state.told, input, context),
 } as never;
 
@@ -51,7 +51,7 @@ function describeInput(input: Input | { type: 'init' }): string {
 
 const PROFILE: MachineProfile = {
   ...TEST_PROFILE,
-  tcpGreatestRetransmitUs: 800_000,
+  tcpMaxRetransmitUs: 800_000,
   tcpUserTimeoutUs: 10_000_000,
   deviceFlushUs: 500,
   deviceBytesPerSecond: 1_000_000_000,
@@ -65,7 +65,7 @@ export interface Net {
 }
 
 export function newNet(link: LinkSettings = LINK): Net {
-  const surroundings = surroundingsOf(HOSTS, () => 'broker', link);
+  const surroundings = topologyOf(HOSTS, () => 'broker', link);
   const runners = HOSTS.map((host, rank) =>
     newRunner({
       spec: { rank, host, process: { kind: 'zooKeeper' } as never, profile: PROFILE },
@@ -104,10 +104,10 @@ export function run(net: Net, untilUs: number): void {
 }
 
 export function told(net: Net, rank: number): string[] {
-  return toldWithTimes(net, rank).map((entry) => entry.what);
+  return receivedWithTimes(net, rank).map((entry) => entry.what);
 }
-export function toldWithTimes(net: Net, rank: number): Told[] {
-  return (net.runners[rank]?.state.process.state as unknown as { told: Told[] } | null)?.told ?? [];
+export function receivedWithTimes(net: Net, rank: number): ReceivedInput[] {
+  return (net.runners[rank]?.state.process.state as unknown as { told: ReceivedInput[] } | null)?.told ?? [];
 }
 export const data = (text: string): never => ({ kind: 'test', text, sizeBytes: 100 }) as never;
 export const connect = (host: string): Effect => ({ type: 'connect', owner: 'me', connection: 100, host, port: 9 });
@@ -117,7 +117,7 @@ export const listen: Effect = { type: 'listen', port: 9 };
  * Resets the programs. Each file must call it in `beforeEach`, because a hook in this shared module would apply only to
  * the first file.
  */
-export function forgetPrograms(): void {
+export function resetPrograms(): void {
   programs.clear();
   commandCount = 0;
 }

@@ -2,7 +2,7 @@ import {
   command,
   connect,
   data,
-  forgetPrograms,
+  resetPrograms,
   helloPrograms,
   LINK,
   listen,
@@ -10,7 +10,7 @@ import {
   programs,
   run,
   told,
-  toldWithTimes,
+  receivedWithTimes,
   type Effect,
   type Net,
   type Program,
@@ -20,7 +20,7 @@ import type { LinkSettings } from './contract.ts';
 import { stateDigest } from './machine.ts';
 import { acceptEvent, checkpointRunner, restoreRunner, type Runner } from './runner.ts';
 
-beforeEach(forgetPrograms);
+beforeEach(resetPrograms);
 
 describe('connections', () => {
   test('delivers a handshake, a message and a reply in order, each after the link latency', () => {
@@ -29,7 +29,7 @@ describe('connections', () => {
     run(net, 1_000_000);
     expect(told(net, 0)).toEqual(['init', 'timer go', 'connected', 'received welcome']);
     expect(told(net, 1)).toEqual(['init', 'accepted', 'received hello']);
-    const [, , connected, welcome] = toldWithTimes(net, 0);
+    const [, , connected, welcome] = receivedWithTimes(net, 0);
     expect(connected?.atUs).toBeGreaterThanOrEqual(7000);
     expect(connected?.atUs).toBeLessThan(7700);
     expect((welcome?.atUs ?? 0) - (connected?.atUs ?? 0)).toBeGreaterThanOrEqual(2000);
@@ -138,7 +138,7 @@ describe('timers and order', () => {
     command(net, 0, { type: 'pause' }, 5000);
     command(net, 0, { type: 'resume' }, 50_000);
     run(net, 90_000);
-    expect(toldWithTimes(net, 0).map((entry) => [entry.what, entry.atUs])).toEqual([
+    expect(receivedWithTimes(net, 0).map((entry) => [entry.what, entry.atUs])).toEqual([
       ['init', 1000],
       ['timer first', 50_000],
       ['timer third', 60_000],
@@ -160,7 +160,7 @@ describe('timers and order', () => {
     const net = newNet();
     command(net, 0, { type: 'kill' }, 50_000);
     run(net, 49_000);
-    expect(toldWithTimes(net, 0).map((entry) => [entry.what, entry.atUs])).toEqual([
+    expect(receivedWithTimes(net, 0).map((entry) => [entry.what, entry.atUs])).toEqual([
       ['init', 1000],
       ['timer once', 20_000],
     ]);
@@ -188,7 +188,7 @@ describe('timers and order', () => {
     expect(net.runners[0]?.heap.items.length).toBe(4);
     expect(net.runners[0]?.state.stepCount).toBeLessThan(55);
     run(net, 200_000);
-    const fired = toldWithTimes(net, 0).filter((entry) => entry.what !== 'timer tick');
+    const fired = receivedWithTimes(net, 0).filter((entry) => entry.what !== 'timer tick');
     expect(fired.map((entry) => [entry.what, entry.atUs])).toEqual([
       ['init', 1000],
       ['timer gone', 50_500],

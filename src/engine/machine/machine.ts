@@ -1,6 +1,6 @@
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { emptyTree, type FileTree } from '../kernel/files.ts';
-import { hashString, INITIAL_LANES } from '../kernel/hash.ts';
+import { hashString, INITIAL_HASH_STATE } from '../kernel/hash.ts';
 import { arrayFrom, arrayToList, emptyArray } from '../kernel/persistent-array.ts';
 import { emptyMap } from '../kernel/persistent-map.ts';
 import { unreachable } from '../kernel/assert.ts';
@@ -10,7 +10,7 @@ import { abandonFlush, completeFlush } from './device.ts';
 import { isFailed } from './disk-failures.ts';
 import { onDiskCommand } from './disk-faults.ts';
 import { bootOf, emptyDisk } from './disk-state.ts';
-import { losePower, type Cut } from './power-loss.ts';
+import { losePower, type PowerCut } from './power-loss.ts';
 import { finishWriteBack, writeBack } from './write-back.ts';
 import { beginDraft, copyState, draw, endDraft, trace, type Draft, type MachineEnvironment } from './draft.ts';
 import { foldInput } from './fold-trace.ts';
@@ -20,8 +20,8 @@ import {
   killProcess,
   onProcessReady,
   pauseProcess,
-  RESTARTS,
-  restartInOrder,
+  MAX_RESTARTS,
+  restartGracefully,
   restartProcess,
   resumeProcess,
   startProcess,
@@ -47,7 +47,7 @@ export function newMachine(files: FileTree = emptyTree()): MachineState {
     unanswered: [],
     sequence: 0,
     stepCount: 0,
-    lanes: INITIAL_LANES,
+    lanes: INITIAL_HASH_STATE,
   };
 }
 
@@ -65,7 +65,7 @@ export function stepMachine(
   input: MachineInput,
   nowUs: InstantUs,
 ): MachineStep {
-  if (input.type === 'processTimer' && !isDue(state, input)) return passOver(environment, state, input);
+  if (input.type === 'processTimer' && !isDue(state, input)) return skipStaleTimer(environment, state, input);
   const draft = beginDraft(environment, state, nowUs);
   foldInput(draft, input);
   onInput(draft, input);
@@ -74,7 +74,7 @@ export function stepMachine(
 }
 
 /** Skips the event of a reset or cancelled timer without counting or hashing it. */
-function passOver(environment: MachineEnvironment, state: MachineState, input: TimerInput): MachineStep {
+function skipStaleTimer(environment: MachineEnvironment, state: MachineState, input: TimerInput): MachineStep {
   const next = rearm(state, input, environment.spec.rank);
   if (next === null) return { state, effects: NO_EFFECTS };
   const passed = copyState(state);
@@ -167,7 +167,7 @@ function onCommand(draft: Draft, command: MachineCommand): void {
     case 'corruptPage':
       return onDiskCommand(draft, command);
     case 'restart':
-      return restartInOrder(draft);
+      return restartGracefully(draft);
     case 'install':
       draft.state.program = command.program;
       draft.state.isRetired = false;
@@ -189,7 +189,7 @@ function start(draft: Draft): void {
     trace(draft, { type: 'PoweredOn' });
     for (const packet of unanswered) sendReset(draft, packet);
   }
-  startProcess(draft, RESTARTS);
+  startProcess(draft, MAX_RESTARTS);
 }
 
 /** Retires the machine. A paused process cannot handle SIGTERM, so it is killed. */
@@ -207,18 +207,18 @@ function switchOffWhenDone(draft: Draft): void {
   trace(draft, { type: 'MachineRetired' });
 }
 
-function powerOff(draft: Draft, cut: Cut): void {
+function powerOff(draft: Draft, cut: PowerCut): void {
   if (draft.state.power === 'off') return;
   trace(draft, { type: 'PoweredOff', ...switchOff(draft, cut) });
 }
 
-function switchOff(draft: Draft, cut: Cut): ReturnType<typeof losePower> {
+function switchOff(draft: Draft, cut: PowerCut): ReturnType<typeof losePower> {
   const loss = losePower(draft, cut);
   draw(draft, 'boot');
   const incarnation = draft.state.process.incarnation;
   Object.assign(draft.state, {
     power: 'off',
-    process: changed(stoppedSlot('off', incarnation), { statusSinceUs: draft.nowUs }),
+    process: assignFields(stoppedSlot('off', incarnation), { statusSinceUs: draft.nowUs }),
     sockets: emptyMap(),
     connections: emptyMap(),
     links: emptyLinks(draft),
@@ -229,7 +229,9 @@ function switchOff(draft: Draft, cut: Cut): ReturnType<typeof losePower> {
 /** Drops the packets awaiting retransmission. Link cuts are physical, so they remain. */
 function emptyLinks(draft: Draft): MachineState['links'] {
   const { links } = draft.state;
-  return arrayFrom(arrayToList(links).map((link) => (link === null ? null : changed(copyLink(link), { held: [] }))));
+  return arrayFrom(
+    arrayToList(links).map((link) => (link === null ? null : assignFields(copyLink(link), { held: [] }))),
+  );
 }
 
 function setLink(draft: Draft, command: Extract<MachineCommand, { type: 'setLink' }>): void {

@@ -1,23 +1,16 @@
 import { arrayGet, arrayPush, arraySet } from '../kernel/persistent-array.ts';
 import { mapDelete, mapGet, mapSet } from '../kernel/persistent-map.ts';
-import { changed, type Mutable } from '../kernel/mutable.ts';
+import { assignFields, type Mutable } from '../kernel/mutable.ts';
 import { drawAt, streamKey } from '../kernel/random.ts';
 import type { CloseReason } from '../kernel/system.ts';
 import type { ConnectionId, InstantUs, MachineRank } from '../kernel/units.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import {
-  EVENT_CLASS,
-  type LinkSettings,
-  type LinkState,
-  type Packet,
-  type Socket,
-  type Surroundings,
-} from './contract.ts';
+import { EVENT_CLASS, type LinkSettings, type LinkState, type Packet, type Socket, type Topology } from './contract.ts';
 import { nextSequence, schedule, trace, type Draft } from './draft.ts';
 
 /** Bytes that TCP and IP add to a segment. */
 const SEGMENT_OVERHEAD_BYTES = 40;
-const GREATEST_RETRANSMISSIONS = 12;
+const MAX_RETRANSMISSIONS = 12;
 
 export function socketById(draft: Draft, id: number): Socket | undefined {
   return mapGet(draft.state.sockets, String(id));
@@ -44,9 +37,9 @@ export function newSocket(draft: Draft, socket: Omit<Socket, 'id' | 'lastArrival
   const id = draft.state.nextSocket;
   draft.state.nextSocket = id + 1;
   const { connection, owner, peer, peerSocket, status } = socket;
-  const whole: Socket = { id, connection, owner, peer, peerSocket, status, lastArrivalUs: 0 };
-  putSocket(draft, whole);
-  return whole;
+  const created: Socket = { id, connection, owner, peer, peerSocket, status, lastArrivalUs: 0 };
+  putSocket(draft, created);
+  return created;
 }
 
 /** Sends one segment on a socket, which must still be registered. */
@@ -160,11 +153,11 @@ function passLink(
     let waitUs = profile.tcpRetransmitUs;
     for (
       let lost = 0;
-      lost < GREATEST_RETRANSMISSIONS && drawAt(key, draws++) % 1_000_000 < settings.lossPerMillion;
+      lost < MAX_RETRANSMISSIONS && drawAt(key, draws++) % 1_000_000 < settings.lossPerMillion;
       lost++
     ) {
       delayUs += waitUs;
-      waitUs = Math.min(waitUs * 2, profile.tcpGreatestRetransmitUs);
+      waitUs = Math.min(waitUs * 2, profile.tcpMaxRetransmitUs);
     }
   }
   return { link: { settings, cut: link.cut, nextFreeUs, draws, held: link.held }, arrivesUs: nextFreeUs + delayUs };
@@ -187,7 +180,7 @@ export function linkTo(draft: Draft, to: MachineRank): LinkState {
 }
 
 /** Returns the default settings of the directed link between two machines. */
-export function defaultLink(surroundings: Surroundings, from: MachineRank, to: MachineRank): LinkSettings {
+export function defaultLink(surroundings: Topology, from: MachineRank, to: MachineRank): LinkSettings {
   const ends = [surroundings.roles[from], surroundings.roles[to]];
   const { links } = surroundings;
   if (ends.some((roles) => roles?.includes('client') === true)) return links.clientToBroker;
@@ -204,7 +197,7 @@ function setLink(draft: Draft, to: MachineRank, link: LinkState): void {
 
 function holdPacket(draft: Draft, link: LinkState, packet: Packet): Packet {
   if (link.held.length === 0) armTcpTimeout(draft, packet.to, packet.sentUs);
-  setLink(draft, packet.to, changed(copyLink(link), { held: [...link.held, packet] }));
+  setLink(draft, packet.to, assignFields(copyLink(link), { held: [...link.held, packet] }));
   return packet;
 }
 
@@ -227,7 +220,7 @@ export function changeLink(
   setLink(
     draft,
     to,
-    changed(copyLink(link), { cut, settings: change.settings ?? link.settings, held: cut ? link.held : [] }),
+    assignFields(copyLink(link), { cut, settings: change.settings ?? link.settings, held: cut ? link.held : [] }),
   );
   if (cut) return;
   // Preserve the order within a connection, even if its socket has closed in the meantime.
@@ -243,7 +236,7 @@ function retransmit(draft: Draft, packet: Packet, earliestUs: InstantUs): Instan
   let tryUs = packet.sentUs;
   while (tryUs < draft.nowUs) {
     tryUs += waitUs;
-    waitUs = Math.min(waitUs * 2, profile.tcpGreatestRetransmitUs);
+    waitUs = Math.min(waitUs * 2, profile.tcpMaxRetransmitUs);
   }
   const link = linkTo(draft, packet.to);
   const passed = passLink(draft, link, packet);
@@ -251,7 +244,7 @@ function retransmit(draft: Draft, packet: Packet, earliestUs: InstantUs): Instan
   const socket = socketById(draft, packet.fromSocket);
   const notBeforeUs = Math.max(packet.arrivesUs, earliestUs, socket?.lastArrivalUs ?? 0);
   const arrivesUs = Math.max(passed.arrivesUs + (tryUs - draft.nowUs), notBeforeUs);
-  if (socket !== undefined) putSocket(draft, changed(copySocket(socket), { lastArrivalUs: arrivesUs }));
+  if (socket !== undefined) putSocket(draft, assignFields(copySocket(socket), { lastArrivalUs: arrivesUs }));
   draft.effects.push({ type: 'packet', packet: { ...packet, arrivesUs, sequence: nextSequence(draft) } });
   return arrivesUs;
 }
@@ -270,7 +263,7 @@ export function expireHeld(draft: Draft, peer: MachineRank): Socket[] {
     }
   }
   const gone = left.filter((packet) => !expired.some((socket) => socket.id === packet.fromSocket));
-  setLink(draft, peer, changed(copyLink(link), { held: gone }));
+  setLink(draft, peer, assignFields(copyLink(link), { held: gone }));
   const first = gone[0];
   if (first !== undefined) armTcpTimeout(draft, peer, first.sentUs);
   for (const socket of expired) removeSocket(draft, socket);

@@ -4,7 +4,7 @@ import { filesInFolder, listPaths, readFile, type FileTree } from '../kernel/fil
 import { mapGet } from '../kernel/persistent-map.ts';
 import type { DiskEffect } from '../kernel/system.ts';
 import { fileStatus } from './disk-view.ts';
-import { reckonedDirtyBytes, TEST_DISK_PROFILE, TestMachineDisk } from './disk.test-support.ts';
+import { computeDirtyBytes, TEST_DISK_PROFILE, TestMachineDisk } from './disk.test-support.ts';
 
 const PAGE = 4096;
 const append = (path: string, sizeBytes: number, fill = 1): DiskEffect => ({
@@ -272,7 +272,7 @@ function pathOf(index: number): string {
 }
 
 /** A reference model of the operations performed and the data that must be durable. */
-class Watcher {
+class DiskModel {
   readonly disk: TestMachineDisk;
   /** Every full content that any file has had. */
   readonly contents = new Set<string>();
@@ -364,10 +364,10 @@ describe('random operations', () => {
   test('counts exactly the bytes missing from the device and eventually reaches zero', () => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(), (operations, seed) => {
-        const watcher = new Watcher(seed);
+        const watcher = new DiskModel(seed);
         for (const one of operations) {
           watcher.act(one);
-          expect(watcher.disk.disk.dirtyBytes).toBe(reckonedDirtyBytes(watcher.disk.disk));
+          expect(watcher.disk.disk.dirtyBytes).toBe(computeDirtyBytes(watcher.disk.disk));
         }
         watcher.disk.wait(watcher.disk.nowUs + 20_000_000);
         expect(watcher.disk.disk.dirtyBytes).toBe(0);
@@ -382,7 +382,7 @@ describe('random operations', () => {
   test('keeps flushed data, a consistent set of names and file prefixes after a power cut', () => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(), fc.boolean(), (operations, seed, torn) => {
-        const watcher = new Watcher(seed);
+        const watcher = new DiskModel(seed);
         for (const one of operations) watcher.act(one);
         watcher.disk.cutPower({ torn });
         const { device, cache } = watcher.disk.disk;

@@ -1,6 +1,6 @@
 import { assert } from '../kernel/assert.ts';
-import { cutFile, withGeneration, type FileTree } from '../kernel/files.ts';
-import { changed } from '../kernel/mutable.ts';
+import { truncatedFile, withGeneration, type FileTree } from '../kernel/files.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { arrayToList } from '../kernel/persistent-array.ts';
 import { mapEntries, mapGet, mapKeys } from '../kernel/persistent-map.ts';
 import { allCold } from './cold-reads.ts';
@@ -25,7 +25,7 @@ export interface PowerLoss {
  * `torn` interrupts write-back in the middle of a page of each dirty file. With neither, the outcome is random and may
  * include torn pages.
  */
-export interface Cut {
+export interface PowerCut {
   readonly exactDevice: number | null;
   readonly torn: boolean;
 }
@@ -34,10 +34,10 @@ export interface Cut {
  * Simulates power loss and empties the page cache. The device keeps the flushed data, a prefix of the journal and a
  * prefix of each dirty file's pages, of which the last may be torn.
  */
-export function losePower(draft: Draft, cut: Cut): PowerLoss {
+export function losePower(draft: Draft, cut: PowerCut): PowerLoss {
   const before = draft.state.disk.cache;
   const tornFiles: string[] = [];
-  if (cut.exactDevice !== null) takeDeviceOf(draft, cut.exactDevice);
+  if (cut.exactDevice !== null) restoreDeviceVersion(draft, cut.exactDevice);
   else {
     const journal = arrayToList(draft.state.disk.journal);
     let reached = cut.torn
@@ -51,7 +51,7 @@ export function losePower(draft: Draft, cut: Cut): PowerLoss {
   }
   const { disk } = draft.state;
   const { device } = disk;
-  draft.state.disk = changed(copyDisk(emptyDisk(device)), {
+  draft.state.disk = assignFields(copyDisk(emptyDisk(device)), {
     flushSequence: disk.flushSequence,
     nextGeneration: disk.nextGeneration,
     writtenBytes: disk.writtenBytes,
@@ -78,7 +78,7 @@ function folderOf(path: string): string {
 }
 
 /** Restores the device version at a flush sequence. The run cannot continue if that version is no longer kept. */
-function takeDeviceOf(draft: Draft, flushSequence: number): void {
+function restoreDeviceVersion(draft: Draft, flushSequence: number): void {
   const { disk } = draft.state;
   const version = disk.recentDevices.find((recent) => recent.flushSequence === flushSequence);
   assert(
@@ -95,15 +95,15 @@ function survive(draft: Draft, path: string, torn: boolean): boolean {
   const stored = mapGet(disk.device, path);
   // A file whose name never reached the device cannot survive.
   if (cached === undefined || stored === undefined) return false;
-  const chance = draw(draft, 'power-pages');
+  const roll = draw(draft, 'power-pages');
   if (stored.generation !== cached.generation && stored.dataEnd > 0) {
-    if (chance % 2 === 1) writeDevice(draft, path, cached);
+    if (roll % 2 === 1) writeDevice(draft, path, cached);
     return false;
   }
   const from = stored.generation === cached.generation ? stored.dataEnd : 0;
   const pageCount = Math.ceil((cached.dataEnd - from) / PAGE_BYTES);
   if (pageCount <= 0) return false;
-  const pages = torn ? 1 + (chance % pageCount) : chance % (pageCount + 1);
+  const pages = torn ? 1 + (roll % pageCount) : roll % (pageCount + 1);
   const reached = Math.min(cached.dataEnd, from + pages * PAGE_BYTES);
   const lastPage = reached - Math.max(from, reached - PAGE_BYTES);
   let tornBytes = 0;
@@ -111,7 +111,7 @@ function survive(draft: Draft, path: string, torn: boolean): boolean {
   else if (pages > 0 && draw(draft, 'power-torn') % 4 === 0) tornBytes = draw(draft, 'power-torn') % PAGE_BYTES;
   const end = Math.max(from, reached - tornBytes);
   if (end <= from) return false;
-  writeDevice(draft, path, withGeneration(cutFile(cached, end), cached.generation));
+  writeDevice(draft, path, withGeneration(truncatedFile(cached, end), cached.generation));
   return tornBytes > 0;
 }
 

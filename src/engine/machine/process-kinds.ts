@@ -40,7 +40,7 @@ type Input = SystemInput<WireMessage, ProcessCommandInput>;
 type Effect = SystemEffect<WireMessage, ProcessTrace>;
 export type ProcessStep = Step<ProcessState, Effect>;
 
-export interface StartFacts {
+export interface StartParams {
   readonly files: FileTree;
   readonly incarnation: number;
   readonly host: HostName;
@@ -51,7 +51,7 @@ export interface StartFacts {
  * Worker does not load the others.
  */
 export interface Programs {
-  readonly initProcess: (spec: ProcessSpec, start: StartFacts, context: StepContext) => ProcessStep;
+  readonly initProcess: (spec: ProcessSpec, start: StartParams, context: StepContext) => ProcessStep;
   readonly stepProcess: (process: ProcessState, input: Input, context: StepContext) => ProcessStep;
 }
 

@@ -1,4 +1,4 @@
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { emptyArray, arrayPush, arrayToList } from '../kernel/persistent-array.ts';
 import { mapValues } from '../kernel/persistent-map.ts';
 import type { SystemEffect, SystemInput } from '../kernel/system.ts';
@@ -45,13 +45,13 @@ function setStatus(draft: Draft, status: ProcessStatus): void {
 }
 
 /** The number of supervisor restarts after a manual start. */
-export const RESTARTS = 5;
+export const MAX_RESTARTS = 5;
 
 export function startProcess(draft: Draft, restartsLeft: number): void {
   const { status, incarnation } = draft.state.process;
   if (status === 'starting' || status === 'running' || status === 'paused') return;
   const next = incarnation + 1;
-  setSlot(draft, changed(stoppedSlot('starting', next), { statusSinceUs: draft.nowUs, restartsLeft }));
+  setSlot(draft, assignFields(stoppedSlot('starting', next), { statusSinceUs: draft.nowUs, restartsLeft }));
   trace(draft, { type: 'ProcessStarting', incarnation: next });
   const atUs = draft.nowUs + draft.environment.spec.profile.processStartUs;
   schedule(draft, { atUs, class: EVENT_CLASS.timer, input: { type: 'processReady', incarnation: next } });
@@ -159,7 +159,7 @@ function signalEnd(draft: Draft): void {
 }
 
 /** Restarts the process gracefully. One that is still starting has not read its config yet and is left alone. */
-export function restartInOrder(draft: Draft): void {
+export function restartGracefully(draft: Draft): void {
   const { process } = draft.state;
   if (process.status !== 'running' && process.status !== 'paused') return;
   process.startsAgain = true;
@@ -171,7 +171,7 @@ export function killProcess(draft: Draft): void {
   const { status } = draft.state.process;
   if (status !== 'running' && status !== 'paused' && status !== 'starting') return;
   closeAllSockets(draft);
-  setSlot(draft, changed(stoppedSlot('killed', draft.state.process.incarnation), { statusSinceUs: draft.nowUs }));
+  setSlot(draft, assignFields(stoppedSlot('killed', draft.state.process.incarnation), { statusSinceUs: draft.nowUs }));
   trace(draft, { type: 'ProcessKilled' });
 }
 
@@ -180,7 +180,7 @@ function exitProcess(draft: Draft, exit: { code: number; reason: string }): void
   const { incarnation, restartsLeft, startsAgain } = draft.state.process;
   setSlot(
     draft,
-    changed(stoppedSlot('exited', incarnation), {
+    assignFields(stoppedSlot('exited', incarnation), {
       exitCode: exit.code,
       exitReason: exit.reason,
       statusSinceUs: draft.nowUs,
@@ -188,7 +188,7 @@ function exitProcess(draft: Draft, exit: { code: number; reason: string }): void
     }),
   );
   trace(draft, { type: 'ProcessExited', code: exit.code, reason: exit.reason });
-  if (startsAgain) return startProcess(draft, RESTARTS);
+  if (startsAgain) return startProcess(draft, MAX_RESTARTS);
   if (!isFailure(exit.code) || restartsLeft === 0) return;
   const atUs = draft.nowUs + draft.environment.spec.profile.restartDelayUs;
   schedule(draft, { atUs, class: EVENT_CLASS.timer, input: { type: 'processRestart', incarnation } });

@@ -10,7 +10,7 @@ import {
   type MachineSpec,
   type MachineState,
   type Packet,
-  type Surroundings,
+  type Topology,
   type TraceRecord,
   type MachineRoles,
 } from './contract.ts';
@@ -54,7 +54,7 @@ export interface RunnerOptions {
   readonly programs: Programs;
   readonly seed: number;
   readonly epochMs: number;
-  readonly surroundings: Surroundings;
+  readonly surroundings: Topology;
   /** The compression codecs. Without them, nothing can be compressed. */
   readonly codecs?: Codecs;
 }
@@ -154,6 +154,6 @@ export function programOf({ environment, state }: Runner): ProcessSpec {
 }
 
 /** Returns a machine's roles. They never change, whichever program it runs. */
-export function rolesOf({ roles }: Surroundings, rank: MachineRank): MachineRoles {
+export function rolesOf({ roles }: Topology, rank: MachineRank): MachineRoles {
   return required(roles[rank], 'a machine of that rank');
 }

@@ -1,4 +1,4 @@
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { assert } from '../kernel/assert.ts';
 import { ACCEPTED } from '../kernel/system.ts';
 import type { Packet, Socket } from './contract.ts';
@@ -22,7 +22,7 @@ export function onPacket(draft: Draft, packet: Packet): void {
   if (socket === undefined || !belongsTo(packet, socket)) return sendReset(draft, packet);
   switch (packet.kind) {
     case 'synAck':
-      putSocket(draft, changed(copySocket(socket), { peerSocket: packet.fromSocket, status: 'open' }));
+      putSocket(draft, assignFields(copySocket(socket), { peerSocket: packet.fromSocket, status: 'open' }));
       return deliver(draft, { type: 'connected', owner: socket.owner, connection: socket.connection });
     case 'data':
       assert(packet.message !== null, 'a data segment to carry a message');

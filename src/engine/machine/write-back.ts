@@ -9,7 +9,7 @@ import {
   changeDisk,
   count,
   missingBytes,
-  slowness,
+  slowdownFactor,
   throttleLimit,
   transferUs,
 } from './disk-state.ts';
@@ -41,7 +41,7 @@ export function writeBack(draft: Draft): void {
  * Applies the dirty limits after a write. The background limit starts write-back, and the hard limit also throttles the
  * writer.
  */
-export function heedDirtyLimits(draft: Draft): void {
+export function applyDirtyLimits(draft: Draft): void {
   const { dirtyBytes, writingBack } = draft.state.disk;
   const { profile } = draft.environment.spec;
   const limitBytes = backgroundLimit(profile);
@@ -91,7 +91,7 @@ function submit(draft: Draft, images: readonly PathImage[]): void {
     sizeBytes += missing;
     if (missing > 0) seekCount += 1;
   }
-  const seeksUs = seekCount * draft.environment.spec.profile.deviceSeekUs * slowness(draft);
+  const seeksUs = seekCount * draft.environment.spec.profile.deviceSeekUs * slowdownFactor(draft);
   const doneUs = Math.max(draft.nowUs, disk.deviceFreeUs) + seeksUs + transferUs(draft, sizeBytes);
   changeDisk(draft, { deviceFreeUs: doneUs, writingBack: images });
   schedule(draft, { atUs: doneUs, class: EVENT_CLASS.disk, input: { type: 'writtenBack', boot: bootOf(draft) } });
@@ -111,5 +111,5 @@ export function finishWriteBack(draft: Draft): void {
     writeDevice(draft, path, image);
   }
   if (writtenBackBytes > 0) count(draft, { writtenBackBytes });
-  heedDirtyLimits(draft);
+  applyDirtyLimits(draft);
 }

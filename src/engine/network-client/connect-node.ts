@@ -1,4 +1,4 @@
-import { changed } from '../kernel/mutable.ts';
+import { assignFields } from '../kernel/mutable.ts';
 import { mapSet } from '../kernel/persistent-map.ts';
 import { msToUs, type InstantUs } from '../kernel/units.ts';
 import type { NodeAddress } from './contract.ts';
@@ -28,13 +28,13 @@ export function connectNode(client: NetworkClientState, address: NodeAddress, sc
     inFlight: [],
   };
   scope.effects.push({ type: 'connect', owner: config.owner, connection, host: address.host, port: address.port });
-  const next: NetworkClientState = changed(copyClient(client), {
+  const next: NetworkClientState = assignFields(copyClient(client), {
     nodes: mapSet(client.nodes, String(address.nodeId), node),
     connections: mapSet(client.connections, String(connection), address.nodeId),
   });
   if (next.timerUs !== null && next.timerUs <= deadlineUs) return next;
   scope.effects.push({ type: 'setTimer', owner: config.owner, name: TIMER, atUs: deadlineUs });
-  return changed(copyClient(next), { timerUs: deadlineUs });
+  return assignFields(copyClient(next), { timerUs: deadlineUs });
 }
 
 /** Returns whether a request queued now would be sent immediately (NetworkClient.canSendRequest). */

@@ -5,7 +5,7 @@ import { fetchResponse, fetchResponsePartitionData } from '../protocol/generated
 import {
   buildFetch,
   NEW_FETCH_SESSION,
-  onSessionAnswer,
+  onSessionResponse,
   renewSession,
   type FetchSessionHandler,
   type SessionPartition,
@@ -55,7 +55,7 @@ function answerTo(
     partitions: [fetchResponsePartitionData()],
   }));
   const isFull = handler.epoch === 0;
-  return onSessionAnswer(
+  return onSessionResponse(
     handler,
     fetchResponse({ errorCode: errorCode(errorName), sessionId, responses: isFull && errorName === 'NONE' ? all : [] }),
   );
@@ -138,7 +138,7 @@ describe('responses', () => {
 
   test('discards a throttled full response that has no partitions', () => {
     const full = named(buildFetch(NEW_FETCH_SESSION, [ask('orders', 0)])).handler;
-    expect(onSessionAnswer(full, fetchResponse({ sessionId: 0, throttleTimeMs: 100 }))).toMatchObject({
+    expect(onSessionResponse(full, fetchResponse({ sessionId: 0, throttleTimeMs: 100 }))).toMatchObject({
       usable: false,
       handler: { epoch: 0 },
     });

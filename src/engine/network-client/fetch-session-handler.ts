@@ -96,7 +96,7 @@ function buildChanges(
   const replaced: SessionPartition[] = [];
   let place = 0;
   for (const before of handler.partitions) {
-    const at = placeOf(wanted, before.key, place);
+    const at = indexOfPartition(wanted, before.key, place);
     const now = wanted[at];
     if (now === undefined) {
       removed.push(before);
@@ -105,10 +105,10 @@ function buildChanges(
     place = at + 1;
     partitions.push(now);
     if (before === now) continue;
-    if (isAnotherTopic(before, now)) replaced.push(before);
+    if (isRecreatedTopic(before, now)) replaced.push(before);
     if (before.topicId !== now.topicId || !isSameFetch(before.fetch, now.fetch)) altered.push(now);
   }
-  const isNew = (partition: SessionPartition): boolean => placeOf(handler.partitions, partition.key, 0) < 0;
+  const isNew = (partition: SessionPartition): boolean => indexOfPartition(handler.partitions, partition.key, 0) < 0;
   const added = partitions.length === wanted.length ? NO_PARTITIONS : wanted.filter(isNew);
   for (const partition of added) partitions.push(partition);
   const { sessionId, epoch } = handler;
@@ -127,14 +127,14 @@ function buildChanges(
  * Returns a partition's index, or -1. The search starts at `from` and wraps, because the list is usually close to
  * session order.
  */
-function placeOf(partitions: readonly SessionPartition[], key: string, from: number): number {
+function indexOfPartition(partitions: readonly SessionPartition[], key: string, from: number): number {
   for (let i = from; i < partitions.length; i++) if (partitions[i]?.key === key) return i;
   for (let i = 0; i < from; i++) if (partitions[i]?.key === key) return i;
   return -1;
 }
 
 /** Returns whether the topic was recreated under the same name, so that the node must forget the old id. */
-function isAnotherTopic(before: SessionPartition, now: SessionPartition): boolean {
+function isRecreatedTopic(before: SessionPartition, now: SessionPartition): boolean {
   return before.topicId !== now.topicId && before.topicId !== ZERO_UUID && now.topicId !== ZERO_UUID;
 }
 
@@ -176,24 +176,24 @@ function groupForgotten(partitions: readonly SessionPartition[]): readonly Fetch
  * Updates the session from a response and returns whether its data is usable. After a session error, or a throttled
  * full response that omits partitions (KIP-219), it is not, and the next request is a full fetch.
  */
-export function onSessionAnswer(
+export function onSessionResponse(
   handler: FetchSessionHandler,
   response: FetchResponse,
 ): { readonly handler: FetchSessionHandler; readonly usable: boolean } {
   if (response.errorCode !== 0) {
     const isGone = errorName(response.errorCode) === 'FETCH_SESSION_ID_NOT_FOUND';
     return {
-      handler: isGone ? inEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH) : renewSession(handler),
+      handler: isGone ? withEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH) : renewSession(handler),
       usable: false,
     };
   }
   const isFull = isFullFetch(handler.epoch);
   if (isFull && countPartitions(response) !== handler.partitions.length)
-    return { handler: inEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH), usable: false };
+    return { handler: withEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH), usable: false };
   if (response.sessionId === NO_SESSION)
-    return { handler: inEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH), usable: true };
+    return { handler: withEpoch(handler, NO_SESSION, INITIAL_SESSION_EPOCH), usable: true };
   return {
-    handler: inEpoch(handler, response.sessionId, nextSessionEpoch(isFull ? INITIAL_SESSION_EPOCH : handler.epoch)),
+    handler: withEpoch(handler, response.sessionId, nextSessionEpoch(isFull ? INITIAL_SESSION_EPOCH : handler.epoch)),
     usable: true,
   };
 }
@@ -204,7 +204,7 @@ function countPartitions(response: FetchResponse): number {
   return count;
 }
 
-function inEpoch(handler: FetchSessionHandler, sessionId: number, epoch: number): FetchSessionHandler {
+function withEpoch(handler: FetchSessionHandler, sessionId: number, epoch: number): FetchSessionHandler {
   return { sessionId, epoch, partitions: handler.partitions, wanted: handler.wanted };
 }
 
@@ -215,5 +215,5 @@ export function closingFetch({ sessionId }: FetchSessionHandler): SessionFields 
 
 /** Makes the next request close the session and create a new one, after a missing or unexpected response. */
 export function renewSession(handler: FetchSessionHandler): FetchSessionHandler {
-  return inEpoch(handler, handler.sessionId, INITIAL_SESSION_EPOCH);
+  return withEpoch(handler, handler.sessionId, INITIAL_SESSION_EPOCH);
 }

@@ -1,5 +1,5 @@
 import { NO_CODECS } from '../kernel/codecs.ts';
-import { SOUND_DISK } from '../kernel/machine-contract.ts';
+import { HEALTHY_DISK } from '../kernel/machine-contract.ts';
 import { describe, expect, test } from 'vitest';
 import type { SystemInput } from '../kernel/system.ts';
 import { makeResponse } from '../protocol/frames.ts';
@@ -49,7 +49,7 @@ function newHarness(config: Partial<NetworkClientConfig> = {}) {
       allocate: (size) => new Uint8Array(size),
       codecs: NO_CODECS,
       nextConnection: () => ++connections,
-      ...SOUND_DISK,
+      ...HEALTHY_DISK,
     },
   });
   const take = (result: NetworkResult): void => {

@@ -1,5 +1,5 @@
 import { assert, AssertionError } from '../kernel/assert.ts';
-import { changed, type Mutable } from '../kernel/mutable.ts';
+import { assignFields, type Mutable } from '../kernel/mutable.ts';
 import { mapDelete, mapGet, mapSet, mapValues, emptyMap, type PersistentMap } from '../kernel/persistent-map.ts';
 import type { StepContext } from '../kernel/machine-contract.ts';
 import type { SystemInput } from '../kernel/system.ts';
@@ -124,7 +124,7 @@ function flushNode(client: NetworkClientState, nodeId: number, scope: NetworkSco
     return { client: armTimer(client, scope), events: [] };
   }
   if (node.status !== 'ready') return { client, events: [] };
-  return sendWaiting(client, node, scope);
+  return sendQueued(client, node, scope);
 }
 
 function connect(client: NetworkClientState, node: NodeState, scope: NetworkScope): NetworkClientState {
@@ -138,14 +138,14 @@ function connect(client: NetworkClientState, node: NodeState, scope: NetworkScop
     port: node.address.port,
   });
   const deadlineUs = scope.context.nowUs + msToUs(config.connectionSetupTimeoutMs);
-  const next = putNode(client, changed(copyNode(node), { status: 'connecting', connection, deadlineUs }));
+  const next = putNode(client, assignFields(copyNode(node), { status: 'connecting', connection, deadlineUs }));
   return armTimer(
-    changed(copyClient(next), { connections: mapSet(next.connections, String(connection), node.address.nodeId) }),
+    assignFields(copyClient(next), { connections: mapSet(next.connections, String(connection), node.address.nodeId) }),
     scope,
   );
 }
 
-function sendWaiting(client: NetworkClientState, node: NodeState, scope: NetworkScope): NetworkResult {
+function sendQueued(client: NetworkClientState, node: NodeState, scope: NetworkScope): NetworkResult {
   const events: NetworkEvent[] = [];
   const current = copyClient(client);
   let inFlight = node.inFlight;
@@ -211,7 +211,7 @@ export function onNetworkInput(
       });
     case 'timer':
       return input.name === TIMER
-        ? onTimer(changed(copyClient(client), { timerUs: null }), scope)
+        ? onTimer(assignFields(copyClient(client), { timerUs: null }), scope)
         : { client, events: [] };
     default:
       return { client, events: [] };
@@ -250,15 +250,15 @@ function onConnected(client: NetworkClientState, connection: ConnectionId, scope
     internal: true,
   };
   const next = putNode(
-    changed(copyClient(client), { nextCorrelationId: nextCorrelation(correlationId) }),
-    changed(copyNode(node), { status: 'checkingApiVersions', inFlight: [inFlight] }),
+    assignFields(copyClient(client), { nextCorrelationId: nextCorrelation(correlationId) }),
+    assignFields(copyNode(node), { status: 'checkingApiVersions', inFlight: [inFlight] }),
   );
   return { client: armTimer(next, scope), events: [] };
 }
 
 function becomeReady(client: NetworkClientState, node: NodeState, scope: NetworkScope): NetworkResult {
   assert(node.connection !== null, 'a connection when ready');
-  const ready = putNode(client, changed(copyNode(node), { status: 'ready', failures: 0 }));
+  const ready = putNode(client, assignFields(copyNode(node), { status: 'ready', failures: 0 }));
   const flushed = flushNode(ready, node.address.nodeId, scope);
   return {
     client: armTimer(flushed.client, scope),
@@ -286,32 +286,32 @@ function onReceived(
   const flushed = flushNode(putNode(client, answered), node.address.nodeId, scope);
   return {
     client: flushed.client,
-    events: withFirst(
+    events: prependEvent(
       { type: 'response', nodeId: node.address.nodeId, tag: first.tag, frame: message },
       flushed.events,
     ),
   };
 }
 
-function withFirst(event: NetworkEvent, events: readonly NetworkEvent[]): readonly NetworkEvent[] {
+function prependEvent(event: NetworkEvent, events: readonly NetworkEvent[]): readonly NetworkEvent[] {
   return events.length === 0 ? [event] : [event, ...events];
 }
 
-interface Closing {
+interface CloseParams {
   readonly reason: 'disconnected' | 'timeout' | 'refused';
   readonly scope: NetworkScope;
 }
 
 /** Fails a closed connection's in-flight and queued requests and starts the reconnect backoff. */
-function onClosed(client: NetworkClientState, connection: ConnectionId, closing: Closing): NetworkResult {
+function onClosed(client: NetworkClientState, connection: ConnectionId, closing: CloseParams): NetworkResult {
   const node = nodeOfConnection(client, connection);
-  const without: NetworkClientState = changed(copyClient(client), {
+  const without: NetworkClientState = assignFields(copyClient(client), {
     connections: mapDelete(client.connections, String(connection)),
   });
   return node === undefined ? { client: without, events: [] } : failNode(without, node, closing);
 }
 
-function failNode(client: NetworkClientState, node: NodeState, closing: Closing): NetworkResult {
+function failNode(client: NetworkClientState, node: NodeState, closing: CloseParams): NetworkResult {
   const { nodeId } = node.address;
   const events: NetworkEvent[] = [{ type: 'nodeLost', nodeId }];
   for (const request of node.inFlight)
@@ -323,7 +323,7 @@ function failNode(client: NetworkClientState, node: NodeState, closing: Closing)
   const deadlineUs = closing.scope.context.nowUs + backOffUs(client.config, failures, closing.scope);
   const next = putNode(
     client,
-    changed(copyNode(node), {
+    assignFields(copyNode(node), {
       status: 'disconnected',
       connection: null,
       failures,
@@ -358,7 +358,9 @@ function onTimer(client: NetworkClientState, scope: NetworkScope): NetworkResult
 function timeOut(client: NetworkClientState, node: NodeState, scope: NetworkScope): NetworkResult {
   assert(node.connection !== null, 'a connection to time out');
   scope.effects.push({ type: 'close', connection: node.connection });
-  const without = changed(copyClient(client), { connections: mapDelete(client.connections, String(node.connection)) });
+  const without = assignFields(copyClient(client), {
+    connections: mapDelete(client.connections, String(node.connection)),
+  });
   return failNode(without, node, { reason: 'timeout', scope });
 }
 
@@ -388,7 +390,7 @@ function armUntil(client: NetworkClientState, deadlineUs: InstantUs, scope: Netw
   if (deadlineUs === Infinity || (client.timerUs !== null && client.timerUs <= deadlineUs)) return client;
   const atUs = Math.max(deadlineUs, scope.context.nowUs);
   scope.effects.push({ type: 'setTimer', owner: client.config.owner, name: TIMER, atUs });
-  return changed(copyClient(client), { timerUs: atUs });
+  return assignFields(copyClient(client), { timerUs: atUs });
 }
 
 /** Closes the connection to a node and reports its in-flight and queued requests as failed. */
@@ -400,11 +402,11 @@ export function disconnectNode(client: NetworkClientState, nodeId: number, scope
 }
 
 /** Closes and removes a node without emitting events. */
-export function forgetNode(client: NetworkClientState, nodeId: number, scope: NetworkScope): NetworkClientState {
+export function removeNode(client: NetworkClientState, nodeId: number, scope: NetworkScope): NetworkClientState {
   const node = nodeOf(client, nodeId);
   if (node === undefined) return client;
   if (node.connection !== null) scope.effects.push({ type: 'close', connection: node.connection });
   const connections =
     node.connection === null ? client.connections : mapDelete(client.connections, String(node.connection));
-  return changed(copyClient(client), { connections, nodes: mapDelete(client.nodes, String(nodeId)) });
+  return assignFields(copyClient(client), { connections, nodes: mapDelete(client.nodes, String(nodeId)) });
 }

@@ -7,8 +7,8 @@ import { describeConfigsRequest } from '../protocol/generated/describe-configs-r
 import { incrementalAlterConfigsRequest } from '../protocol/generated/incremental-alter-configs-request.ts';
 import {
   answerTo,
-  ask,
-  brokerPart,
+  sendRequest,
+  brokerStateOf,
   command,
   createTopic,
   kafkaWithOrders,
@@ -29,7 +29,7 @@ const TOPIC = 2;
  */
 function alter(
   kafka: TestKafka,
-  asked: number,
+  targetBroker: number,
   name: string,
   configs: Readonly<Record<string, string | null>>,
 ): string | null {
@@ -39,26 +39,36 @@ function alter(
     value,
   }));
   const resources = [{ resourceType: BROKER, resourceName: name, configs: operations }];
-  const tag = ask(kafka, asked, 'IncrementalAlterConfigs', incrementalAlterConfigsRequest({ resources }));
+  const tag = sendRequest(
+    kafka,
+    targetBroker,
+    'IncrementalAlterConfigs',
+    incrementalAlterConfigsRequest({ resources }),
+  );
   run(kafka, 1);
   return answerTo(kafka, tag, 'IncrementalAlterConfigs')?.responses[0]?.errorMessage ?? null;
 }
 
 function described(
   kafka: TestKafka,
-  asked: number,
+  targetBroker: number,
   resource: { readonly type: number; readonly name: string },
   config: string,
 ): string {
   const resources = [{ resourceType: resource.type, resourceName: resource.name, configurationKeys: [config] }];
-  const tag = ask(kafka, asked, 'DescribeConfigs', describeConfigsRequest({ resources, includeSynonyms: false }));
+  const tag = sendRequest(
+    kafka,
+    targetBroker,
+    'DescribeConfigs',
+    describeConfigsRequest({ resources, includeSynonyms: false }),
+  );
   run(kafka, 1);
   const [entry] = answerTo(kafka, tag, 'DescribeConfigs')?.results[0]?.configs ?? [];
   return `${entry?.value} ${CONFIG_SOURCES[entry?.configSource ?? 0]}`;
 }
 
 const retentionOf = (kafka: TestKafka, broker: number): number | undefined =>
-  mapGet(brokerPart(kafka, broker).partitions, 'orders-0')?.log.config.retentionMs;
+  mapGet(brokerStateOf(kafka, broker).partitions, 'orders-0')?.log.config.retentionMs;
 
 describe('dynamic broker configs', () => {
   test('applies cluster-wide configs on all brokers, below per-broker and topic overrides', () => {
@@ -90,7 +100,7 @@ describe('dynamic broker configs', () => {
     for (const topic of ['a', 'b', 'c', 'd']) createTopic(kafka, topic, { '0': [2, 1] });
     run(kafka, 3);
     const copied = () =>
-      mapValues(brokerPart(kafka, 1).fetchers).map((fetcher) =>
+      mapValues(brokerStateOf(kafka, 1).fetchers).map((fetcher) =>
         fetcher.partitions.map((partition) => partition.key).toSorted(),
       );
     expect(copied().flat()).toHaveLength(5);
@@ -122,10 +132,10 @@ describe('dynamic broker configs', () => {
     expect(alter(kafka, 1, '', { 'log.segment.bytes': '2048' })).toBeNull();
     command(kafka, 'b2', { type: 'start' });
     expect(runUntil(kafka, 60, () => serverOf(kafka, 2)?.phase.name === 'running')).toBe(true);
-    expect(brokerPart(kafka, 2).config.cleaner.backoffMs).toBe(100);
+    expect(brokerStateOf(kafka, 2).config.cleaner.backoffMs).toBe(100);
     expect(
-      mapGet(brokerPart(kafka, 2).idleLogs, 'orders-0')?.config.segmentBytes ??
-        mapGet(brokerPart(kafka, 2).partitions, 'orders-0')?.log.config.segmentBytes,
+      mapGet(brokerStateOf(kafka, 2).idleLogs, 'orders-0')?.config.segmentBytes ??
+        mapGet(brokerStateOf(kafka, 2).partitions, 'orders-0')?.log.config.segmentBytes,
     ).toBe(2048);
     expect(serverOf(kafka, 2)?.controller.settings.uncleanElection).toBe(false);
   });
@@ -163,7 +173,7 @@ describe('dynamic broker configs', () => {
     const resources = [
       { resourceType: BROKER, resourceName: '', configs: [{ name: 'log.segment.bytes', value: '5000' }] },
     ];
-    const tag = ask(kafka, 1, 'AlterConfigs', alterConfigsRequest({ resources }));
+    const tag = sendRequest(kafka, 1, 'AlterConfigs', alterConfigsRequest({ resources }));
     run(kafka, 1);
     expect(errorName(answerTo(kafka, tag, 'AlterConfigs')?.responses[0]?.errorCode ?? -1)).toBe('NONE');
     expect(znode(kafka, '/config/brokers/<default>')).toBe('{"version":1,"config":{"log.segment.bytes":"5000"}}');
@@ -173,7 +183,7 @@ describe('dynamic broker configs', () => {
 
 function alterTopic(kafka: TestKafka): string | null {
   const configs = [{ name: 'unclean.leader.election.enable', configOperation: 0, value: 'TRUE' }];
-  const tag = ask(
+  const tag = sendRequest(
     kafka,
     1,
     'IncrementalAlterConfigs',

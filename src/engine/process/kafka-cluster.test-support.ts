@@ -15,7 +15,7 @@ import {
   runEvent,
   type Runner,
 } from '../machine/runner.ts';
-import { surroundingsOf, TEST_PROFILE } from '../machine/surroundings.test-support.ts';
+import { topologyOf, TEST_PROFILE } from '../machine/topology.test-support.ts';
 import type { NetworkEvent } from '../network-client/contract.ts';
 import {
   newNetworkClient,
@@ -31,7 +31,7 @@ import {
   type ZooKeeperServerConfig,
   type ZooKeeperState,
 } from '../control-plane/zookeeper/ensemble/server.ts';
-import type { ZkOperation, ZkTold } from '../control-plane/zookeeper/client/contract.ts';
+import type { ZkOperation, ZkEvent } from '../control-plane/zookeeper/client/contract.ts';
 import {
   callZooKeeper,
   newZooKeeperSession,
@@ -49,7 +49,7 @@ type ClientCommand =
 interface ClientState {
   readonly session: ZooKeeperSession;
   readonly network: NetworkClientState;
-  readonly told: readonly ZkTold[];
+  readonly told: readonly ZkEvent[];
   readonly events: readonly NetworkEvent[];
 }
 
@@ -111,21 +111,25 @@ function nextClient(
   scope: { context: StepContext; effects: SystemEffect<WireMessage, never>[] },
 ): ClientState {
   if (input.type === 'command') {
-    const asked = input.command;
-    if ('zk' in asked)
+    const clientCommand = input.command;
+    if ('zk' in clientCommand)
       return {
         ...state,
-        session: callZooKeeper(state.session, { type: 'zk', tag: asked.tag, operations: asked.zk }, scope),
+        session: callZooKeeper(
+          state.session,
+          { type: 'zk', tag: clientCommand.tag, operations: clientCommand.zk },
+          scope,
+        ),
       };
-    const node = { nodeId: asked.broker, host: `b${asked.broker}`, port: 9092 };
+    const node = { nodeId: clientCommand.broker, host: `b${clientCommand.broker}`, port: 9092 };
     const result = queueRequest(
       state.network,
       {
         node,
-        api: asked.api,
-        version: LATEST_VERSIONS[asked.api],
-        body: asked.body,
-        tag: asked.tag,
+        api: clientCommand.api,
+        version: LATEST_VERSIONS[clientCommand.api],
+        body: clientCommand.body,
+        tag: clientCommand.tag,
         expectsResponse: true,
       } as never,
       scope,
@@ -178,7 +182,7 @@ export function newTestKafka(
     ...brokerIds.map((id) => `b${id}`),
     'client',
   ];
-  const surroundings = surroundingsOf(hosts, kindOf, LINK);
+  const surroundings = topologyOf(hosts, kindOf, LINK);
   const servers = hosts.slice(0, zookeepers);
   const runners = hosts.map((host, rank) =>
     newRunner({
@@ -250,7 +254,7 @@ export function command(kafka: TestKafka, host: string, what: MachineCommand): v
   });
 }
 
-export function cut(kafka: TestKafka, a: string, b: string, isCut: boolean): void {
+export function setLinkCut(kafka: TestKafka, a: string, b: string, isCut: boolean): void {
   const rank = (host: string): number => runnerOf(kafka, host).environment.spec.rank;
   command(kafka, a, { type: 'setLink', to: rank(b), cut: isCut, settings: null });
   command(kafka, b, { type: 'setLink', to: rank(a), cut: isCut, settings: null });
@@ -287,7 +291,7 @@ export function serverOf(kafka: TestKafka, brokerId: number): KafkaServerState |
   return processState<KafkaServerState>(kafka, `b${brokerId}`);
 }
 
-export function brokerPart(kafka: TestKafka, brokerId: number): BrokerState {
+export function brokerStateOf(kafka: TestKafka, brokerId: number): BrokerState {
   const broker = serverOf(kafka, brokerId)?.broker ?? null;
   if (broker === null) throw new Error(`no broker part in b${brokerId}`);
   return broker;
@@ -308,7 +312,7 @@ export function fileText(kafka: TestKafka, brokerId: number, path: string): stri
   return bytes === null ? null : utf8Decode(bytes);
 }
 
-export function askZooKeeper(kafka: TestKafka, operations: readonly ZkOperation[]): void {
+export function sendToZooKeeper(kafka: TestKafka, operations: readonly ZkOperation[]): void {
   const tag = `zk-${kafka.tags++}`;
   command(kafka, 'client', { type: 'client', command: { zk: operations, tag } as never });
 }
@@ -327,7 +331,7 @@ export function createTopic(
     ephemeral: false,
     sequential: false,
   });
-  askZooKeeper(kafka, [
+  sendToZooKeeper(kafka, [
     node(`/config/topics/${topic}`, { version: 1, config: configs }),
     node(`/brokers/topics/${topic}`, {
       version: 3,
@@ -340,7 +344,12 @@ export function createTopic(
 }
 
 /** Sends a request and returns the tag for looking up its response. */
-export function ask<Api extends ApiName>(kafka: TestKafka, broker: number, api: Api, body: RequestBodies[Api]): string {
+export function sendRequest<Api extends ApiName>(
+  kafka: TestKafka,
+  broker: number,
+  api: Api,
+  body: RequestBodies[Api],
+): string {
   const tag = `request-${kafka.tags++}`;
   command(kafka, 'client', { type: 'client', command: { api, broker, body, tag } as never });
   return tag;
@@ -369,7 +378,9 @@ export function kafkaWithOrders(
   expect(runUntil(kafka, 10, () => [1, 2].every((id) => serverOf(kafka, id)?.phase.name === 'running'))).toBe(true);
   createTopic(kafka, 'orders', { '0': replicas });
   expect(
-    runUntil(kafka, 10, () => [1, 2].every((id) => mapGet(brokerPart(kafka, id).partitions, 'orders-0') !== undefined)),
+    runUntil(kafka, 10, () =>
+      [1, 2].every((id) => mapGet(brokerStateOf(kafka, id).partitions, 'orders-0') !== undefined),
+    ),
   ).toBe(true);
   return kafka;
 }

@@ -8,9 +8,9 @@ import type { ApiName, ResponseBodies } from '../protocol/generated/apis.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
 import {
   setConnections,
-  tellBroker,
-  tellController,
-  tellTopicAdmin,
+  enqueueForBroker,
+  enqueueForController,
+  enqueueForTopicAdmin,
   type AcceptedConnection,
   type Work,
 } from './kafka-server-state.ts';
@@ -79,11 +79,11 @@ function begin(work: Work, accepted: AcceptedConnection, frame: RequestFrame): v
     case 'broker':
     case 'groupCoordinator':
     case 'brokerAdapter':
-      return tellBroker(work, { type: 'request', requestId, frame, clientHost: accepted.peer });
+      return enqueueForBroker(work, { type: 'request', requestId, frame, clientHost: accepted.peer });
     case 'topicAdmin':
-      return tellTopicAdmin(work, { type: 'request', requestId, frame });
+      return enqueueForTopicAdmin(work, { type: 'request', requestId, frame });
     case 'controller':
-      return tellController(work, { type: 'request', requestId, frame });
+      return enqueueForController(work, { type: 'request', requestId, frame });
     case 'unserved':
       return closeAccepted(work, requestId);
     default:

@@ -61,7 +61,11 @@ export function failedDirOf(state: KafkaServerState, failure: DiskFailure): DirF
  * Takes a failed log dir offline so that the step can be rerun without it (LogManager.handleLogDirFailure). If it was
  * the last one, the process halts without a controlled shutdown (Exit.halt) and this returns false.
  */
-export function survivesWithout(work: Work, failure: DirFailure, perform: (effect: AdapterEffect) => void): boolean {
+export function handleLogDirFailure(
+  work: Work,
+  failure: DirFailure,
+  perform: (effect: AdapterEffect) => void,
+): boolean {
   const dirs = logDirsOf(work.state);
   traceFailure(work, { ...failure, reason: failure.path });
   if (dirs.online.length <= 1) {

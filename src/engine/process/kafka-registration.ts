@@ -1,10 +1,10 @@
 import { NO_EPOCH } from '../kernel/units.ts';
-import { brokerZnode } from '../protocol/znode-texts.ts';
+import { brokerZnode } from '../protocol/znode-json.ts';
 import { brokerPath } from '../protocol/znodes.ts';
-import type { ZkAnswer, ZkResult } from '../control-plane/zookeeper/client/contract.ts';
+import type { ZkResponse, ZkResult } from '../control-plane/zookeeper/client/contract.ts';
 import { serveWaitingRequests } from './kafka-connections.ts';
-import { tellBroker, tellController, traceBroker, updateState, type Work } from './kafka-server-state.ts';
-import { askZooKeeper, SERVER_TAG } from './kafka-session.ts';
+import { enqueueForBroker, enqueueForController, traceBroker, updateState, type Work } from './kafka-server-state.ts';
+import { callFromServer, SERVER_TAG } from './kafka-session.ts';
 import { fail } from './kafka-shutdown.ts';
 
 const CREATE = 'register';
@@ -18,7 +18,7 @@ export function register(work: Work): void {
   const { config } = work.state;
   const path = brokerPath(config.brokerId);
   const data = brokerZnode(config, work.scope.context.nowMs);
-  askZooKeeper(work, CREATE, [
+  callFromServer(work, CREATE, [
     {
       op: 'multi',
       operations: [
@@ -29,22 +29,22 @@ export function register(work: Work): void {
   ]);
 }
 
-export function isRegistrationAnswer(answer: ZkAnswer): boolean {
-  return answer.tag === `${SERVER_TAG}-${CREATE}` || answer.tag === `${SERVER_TAG}-${INSPECT}`;
+export function isRegistrationResponse(response: ZkResponse): boolean {
+  return response.tag === `${SERVER_TAG}-${CREATE}` || response.tag === `${SERVER_TAG}-${INSPECT}`;
 }
 
 /**
  * Handles a registration response. Responses from an expired session are ignored, because the next session registers
  * again.
  */
-export function onRegistrationAnswer(work: Work, answer: ZkAnswer): void {
-  const result = answer.results[answer.results.length - 1];
-  if (result === undefined || answer.results.some((each) => !each.ok && each.error === 'SESSIONEXPIRED')) return;
-  if (answer.tag === `${SERVER_TAG}-${INSPECT}`) return onOwner(work, result);
+export function onRegistrationResponse(work: Work, response: ZkResponse): void {
+  const result = response.results[response.results.length - 1];
+  if (result === undefined || response.results.some((each) => !each.ok && each.error === 'SESSIONEXPIRED')) return;
+  if (response.tag === `${SERVER_TAG}-${INSPECT}`) return onOwner(work, result);
   if (!result.ok)
     return result.error === 'NODEEXISTS'
       ? inspect(work)
-      : refuse(
+      : failRegistration(
           work,
           `Error while creating ephemeral at ${brokerPath(work.state.config.brokerId)} with return code: ${result.error}`,
         );
@@ -53,7 +53,7 @@ export function onRegistrationAnswer(work: Work, answer: ZkAnswer): void {
 }
 
 function inspect(work: Work): void {
-  askZooKeeper(work, INSPECT, [{ op: 'getData', path: brokerPath(work.state.config.brokerId), watch: false }]);
+  callFromServer(work, INSPECT, [{ op: 'getData', path: brokerPath(work.state.config.brokerId), watch: false }]);
 }
 
 /**
@@ -68,17 +68,17 @@ function onOwner(work: Work, result: ZkResult): void {
   const owner = result.stat.ephemeralOwner;
   if (owner === session.sessionId) return onRegistered(work, result.stat.czxid);
   if (owner !== null && owner === registeredSessionId) {
-    askZooKeeper(work, 'delete-old-registration', [{ op: 'delete', path: brokerPath(config.brokerId), version: -1 }]);
+    callFromServer(work, 'delete-old-registration', [{ op: 'delete', path: brokerPath(config.brokerId), version: -1 }]);
     return register(work);
   }
-  refuse(
+  failRegistration(
     work,
     `Error while creating ephemeral at ${brokerPath(config.brokerId)}, node already exists and owner '0x${owner ?? '0'}' does not match current session '0x${session.sessionId}'`,
   );
 }
 
 /** Fails the startup. A running broker that lost its session stays up but unregistered. */
-function refuse(work: Work, reason: string): void {
+function failRegistration(work: Work, reason: string): void {
   if (work.state.phase.name === 'registering') fail(work, reason);
 }
 
@@ -88,8 +88,8 @@ function onRegistered(work: Work, czxid: number): void {
   const brokerEpoch = config.features.fencesBrokerEpochs ? czxid : NO_EPOCH;
   updateState(work, { registeredSessionId: session.sessionId });
   traceBroker(work, { type: 'BrokerRegistered', brokerId: config.brokerId, brokerEpoch: czxid });
-  tellBroker(work, { type: 'registered', brokerEpoch });
-  tellController(work, { type: 'registered', brokerEpoch });
+  enqueueForBroker(work, { type: 'registered', brokerEpoch });
+  enqueueForController(work, { type: 'registered', brokerEpoch });
   if (phase.name !== 'registering') return;
   updateState(work, { phase: { name: 'running' } });
   serveWaitingRequests(work);

@@ -19,7 +19,7 @@ import type { MetaProperties } from '../log/meta-properties.ts';
 import type { NetworkClientState } from '../network-client/network-client.ts';
 import type { Features } from '../protocol/features.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
-import type { ZkTold } from '../control-plane/zookeeper/client/contract.ts';
+import type { ZkEvent } from '../control-plane/zookeeper/client/contract.ts';
 import type { ZooKeeperSession } from '../control-plane/zookeeper/client/session.ts';
 import type { AdapterState, ZkBroker } from '../control-plane/zookeeper/broker-adapter/adapter-state.ts';
 import type { AdapterInput } from '../control-plane/zookeeper/broker-adapter/contract.ts';
@@ -70,9 +70,9 @@ export type KafkaServerPhase =
   | { readonly name: 'running' }
   | ControlledShutdownPhase
   /** The files are being flushed. `exit` is the exit status to use afterwards. */
-  | { readonly name: 'stopping'; readonly exit: ExitFacts }
+  | { readonly name: 'stopping'; readonly exit: ExitStatus }
   /** The ZooKeeper session is being closed before the process exits. */
-  | { readonly name: 'closing'; readonly exit: ExitFacts };
+  | { readonly name: 'closing'; readonly exit: ExitStatus };
 
 export interface StartingPhase {
   readonly name: 'starting';
@@ -95,7 +95,7 @@ export interface ControlledShutdownPhase {
   readonly client: NetworkClientState;
 }
 
-export interface ExitFacts {
+export interface ExitStatus {
   readonly code: number;
   readonly reason: string;
 }
@@ -113,7 +113,7 @@ export interface AcceptedConnection {
 export type KafkaServerEffect = SystemEffect<WireMessage, BrokerTrace | ControllerTrace>;
 
 /** An input queued for one of the process's components in this step. */
-export type PartInput =
+export type ComponentInput =
   | { readonly part: 'broker'; readonly input: AdapterInput }
   | { readonly part: 'controller'; readonly input: ControllerInput }
   | { readonly part: 'topicAdmin'; readonly input: TopicAdminInput };
@@ -121,14 +121,14 @@ export type PartInput =
 export type TopicAdminInput =
   | { readonly type: 'request'; readonly requestId: number; readonly frame: RequestFrame }
   | Extract<BrokerEffect, { type: 'createTopics' }>
-  | Extract<ZkTold, { type: 'zkAnswer' }>
+  | Extract<ZkEvent, { type: 'zkAnswer' }>
   | { readonly type: 'timer'; readonly name: string };
 
 /** The state, effects and queued component inputs of a step in progress. */
 export interface Work {
   state: KafkaServerState;
   readonly scope: Scope<KafkaServerEffect>;
-  readonly inbox: PartInput[];
+  readonly inbox: ComponentInput[];
 }
 
 /** Owner of the timers and connections of the process itself. */
@@ -168,15 +168,15 @@ function copyServer(state: KafkaServerState): Mutable<KafkaServerState> {
   };
 }
 
-export function tellBroker(work: Work, input: AdapterInput): void {
+export function enqueueForBroker(work: Work, input: AdapterInput): void {
   work.inbox.push({ part: 'broker', input });
 }
 
-export function tellController(work: Work, input: ControllerInput): void {
+export function enqueueForController(work: Work, input: ControllerInput): void {
   work.inbox.push({ part: 'controller', input });
 }
 
-export function tellTopicAdmin(work: Work, input: TopicAdminInput): void {
+export function enqueueForTopicAdmin(work: Work, input: TopicAdminInput): void {
   work.inbox.push({ part: 'topicAdmin', input });
 }
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import {
   answerTo,
-  ask,
-  brokerPart,
+  sendRequest,
+  brokerStateOf,
   command,
   createTopic,
-  cut,
+  setLinkCut,
   fileText,
   newTestKafka,
   run,
@@ -45,15 +45,15 @@ function startedKafka(brokerIds: readonly number[] = [1, 2, 3]): TestKafka {
 function withTopic(): TestKafka {
   const kafka = startedKafka();
   createTopic(kafka, 'orders', { '0': [1, 2, 3] });
-  expect(runUntil(kafka, 10, () => mapGet(brokerPart(kafka, 1).partitions, 'orders-0')?.role.kind === 'leader')).toBe(
-    true,
-  );
+  expect(
+    runUntil(kafka, 10, () => mapGet(brokerStateOf(kafka, 1).partitions, 'orders-0')?.role.kind === 'leader'),
+  ).toBe(true);
   run(kafka, 2);
   return kafka;
 }
 
 function send(kafka: TestKafka, broker: number, value: string, acks = -1): string {
-  return ask(kafka, broker, 'Produce', {
+  return sendRequest(kafka, broker, 'Produce', {
     transactionalId: null,
     acks,
     timeoutMs: 30_000,
@@ -79,13 +79,13 @@ describe('startup', () => {
     });
     for (const id of [1, 2, 3]) {
       expect(fileText(kafka, id, 'meta.properties')).toContain(`broker.id=${id}\nversion=0\ncluster.id=${clusterId}`);
-      expect(brokerPart(kafka, id).metadata.brokers.map((each) => each.brokerId)).toEqual([1, 2, 3]);
-      expect(brokerPart(kafka, id).metadata.controllerId).toBe(1);
+      expect(brokerStateOf(kafka, id).metadata.brokers.map((each) => each.brokerId)).toEqual([1, 2, 3]);
+      expect(brokerStateOf(kafka, id).metadata.controllerId).toBe(1);
     }
     const epochs = tracesOf(kafka, 'BrokerRegistered').map((record) =>
       record.event.type === 'BrokerRegistered' ? record.event.brokerEpoch : 0,
     );
-    expect(epochs).toEqual([1, 2, 3].map((id) => brokerPart(kafka, id).brokerEpoch));
+    expect(epochs).toEqual([1, 2, 3].map((id) => brokerStateOf(kafka, id).brokerEpoch));
   });
 
   test("a broker does not start with another cluster's meta.properties", () => {
@@ -133,7 +133,7 @@ describe('request handling', () => {
     expect(errorOf(kafka, tag)).toBe(0);
     run(kafka, 1);
     for (const id of [1, 2, 3])
-      expect(mapGet(brokerPart(kafka, id).partitions, 'orders-0')?.log).toMatchObject({
+      expect(mapGet(brokerStateOf(kafka, id).partitions, 'orders-0')?.log).toMatchObject({
         logEndOffset: 1,
         highWatermark: 1,
       });
@@ -145,7 +145,7 @@ describe('request handling', () => {
     command(kafka, 'b3', { type: 'pause' });
     run(kafka, 0.1);
     const parked = send(kafka, 1, 'a');
-    const behind = ask(kafka, 1, 'Metadata', metadataRequest({ topics: null }));
+    const behind = sendRequest(kafka, 1, 'Metadata', metadataRequest({ topics: null }));
     run(kafka, 2);
     expect(errorOf(kafka, parked)).toBeNull();
     expect(answerTo(kafka, behind, 'Metadata')).toBeNull();
@@ -162,9 +162,9 @@ describe('request handling', () => {
     run(kafka, 1);
     expect(errorOf(kafka, before)).toBe(0);
     command(kafka, 'b1', { type: 'kill' });
-    expect(runUntil(kafka, 30, () => mapGet(brokerPart(kafka, 2).partitions, 'orders-0')?.role.kind === 'leader')).toBe(
-      true,
-    );
+    expect(
+      runUntil(kafka, 30, () => mapGet(brokerStateOf(kafka, 2).partitions, 'orders-0')?.role.kind === 'leader'),
+    ).toBe(true);
     run(kafka, 3);
     const after = send(kafka, 2, 'b');
     run(kafka, 3);
@@ -172,13 +172,13 @@ describe('request handling', () => {
     command(kafka, 'b1', { type: 'start' });
     run(kafka, 8);
     expect(serverOf(kafka, 1)?.phase.name).toBe('running');
-    const role = mapGet(brokerPart(kafka, 2).partitions, 'orders-0')?.role;
+    const role = mapGet(brokerStateOf(kafka, 2).partitions, 'orders-0')?.role;
     expect(role?.kind === 'leader' ? role.committedIsr : null).toEqual([2, 3, 1]);
     expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({
       leader: 2,
       isr: [2, 3, 1],
     });
-    expect(mapGet(brokerPart(kafka, 1).partitions, 'orders-0')?.log.logEndOffset).toBe(2);
+    expect(mapGet(brokerStateOf(kafka, 1).partitions, 'orders-0')?.log.logEndOffset).toBe(2);
   });
 });
 
@@ -188,26 +188,26 @@ describe('connections', () => {
     run(kafka, 3);
     command(kafka, 'b1', { type: 'start' });
     expect(runUntil(kafka, 5, () => serverOf(kafka, 1)?.phase.name === 'registering', 0.0005)).toBe(true);
-    cut(kafka, 'b1', 'zk1', true);
-    cut(kafka, 'b1', 'zk2', true);
-    cut(kafka, 'b1', 'zk3', true);
-    const early = ask(kafka, 1, 'Metadata', metadataRequest({ topics: null }));
+    setLinkCut(kafka, 'b1', 'zk1', true);
+    setLinkCut(kafka, 'b1', 'zk2', true);
+    setLinkCut(kafka, 'b1', 'zk3', true);
+    const early = sendRequest(kafka, 1, 'Metadata', metadataRequest({ topics: null }));
     run(kafka, 1);
     expect(answerTo(kafka, early, 'Metadata')).toBeNull();
-    for (const host of ['zk1', 'zk2', 'zk3']) cut(kafka, 'b1', host, false);
+    for (const host of ['zk1', 'zk2', 'zk3']) setLinkCut(kafka, 'b1', host, false);
     expect(runUntil(kafka, 20, () => answerTo(kafka, early, 'Metadata') !== null)).toBe(true);
     expect(serverOf(kafka, 1)?.phase.name).toBe('running');
   });
 
   test('closes the connection and drops queued requests when acks=0 fails', () => {
     const kafka = withTopic();
-    ask(kafka, 2, 'Produce', {
+    sendRequest(kafka, 2, 'Produce', {
       transactionalId: null,
       acks: 0,
       timeoutMs: 1000,
       topicData: [{ name: 'orders', partitionData: [{ index: 0, records: [testBatch(['x'])] }] }],
     });
-    const behind = ask(kafka, 2, 'Metadata', metadataRequest({ topics: null }));
+    const behind = sendRequest(kafka, 2, 'Metadata', metadataRequest({ topics: null }));
     run(kafka, 1);
     expect(answerTo(kafka, behind, 'Metadata')).toBeNull();
     expect(tracesOf(kafka, 'ConnectionClosed').some((record) => record.host === 'client')).toBe(true);
@@ -216,39 +216,39 @@ describe('connections', () => {
   test('serves CreateTopics only on the controller and responds once the leaders exist', () => {
     const kafka = startedKafka();
     const topics = [{ name: 'made', numPartitions: 2, replicationFactor: 3, assignments: [], configs: [] }];
-    const elsewhere = ask(kafka, 2, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
+    const elsewhere = sendRequest(kafka, 2, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
     run(kafka, 1);
     expect(answerTo(kafka, elsewhere, 'CreateTopics')?.topics[0]?.errorCode).toBe(errorCode('NOT_CONTROLLER'));
-    const tag = ask(kafka, 1, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
+    const tag = sendRequest(kafka, 1, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
     run(kafka, 3);
     expect(answerTo(kafka, tag, 'CreateTopics')?.topics[0]).toMatchObject({
       name: 'made',
       errorCode: 0,
       numPartitions: 2,
     });
-    expect(mapGet(brokerPart(kafka, 1).metadata.topics, 'made')?.partitionCount).toBe(2);
+    expect(mapGet(brokerStateOf(kafka, 1).metadata.topics, 'made')?.partitionCount).toBe(2);
   });
 
   test('validates CreateTopics against the metadata cache during a controller failover', () => {
     const kafka = startedKafka();
-    for (const id of [2, 3]) ask(kafka, id, 'Metadata', metadataRequest({ topics: null }));
+    for (const id of [2, 3]) sendRequest(kafka, id, 'Metadata', metadataRequest({ topics: null }));
     run(kafka, 1);
     command(kafka, 'b1', { type: 'kill' });
     const takingOver = (id: number): boolean => serverOf(kafka, id)?.controller.active?.brokers.size === 0;
     expect(runUntil(kafka, 30, () => takingOver(2) || takingOver(3), 0.0002)).toBe(true);
     const controller = takingOver(2) ? 2 : 3;
     const topics = [{ name: 'made', numPartitions: 1, replicationFactor: 2, assignments: [], configs: [] }];
-    const tag = ask(kafka, controller, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
+    const tag = sendRequest(kafka, controller, 'CreateTopics', { topics, timeoutMs: 5000, validateOnly: false });
     run(kafka, 3);
     expect(answerTo(kafka, tag, 'CreateTopics')?.topics[0]).toMatchObject({ errorCode: 0, errorMessage: null });
   });
 
   test('rejects a locally invalid CreateTopics request without ZooKeeper', () => {
     const kafka = withTopic();
-    for (const host of ['zk1', 'zk2', 'zk3']) cut(kafka, 'b1', host, true);
+    for (const host of ['zk1', 'zk2', 'zk3']) setLinkCut(kafka, 'b1', host, true);
     const topic = { numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
     const create = (name: string, fields: object = {}): string =>
-      ask(kafka, 1, 'CreateTopics', {
+      sendRequest(kafka, 1, 'CreateTopics', {
         topics: [{ ...topic, name, ...fields }],
         timeoutMs: 60_000,
         validateOnly: false,
@@ -274,7 +274,7 @@ describe('shutdown', () => {
     expect(machine.process).toMatchObject({ status: 'exited', exitCode: 143 });
     expect(fileExists(machine.disk.cache, '.kafka_cleanshutdown')).toBe(true);
     expect(znode(kafka, '/brokers/ids/1')).toBeNull();
-    expect(mapGet(brokerPart(kafka, 2).partitions, 'orders-0')?.role.kind).toBe('leader');
+    expect(mapGet(brokerStateOf(kafka, 2).partitions, 'orders-0')?.role.kind).toBe('leader');
     const tag = send(kafka, 2, 'a');
     run(kafka, 3);
     expect(errorOf(kafka, tag)).toBe(0);
@@ -282,14 +282,14 @@ describe('shutdown', () => {
 
   test('a broker paused beyond its session re-registers with a new epoch and becomes a follower', () => {
     const kafka = withTopic();
-    const epoch = brokerPart(kafka, 1).brokerEpoch;
+    const epoch = brokerStateOf(kafka, 1).brokerEpoch;
     command(kafka, 'b1', { type: 'pause' });
     run(kafka, 30);
-    expect(mapGet(brokerPart(kafka, 2).partitions, 'orders-0')?.role.kind).toBe('leader');
+    expect(mapGet(brokerStateOf(kafka, 2).partitions, 'orders-0')?.role.kind).toBe('leader');
     command(kafka, 'b1', { type: 'resume' });
     run(kafka, 6);
-    expect(brokerPart(kafka, 1).brokerEpoch).toBeGreaterThan(epoch);
-    expect(mapGet(brokerPart(kafka, 1).partitions, 'orders-0')?.role).toEqual({ kind: 'follower', leader: 2 });
+    expect(brokerStateOf(kafka, 1).brokerEpoch).toBeGreaterThan(epoch);
+    expect(mapGet(brokerStateOf(kafka, 1).partitions, 'orders-0')?.role).toEqual({ kind: 'follower', leader: 2 });
     expect(tracesOf(kafka, 'ZooKeeperSessionLost').map((record) => record.host)).toContain('b1');
     run(kafka, 5);
     expect(JSON.parse(znode(kafka, '/brokers/topics/orders/partitions/0/state') ?? 'null')).toMatchObject({
@@ -303,7 +303,7 @@ describe('shutdown', () => {
     command(kafka, 'b2', { type: 'kill' });
     command(kafka, 'b3', { type: 'kill' });
     run(kafka, 25);
-    const role = mapGet(brokerPart(kafka, 1).partitions, 'orders-0')?.role;
+    const role = mapGet(brokerStateOf(kafka, 1).partitions, 'orders-0')?.role;
     expect(role?.kind === 'leader' ? role.committedIsr : null).toEqual([1]);
     command(kafka, 'b1', { type: 'terminate' });
     run(kafka, 9);
@@ -324,7 +324,7 @@ describe('shutdown', () => {
     run(kafka, 25);
     command(kafka, 'b3', { type: 'start' });
     run(kafka, 8);
-    expect(mapGet(brokerPart(kafka, 3).partitions, 'orders-0')?.log).toMatchObject({
+    expect(mapGet(brokerStateOf(kafka, 3).partitions, 'orders-0')?.log).toMatchObject({
       logEndOffset: 3,
       highWatermark: 3,
     });
@@ -337,7 +337,7 @@ describe('shutdown', () => {
 
 test('ApiVersions lists exactly the APIs that the broker serves', () => {
   const kafka = startedKafka([1]);
-  const tag = ask(kafka, 1, 'ApiVersions', apiVersionsRequest());
+  const tag = sendRequest(kafka, 1, 'ApiVersions', apiVersionsRequest());
   run(kafka, 1);
   const named = answerTo(kafka, tag, 'ApiVersions')?.apiKeys.map((api) => api.apiKey);
   const unserved: number[] = [API_KEYS.DescribeProducers, API_KEYS.DescribeTransactions, API_KEYS.ListTransactions];

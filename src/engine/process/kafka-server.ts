@@ -15,7 +15,7 @@ import { newController, stepController } from '../control-plane/zookeeper/contro
 import { readMetaProperties } from '../log/meta-properties.ts';
 import { uuidToBase64 } from '../log/partition-metadata.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import type { ZkAnswer, ZkSessionChanged, ZkTold } from '../control-plane/zookeeper/client/contract.ts';
+import type { ZkResponse, ZkSessionChanged, ZkEvent } from '../control-plane/zookeeper/client/contract.ts';
 import { newZooKeeperSession, onZooKeeperInput, startSession } from '../control-plane/zookeeper/client/session.ts';
 import {
   closeAccepted,
@@ -29,27 +29,27 @@ import {
   failedDirOf,
   noUsableLogDir,
   openLogDirs,
-  survivesWithout,
+  handleLogDirFailure,
   traceFailure,
   type DirFailure,
 } from './kafka-disk.ts';
-import { isRegistrationAnswer, onRegistrationAnswer, register } from './kafka-registration.ts';
+import { isRegistrationResponse, onRegistrationResponse, register } from './kafka-registration.ts';
 import {
   KAFKA_SERVER,
   setBroker,
-  tellBroker,
-  tellController,
-  tellTopicAdmin,
+  enqueueForBroker,
+  enqueueForController,
+  enqueueForTopicAdmin,
   traceBroker,
   updateState,
   ZOOKEEPER,
   type KafkaServerConfig,
   type KafkaServerEffect,
   type KafkaServerState,
-  type PartInput,
+  type ComponentInput,
   type Work,
 } from './kafka-server-state.ts';
-import { callFromPart, SERVER_TAG, sessionScope } from './kafka-session.ts';
+import { callFromComponent, SERVER_TAG, sessionScope } from './kafka-session.ts';
 import {
   CLOSE_TIMER,
   CONTROLLED_SHUTDOWN,
@@ -68,7 +68,7 @@ import {
   onConnectionTimeout,
   onLogsRecovered,
   onSessionWhileStarting,
-  onStartAnswer,
+  onStartupResponse,
   RECOVERY_TIMER,
 } from './kafka-startup.ts';
 import { newAdapter } from '../control-plane/zookeeper/broker-adapter/adapter-state.ts';
@@ -106,7 +106,7 @@ export const kafkaServer: Machine<ProcessStart<KafkaServerConfig>, KafkaServerSt
     const before: Work = { state, scope: { context, effects: [] }, inbox: [] };
     for (;;) {
       const failed = failure === null ? null : failedDirOf(before.state, failure);
-      if (failed !== null && !survivesWithout(before, failed, (effect) => perform(before, effect))) break;
+      if (failed !== null && !handleLogDirFailure(before, failed, (effect) => perform(before, effect))) break;
       const work = runInput(before.state, input, context);
       failure = context.diskFailure(work.scope.effects);
       if (failure === null)
@@ -125,7 +125,7 @@ function runInput(state: KafkaServerState, input: Input, context: StepContext): 
   const work: Work = { state, scope: { context, effects: [] }, inbox: [] };
   onInput(work, input);
   for (let next = work.inbox.shift(); next !== undefined; next = work.inbox.shift()) {
-    runPart(work, next);
+    runComponent(work, next);
   }
   if (work.state.phase.name === 'closing') maybeExit(work, false);
   return work;
@@ -205,7 +205,7 @@ function onInput(work: Work, input: Input): void {
     case 'received':
     case 'closed':
     case 'diskDone':
-      return onOwned(work, input);
+      return onOwnedInput(work, input);
     case 'command':
       return;
     default:
@@ -216,15 +216,15 @@ function onInput(work: Work, input: Input): void {
 type OwnedInput = Extract<Input, { readonly owner: string }>;
 
 /** Routes an input to the component that owns it. */
-function onOwned(work: Work, input: OwnedInput): void {
+function onOwnedInput(work: Work, input: OwnedInput): void {
   const { owner } = input;
   if (owner === ACCEPTED) return onAcceptedInput(work, input);
-  if (isBrokerOwner(owner)) return tellBroker(work, input);
-  if (owner === TOPIC_ADMIN && input.type === 'timer') return tellTopicAdmin(work, input);
+  if (isBrokerOwner(owner)) return enqueueForBroker(work, input);
+  if (owner === TOPIC_ADMIN && input.type === 'timer') return enqueueForTopicAdmin(work, input);
   if (owner === ZOOKEEPER) return onZooKeeper(work, input);
   if (owner === KAFKA_SERVER && input.type === 'timer') return onOwnTimer(work, input.name);
   if (owner === CONTROLLED_SHUTDOWN) return onControlledShutdownInput(work, input);
-  if (owner.startsWith(CONTROLLER)) return tellController(work, input);
+  if (owner.startsWith(CONTROLLER)) return enqueueForController(work, input);
 }
 
 function onAcceptedInput(work: Work, input: OwnedInput): void {
@@ -248,17 +248,17 @@ function onOwnTimer(work: Work, name: string): void {
 function onZooKeeper(work: Work, input: Input): void {
   const { session, told } = onZooKeeperInput(work.state.session, input, sessionScope(work));
   updateState(work, { session });
-  for (const each of told) onTold(work, each);
+  for (const each of told) onZkEvent(work, each);
 }
 
 /** Routes a ZooKeeper event. Watches and session changes go to both components, and responses go to the caller. */
-function onTold(work: Work, told: ZkTold): void {
+function onZkEvent(work: Work, told: ZkEvent): void {
   switch (told.type) {
     case 'zkAnswer':
-      return onAnswer(work, told);
+      return onZkResponse(work, told);
     case 'zkWatch':
-      tellBroker(work, told);
-      return tellController(work, told);
+      enqueueForBroker(work, told);
+      return enqueueForController(work, told);
     case 'zkSession':
       return onSession(work, told);
     default:
@@ -266,13 +266,13 @@ function onTold(work: Work, told: ZkTold): void {
   }
 }
 
-function onAnswer(work: Work, answer: ZkAnswer): void {
-  if (answer.tag.startsWith(TOPIC_ADMIN)) return tellTopicAdmin(work, answer);
-  if (answer.tag.startsWith('broker')) return tellBroker(work, answer);
-  if (answer.tag.startsWith(CONTROLLER)) return tellController(work, answer);
-  if (!answer.tag.startsWith(SERVER_TAG)) return;
-  if (isRegistrationAnswer(answer)) return onRegistrationAnswer(work, answer);
-  if (work.state.phase.name === 'starting') onStartAnswer(work, work.state.phase, answer);
+function onZkResponse(work: Work, response: ZkResponse): void {
+  if (response.tag.startsWith(TOPIC_ADMIN)) return enqueueForTopicAdmin(work, response);
+  if (response.tag.startsWith('broker')) return enqueueForBroker(work, response);
+  if (response.tag.startsWith(CONTROLLER)) return enqueueForController(work, response);
+  if (!response.tag.startsWith(SERVER_TAG)) return;
+  if (isRegistrationResponse(response)) return onRegistrationResponse(work, response);
+  if (work.state.phase.name === 'starting') onStartupResponse(work, work.state.phase, response);
 }
 
 /**
@@ -282,8 +282,8 @@ function onAnswer(work: Work, answer: ZkAnswer): void {
 function onSession(work: Work, change: ZkSessionChanged): void {
   const { phase, config } = work.state;
   if (phase.name === 'closing') return;
-  tellBroker(work, change);
-  tellController(work, change);
+  enqueueForBroker(work, change);
+  enqueueForController(work, change);
   if (phase.name === 'starting') {
     if (change.state === 'established') onSessionWhileStarting(work, phase);
     return;
@@ -295,7 +295,7 @@ function onSession(work: Work, change: ZkSessionChanged): void {
   if (change.state === 'established' && phase.name !== 'recovering' && phase.name !== 'stopping') register(work);
 }
 
-function runPart(work: Work, next: PartInput): void {
+function runComponent(work: Work, next: ComponentInput): void {
   switch (next.part) {
     case 'broker':
       return runBroker(work, next.input);
@@ -319,7 +319,7 @@ function runBroker(work: Work, input: AdapterInput): void {
   if (next.metadata === broker.metadata) return;
   checkTopicAdmin(work, (effect) => perform(work, effect));
   if (work.state.controller.delayedElections.length === 0) return;
-  tellController(work, {
+  enqueueForController(work, {
     type: 'metadataUpdated',
     leaderOf: (topic, partition) => findPartition(next.metadata, topic, partition)?.leader ?? -1,
   });
@@ -333,14 +333,14 @@ function runController(work: Work, input: ControllerInput): void {
   performAll(work, effects);
 }
 
-type PartEffect = AdapterEffect | ControllerEffect | TopicAdminEffect;
+type ComponentEffect = AdapterEffect | ControllerEffect | TopicAdminEffect;
 
-function performAll(work: Work, effects: readonly PartEffect[]): void {
+function performAll(work: Work, effects: readonly ComponentEffect[]): void {
   for (const effect of effects) perform(work, effect);
 }
 
 /** Performs a component's effect within the process, or passes it on to the machine. */
-function perform(work: Work, effect: PartEffect): void {
+function perform(work: Work, effect: ComponentEffect): void {
   switch (effect.type) {
     case 'respond':
       return respond(work, effect.requestId, effect.body);
@@ -349,16 +349,16 @@ function perform(work: Work, effect: PartEffect): void {
     case 'closeRequest':
       return closeAccepted(work, effect.requestId);
     case 'zk':
-      return callFromPart(work, effect);
+      return callFromComponent(work, effect);
     case 'shutdownComplete':
       return onBrokerStopped(work);
     case 'createTopics':
-      return tellTopicAdmin(work, effect);
+      return enqueueForTopicAdmin(work, effect);
     case 'topicsCreated':
-      return tellBroker(work, effect);
+      return enqueueForBroker(work, effect);
     case 'configured':
     case 'topicConfigured':
-      return tellController(work, effect);
+      return enqueueForController(work, effect);
     case 'writeIsr':
     case 'propagateIsrChanges':
     case 'logDirFailed':

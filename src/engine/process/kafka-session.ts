@@ -13,13 +13,13 @@ export function sessionScope(work: Work): Scope<SystemEffect<WireMessage, never>
   return work.scope as Scope<SystemEffect<WireMessage, never>>;
 }
 
-export function callFromPart(work: Work, call: ZkCall): void {
+export function callFromComponent(work: Work, call: ZkCall): void {
   updateState(work, { session: callZooKeeper(work.state.session, call, sessionScope(work)) });
 }
 
 /** The tag prefix of the process's own ZooKeeper calls. */
 export const SERVER_TAG = 'server';
 
-export function askZooKeeper(work: Work, what: string, operations: readonly ZkOperation[]): void {
-  callFromPart(work, { type: 'zk', tag: `${SERVER_TAG}-${what}`, operations });
+export function callFromServer(work: Work, what: string, operations: readonly ZkOperation[]): void {
+  callFromComponent(work, { type: 'zk', tag: `${SERVER_TAG}-${what}`, operations });
 }

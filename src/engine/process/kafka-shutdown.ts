@@ -9,12 +9,12 @@ import { closeSession } from '../control-plane/zookeeper/client/session.ts';
 import { closeAllAccepted } from './kafka-connections.ts';
 import {
   KAFKA_SERVER,
-  tellBroker,
-  tellController,
+  enqueueForBroker,
+  enqueueForController,
   traceBroker,
   updateState,
   type ControlledShutdownPhase,
-  type ExitFacts,
+  type ExitStatus,
   type Work,
 } from './kafka-server-state.ts';
 import { sessionScope } from './kafka-session.ts';
@@ -23,7 +23,7 @@ import { sessionScope } from './kafka-session.ts';
 export const CONTROLLED_SHUTDOWN = 'controlled-shutdown';
 export const RETRY_TIMER = 'controlled-shutdown-retry';
 export const CLOSE_TIMER = 'zookeeper-close';
-const SIGTERM_EXIT: ExitFacts = { code: 143, reason: 'SIGTERM' };
+const SIGTERM_EXIT: ExitStatus = { code: 143, reason: 'SIGTERM' };
 const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 
 /**
@@ -37,9 +37,9 @@ export function onTerminate(work: Work): void {
     case 'recovering':
       return closeProcess(work, SIGTERM_EXIT);
     case 'registering':
-      return stopParts(work, SIGTERM_EXIT);
+      return stopComponents(work, SIGTERM_EXIT);
     case 'running':
-      return brokerConfig.controlledShutdownEnable ? startControlledShutdown(work) : stopParts(work, SIGTERM_EXIT);
+      return brokerConfig.controlledShutdownEnable ? startControlledShutdown(work) : stopComponents(work, SIGTERM_EXIT);
     case 'controlledShutdown':
     case 'stopping':
     case 'closing':
@@ -50,7 +50,7 @@ export function onTerminate(work: Work): void {
 function startControlledShutdown(work: Work): void {
   const { config, brokerConfig } = work.state;
   traceBroker(work, { type: 'ControlledShutdownStarted', brokerId: config.brokerId });
-  tellBroker(work, { type: 'shutdownStarted' });
+  enqueueForBroker(work, { type: 'shutdownStarted' });
   const client = newNetworkClient({
     owner: CONTROLLED_SHUTDOWN,
     clientId: String(config.brokerId),
@@ -66,7 +66,7 @@ function startControlledShutdown(work: Work): void {
 
 /** Sends ControlledShutdown to the controller in the metadata cache. The attempt fails if none is known. */
 function attempt(work: Work, phase: ControlledShutdownPhase): void {
-  if (phase.remainingRetries <= 0) return stopParts(work, SIGTERM_EXIT);
+  if (phase.remainingRetries <= 0) return stopComponents(work, SIGTERM_EXIT);
   const { broker, config } = work.state;
   const next: ControlledShutdownPhase = { ...phase, remainingRetries: phase.remainingRetries - 1 };
   const controller: NodeAddress | null = broker === null ? null : nodeOf(broker.metadata, broker.metadata.controllerId);
@@ -85,7 +85,7 @@ function attempt(work: Work, phase: ControlledShutdownPhase): void {
 }
 
 function onAttemptFailed(work: Work, phase: ControlledShutdownPhase): void {
-  if (phase.remainingRetries <= 0) return stopParts(work, SIGTERM_EXIT);
+  if (phase.remainingRetries <= 0) return stopComponents(work, SIGTERM_EXIT);
   updateState(work, { phase });
   const atUs = work.scope.context.nowUs + msToUs(work.state.brokerConfig.controlledShutdownRetryBackoffMs);
   work.scope.effects.push({ type: 'setTimer', owner: KAFKA_SERVER, name: RETRY_TIMER, atUs });
@@ -100,14 +100,14 @@ export function onControlledShutdownInput(work: Work, input: SystemInput<WireMes
   if (phase.name !== 'controlledShutdown') return;
   const { client, events } = onNetworkInput(phase.client, input, sessionScope(work));
   updateState(work, { phase: { ...phase, client } });
-  for (const event of events) onAnswer(work, event);
+  for (const event of events) onShutdownResponse(work, event);
 }
 
 /**
  * Continues the shutdown once this broker leads no partitions, and otherwise retries after a backoff while retries
  * remain.
  */
-function onAnswer(work: Work, event: NetworkEvent): void {
+function onShutdownResponse(work: Work, event: NetworkEvent): void {
   const { phase } = work.state;
   if (phase.name !== 'controlledShutdown') return;
   if (event.type === 'failed') return onAttemptFailed(work, phase);
@@ -115,33 +115,33 @@ function onAnswer(work: Work, event: NetworkEvent): void {
   const { errorCode, remainingPartitions } = event.frame.body;
   if (errorCode !== 0 || remainingPartitions.length > 0) return onAttemptFailed(work, phase);
   disconnectNode(phase.client, event.nodeId, sessionScope(work));
-  stopParts(work, SIGTERM_EXIT);
+  stopComponents(work, SIGTERM_EXIT);
 }
 
 /** Aborts the startup by closing what is open and exiting with an error. */
 export function fail(work: Work, reason: string): void {
-  const exit: ExitFacts = { code: 1, reason };
+  const exit: ExitStatus = { code: 1, reason };
   if (work.state.broker === null) closeProcess(work, exit);
-  else stopParts(work, exit);
+  else stopComponents(work, exit);
 }
 
 /** Stops accepting requests and makes the broker flush its files. */
-function stopParts(work: Work, exit: ExitFacts): void {
+function stopComponents(work: Work, exit: ExitStatus): void {
   updateState(work, { phase: { name: 'stopping', exit } });
   closeAllAccepted(work);
-  tellBroker(work, { type: 'shutdown' });
+  enqueueForBroker(work, { type: 'shutdown' });
 }
 
 /** Resigns the controller and closes the session, which removes the ephemeral znodes, once the files are durable. */
 export function onBrokerStopped(work: Work): void {
   const { phase, config } = work.state;
   if (phase.name !== 'stopping') return;
-  tellController(work, { type: 'shutdown' });
+  enqueueForController(work, { type: 'shutdown' });
   traceBroker(work, { type: 'BrokerStopped', brokerId: config.brokerId, clean: true });
   closeProcess(work, phase.exit);
 }
 
-function closeProcess(work: Work, exit: ExitFacts): void {
+function closeProcess(work: Work, exit: ExitStatus): void {
   const session = closeSession(work.state.session, sessionScope(work));
   updateState(work, { session, phase: { name: 'closing', exit } });
   const atUs = work.scope.context.nowUs + msToUs(work.state.brokerConfig.zookeeperSessionTimeoutMs);

@@ -2,7 +2,7 @@ import { EMPTY_BYTES } from '../kernel/bytes.ts';
 import { fileExists, type FileTree } from '../kernel/files.ts';
 import type { DiskEffect } from '../kernel/system.ts';
 import { msToUs } from '../kernel/units.ts';
-import { reconfigured } from '../broker/contract/broker-config.ts';
+import { reconfigure } from '../broker/contract/broker-config.ts';
 import { startBroker } from '../broker/broker.ts';
 import type { BrokerScope } from '../broker/contract/contract.ts';
 import { withoutDir } from '../broker/contract/log-dirs.ts';
@@ -12,12 +12,12 @@ import type { BrokerConfigSources } from '../configs/broker-sources.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
 import {
   hasCleanShutdownFile,
-  takeCleanShutdownFile,
+  deleteCleanShutdownFile,
   verifyMetaProperties,
   writeMetaProperties,
 } from '../log/meta-properties.ts';
 import { brokerConfigPath, decodeConfigs, topicConfigPath, TOPICS_PATH, CLUSTER_DEFAULT } from '../protocol/znodes.ts';
-import type { ZkAnswer, ZkResult } from '../control-plane/zookeeper/client/contract.ts';
+import type { ZkResponse, ZkResult } from '../control-plane/zookeeper/client/contract.ts';
 import {
   CLEANER_OFFSET_CHECKPOINT,
   LOCK_FILE,
@@ -30,13 +30,13 @@ import { traceFailure } from './kafka-disk.ts';
 import { register } from './kafka-registration.ts';
 import {
   KAFKA_SERVER,
-  tellController,
+  enqueueForController,
   traceBroker,
   updateState,
   type StartingPhase,
   type Work,
 } from './kafka-server-state.ts';
-import { askZooKeeper } from './kafka-session.ts';
+import { callFromServer } from './kafka-session.ts';
 import { fail } from './kafka-shutdown.ts';
 import {
   clusterIdOperations,
@@ -57,54 +57,54 @@ const MICROSECONDS_PER_SECOND = 1_000_000;
 const RECOVERY_BYTES_PER_SECOND = 150_000_000;
 
 /** Sends the ZooKeeper request for the current step of KafkaServer.startup, up to the registration. */
-export function askStep(work: Work, phase: StartingPhase): void {
+export function runStartupStep(work: Work, phase: StartingPhase): void {
   updateState(work, { phase });
   switch (phase.step) {
     case 'connecting':
       return;
     case 'paths':
-      return askZooKeeper(work, phase.step, firstPathOperations());
+      return callFromServer(work, phase.step, firstPathOperations());
     case 'clusterId':
-      return askZooKeeper(work, phase.step, [{ op: 'getData', path: CLUSTER_ID_PATH, watch: false }]);
+      return callFromServer(work, phase.step, [{ op: 'getData', path: CLUSTER_ID_PATH, watch: false }]);
     case 'topics':
-      return askZooKeeper(work, phase.step, [
+      return callFromServer(work, phase.step, [
         { op: 'getChildren', path: TOPICS_PATH, watch: false },
         { op: 'getData', path: brokerConfigPath(CLUSTER_DEFAULT), watch: false },
         { op: 'getData', path: brokerConfigPath(String(work.state.config.brokerId)), watch: false },
       ]);
     case 'topicConfigs':
-      return askTopicConfigs(work, phase);
+      return requestTopicConfigs(work, phase);
   }
 }
 
 /** Begins the startup on the first session, and repeats the current step on a later one. */
 export function onSessionWhileStarting(work: Work, phase: StartingPhase): void {
-  askStep(work, phase.step === 'connecting' ? { ...phase, step: 'paths' } : phase);
+  runStartupStep(work, phase.step === 'connecting' ? { ...phase, step: 'paths' } : phase);
 }
 
-export function onStartAnswer(work: Work, phase: StartingPhase, answer: ZkAnswer): void {
-  if (answer.results.some((result) => !result.ok && result.error === 'SESSIONEXPIRED')) return;
+export function onStartupResponse(work: Work, phase: StartingPhase, response: ZkResponse): void {
+  if (response.results.some((result) => !result.ok && result.error === 'SESSIONEXPIRED')) return;
   switch (phase.step) {
     case 'connecting':
       return;
     case 'paths':
-      return onPaths(work, phase, answer.results);
+      return onPaths(work, phase, response.results);
     case 'clusterId':
-      return onClusterId(work, phase, answer.results);
+      return onClusterId(work, phase, response.results);
     case 'topics': {
-      const [children, forAll, own] = answer.results;
-      takeDynamicConfigs(work, {
+      const [children, forAll, own] = response.results;
+      applyDynamicConfigs(work, {
         dynamicDefaultConfigs: storedConfigs(forAll),
         dynamicBrokerConfigs: storedConfigs(own),
       });
-      return askStep(work, {
+      return runStartupStep(work, {
         ...phase,
         step: 'topicConfigs',
         topics: children !== undefined && children.ok && children.op === 'getChildren' ? children.children : [],
       });
     }
     case 'topicConfigs':
-      return openLogs(work, phase, configsOf(phase, answer.results));
+      return openLogs(work, phase, configsOf(phase, response.results));
   }
 }
 
@@ -116,16 +116,16 @@ function onPaths(work: Work, phase: StartingPhase, results: readonly ZkResult[])
   const others = otherPathOperations();
   const lacksParent = results.some((result) => !result.ok && result.error === 'NONODE');
   if (results.length === 1)
-    return askZooKeeper(work, phase.step, results[0]?.ok === true ? newPathOperations() : others);
-  if (results.length === others.length && lacksParent) return askZooKeeper(work, phase.step, newPathOperations());
-  askStep(work, { ...phase, step: 'clusterId' });
+    return callFromServer(work, phase.step, results[0]?.ok === true ? newPathOperations() : others);
+  if (results.length === others.length && lacksParent) return callFromServer(work, phase.step, newPathOperations());
+  runStartupStep(work, { ...phase, step: 'clusterId' });
 }
 
 /** Handles the cluster id. If there is none, this broker proposes one and reads the result. */
 function onClusterId(work: Work, phase: StartingPhase, results: readonly ZkResult[]): void {
   const read = results[results.length - 1];
   if (read === undefined || !read.ok || read.op !== 'getData')
-    return askZooKeeper(work, phase.step, clusterIdOperations(phase.proposedClusterId));
+    return callFromServer(work, phase.step, clusterIdOperations(phase.proposedClusterId));
   const clusterId = decodeClusterId(read.data);
   if (clusterId === null) return fail(work, `Failed to parse the cluster id json ${read.data}`);
   const expected = { brokerId: work.state.config.brokerId, clusterId };
@@ -136,25 +136,25 @@ function onClusterId(work: Work, phase: StartingPhase, results: readonly ZkResul
   }
   for (const { dir, properties } of stored)
     if (properties?.clusterId !== clusterId) writeMetaProperties(expected, dir.prefix, work.scope);
-  askStep(work, { ...phase, clusterId, step: 'topics' });
+  runStartupStep(work, { ...phase, clusterId, step: 'topics' });
 }
 
 /** Applies the stored dynamic configs before any log is opened (DynamicBrokerConfig.initialize). */
-function takeDynamicConfigs(work: Work, dynamic: Omit<BrokerConfigSources, 'staticConfigs'>): void {
+function applyDynamicConfigs(work: Work, dynamic: Omit<BrokerConfigSources, 'staticConfigs'>): void {
   if (Object.keys(dynamic.dynamicDefaultConfigs).length + Object.keys(dynamic.dynamicBrokerConfigs).length === 0)
     return;
-  const brokerConfig = reconfigured(work.state.brokerConfig, dynamic);
+  const brokerConfig = reconfigure(work.state.brokerConfig, dynamic);
   updateState(work, { brokerConfig });
-  tellController(work, { type: 'configured', configs: brokerConfig.texts });
+  enqueueForController(work, { type: 'configured', configs: brokerConfig.texts });
 }
 
 function storedConfigs(result: ZkResult | undefined): ConfigTexts {
   return decodeConfigs(result !== undefined && result.ok && result.op === 'getData' ? result.data : '');
 }
 
-function askTopicConfigs(work: Work, phase: StartingPhase): void {
+function requestTopicConfigs(work: Work, phase: StartingPhase): void {
   if (phase.topics.length === 0) return openLogs(work, phase, noTopicConfigs());
-  askZooKeeper(
+  callFromServer(
     work,
     phase.step,
     phase.topics.map((topic) => ({ op: 'getData', path: topicConfigPath(topic), watch: false })),
@@ -176,9 +176,9 @@ function openLogs(work: Work, phase: StartingPhase, topicConfigs: TopicConfigs):
   const cleanDirs = logDirs.online.filter(({ prefix }) => hasCleanShutdownFile(files, prefix));
   const scope: LogScope & { readonly effects: DiskEffect[] } = { context: work.scope.context, effects: [] };
   const outcome = loadLogs(files, { logDirs, cleanDirs, brokerConfigs: brokerConfig.texts, topicConfigs }, scope);
-  if (!outcome.ok) return onLoadRefused(work, { phase, topicConfigs, refused: outcome });
+  if (!outcome.ok) return onLoadFailed(work, { phase, topicConfigs, refused: outcome });
   for (const { prefix } of logDirs.online) createDirFiles(files, prefix, work.scope);
-  for (const { prefix } of cleanDirs) takeCleanShutdownFile(prefix, work.scope);
+  for (const { prefix } of cleanDirs) deleteCleanShutdownFile(prefix, work.scope);
   work.scope.effects.push(...scope.effects);
   const { loaded } = outcome;
   const cleanShutdownFound = cleanDirs.length === logDirs.online.length;
@@ -213,7 +213,7 @@ function createDirFiles(files: FileTree, prefix: string, scope: Work['scope']): 
       scope.effects.push({ type: 'append', path: prefix + name, bytes: EMPTY_BYTES });
 }
 
-interface LoadRefused {
+interface LoadFailure {
   readonly phase: StartingPhase;
   readonly topicConfigs: TopicConfigs;
   readonly refused: Extract<LoadOutcome, { ok: false }>;
@@ -223,7 +223,7 @@ interface LoadRefused {
  * Takes an unreadable log dir offline and continues with the others. Any other load error aborts the startup
  * (LogManager.loadLogs).
  */
-function onLoadRefused(work: Work, { phase, topicConfigs, refused }: LoadRefused): void {
+function onLoadFailed(work: Work, { phase, topicConfigs, refused }: LoadFailure): void {
   const { failedDir, message } = refused;
   const logDirs = failedDir === null ? phase.logDirs : withoutDir(phase.logDirs, failedDir);
   if (failedDir === null || logDirs.online.length === 0) return fail(work, message);
@@ -237,14 +237,14 @@ function traceRecoveries(work: Work, loaded: LoadedLogs): void {
     const { topic, partition, logEndOffset } = log;
     const { segments, discardedBytes, cut, indexProblems } = recovered;
     if (cleanShutdown && segments.length === 0) continue;
-    const facts = {
+    const fields = {
       logEndOffset,
       discardedBytes,
       segments,
       cutReason: cut?.reason ?? ('none' as const),
       indexProblems,
     };
-    traceBroker(work, { type: 'LogRecovered', brokerId: work.state.config.brokerId, topic, partition, ...facts });
+    traceBroker(work, { type: 'LogRecovered', brokerId: work.state.config.brokerId, topic, partition, ...fields });
   }
 }
 

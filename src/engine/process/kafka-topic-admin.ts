@@ -1,12 +1,15 @@
-import type { ClusterFacts, TopicAdminEffect } from '../control-plane/zookeeper/broker-adapter/topic-admin-contract.ts';
+import type {
+  TopicAdminContext,
+  TopicAdminEffect,
+} from '../control-plane/zookeeper/broker-adapter/topic-admin-contract.ts';
 import {
   beginAdminRequest,
-  beginOwnCreation,
-  checkAdminWaiting,
-  onAdminAnswer,
+  beginInternalCreation,
+  completeDelayedAdminRequests,
+  onAdminZkResponse,
   onAdminTimer,
 } from '../control-plane/zookeeper/broker-adapter/topic-admin.ts';
-import type { Work as AdminWork } from '../control-plane/zookeeper/broker-adapter/admin-work.ts';
+import type { AdminWork } from '../control-plane/zookeeper/broker-adapter/admin-work.ts';
 import { findTopic, partitionsOf } from '../broker/metadata/metadata-cache.ts';
 import { flagConfig } from '../configs/effective-configs.ts';
 import { isBeingDeleted } from '../control-plane/zookeeper/controller/state.ts';
@@ -24,10 +27,10 @@ export function runTopicAdmin(work: Work, input: TopicAdminInput, perform: (effe
       if (isAdminFrame(input.frame)) beginAdminRequest(admin, input.requestId, input.frame);
       break;
     case 'createTopics':
-      beginOwnCreation(admin, input.creation, input.topics);
+      beginInternalCreation(admin, input.creation, input.topics);
       break;
     case 'zkAnswer':
-      onAdminAnswer(admin, input.tag, input.results);
+      onAdminZkResponse(admin, input.tag, input.results);
       break;
     case 'timer':
       onAdminTimer(admin, input.name);
@@ -48,12 +51,16 @@ function isAdminFrame(frame: RequestFrame): frame is AdminFrame {
 export function checkTopicAdmin(work: Work, perform: (effect: TopicAdminEffect) => void): void {
   if (work.state.topicAdmin.pending.length === 0) return;
   const admin = adminWork(work);
-  checkAdminWaiting(admin);
+  completeDelayedAdminRequests(admin);
   finish(work, admin, perform);
 }
 
 function adminWork(work: Work): AdminWork {
-  return { state: work.state.topicAdmin, scope: { context: work.scope.context, effects: [] }, facts: factsOf(work) };
+  return {
+    state: work.state.topicAdmin,
+    scope: { context: work.scope.context, effects: [] },
+    facts: adminContextOf(work),
+  };
 }
 
 function finish(work: Work, admin: AdminWork, perform: (effect: TopicAdminEffect) => void): void {
@@ -61,7 +68,7 @@ function finish(work: Work, admin: AdminWork, perform: (effect: TopicAdminEffect
   for (const effect of admin.scope.effects) perform(effect);
 }
 
-function factsOf(work: Work): ClusterFacts {
+function adminContextOf(work: Work): TopicAdminContext {
   const { broker, controller, brokerConfig } = work.state;
   // Use the metadata cache, because a newly elected controller does not know the brokers yet.
   const brokers = broker === null ? [] : broker.metadata.brokers;

@@ -4,8 +4,8 @@ import { errorName } from '../protocol/errors.ts';
 import { incrementalAlterConfigsRequest } from '../protocol/generated/incremental-alter-configs-request.ts';
 import {
   answerTo,
-  ask,
-  brokerPart,
+  sendRequest,
+  brokerStateOf,
   command,
   kafkaWithOrders,
   run,
@@ -32,14 +32,14 @@ function alter(
       configs: configs.map(([name, configOperation, value]) => ({ name, configOperation, value })),
     },
   ];
-  const tag = ask(kafka, broker, 'IncrementalAlterConfigs', incrementalAlterConfigsRequest({ resources }));
+  const tag = sendRequest(kafka, broker, 'IncrementalAlterConfigs', incrementalAlterConfigsRequest({ resources }));
   run(kafka, 1);
   const answer = answerTo(kafka, tag, 'IncrementalAlterConfigs')?.responses[0];
   return { error: errorName(answer?.errorCode ?? -1), message: answer?.errorMessage ?? null };
 }
 
 const retentionOf = (kafka: TestKafka, broker: number): number | undefined =>
-  mapGet(brokerPart(kafka, broker).partitions, 'orders-0')?.log.config.retentionMs;
+  mapGet(brokerStateOf(kafka, broker).partitions, 'orders-0')?.log.config.retentionMs;
 
 describe('topic configs', () => {
   test('applies a change on all brokers and restores the default on deletion', () => {

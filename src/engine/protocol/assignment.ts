@@ -10,7 +10,7 @@ export interface Assignment {
   readonly removing: readonly BrokerId[];
 }
 
-export function assigned(replicas: readonly BrokerId[]): Assignment {
+export function createAssignment(replicas: readonly BrokerId[]): Assignment {
   return { replicas, adding: [], removing: [] };
 }
 

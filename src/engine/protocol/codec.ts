@@ -284,7 +284,7 @@ export function readTags(reader: Reader, known: (tag: number, part: Reader) => v
 }
 
 /** Runs a decoder and throws if it leaves trailing bytes. */
-export function decodeWhole<T>(bytes: Uint8Array, read: (reader: Reader) => T): T {
+export function decodeExact<T>(bytes: Uint8Array, read: (reader: Reader) => T): T {
   const reader = newReader(bytes);
   const value = read(reader);
   if (reader.at !== bytes.length) throw new DecodeError(`${bytes.length - reader.at} bytes left over`);
@@ -292,7 +292,7 @@ export function decodeWhole<T>(bytes: Uint8Array, read: (reader: Reader) => T): 
 }
 
 /** Runs an encoder into a buffer of exactly `sizeBytes`. */
-export function encodeWhole(sizeBytes: number, write: (writer: Writer) => void): Uint8Array {
+export function encodeExact(sizeBytes: number, write: (writer: Writer) => void): Uint8Array {
   const writer = newWriter(sizeBytes);
   write(writer);
   assert(writer.at === sizeBytes, `to write the ${sizeBytes} bytes that were counted, wrote ${writer.at}`);

@@ -56,7 +56,7 @@ export function resolveFeatures(switches: FeatureSwitches): Features {
 }
 
 /** Returns the error for an incompatible combination of switches, or null. */
-export function featureProblem(
+export function validateFeatures(
   switches: FeatureSwitches,
 ): { readonly name: keyof Features; readonly reason: string } | null {
   const contradicts = switches.fencesLeaderEpochs === false && switches.truncation === 'fetch';
@@ -66,7 +66,7 @@ export function featureProblem(
 }
 
 /** Returns the switches that differ from Kafka 3.9, in the order of `Features`. */
-export function oldBehaviours(features: Features): FeatureSwitches {
+export function legacySwitches(features: Features): FeatureSwitches {
   return Object.fromEntries(
     Object.entries(features).filter(([name, value]) => value !== FEATURES[name as keyof Features]),
   );

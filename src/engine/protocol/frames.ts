@@ -93,7 +93,7 @@ function encodeResponseParts<Api extends ApiName>(frame: {
 }
 
 /** The context needed to decode a frame, because a response does not contain its API or version. */
-export interface FrameFacts {
+export interface FrameInfo {
   readonly kind: 'request' | 'response';
   readonly api: ApiName;
   readonly version: number;
@@ -103,16 +103,16 @@ export interface FrameFacts {
  * Decodes the output of `encodeFrame`. Throws `DecodeError` for invalid bytes or a request with an unexpected API or
  * version.
  */
-export function decodeFrame(bytes: Uint8Array, facts: FrameFacts): RequestFrame | ResponseFrame {
+export function decodeFrame(bytes: Uint8Array, info: FrameInfo): RequestFrame | ResponseFrame {
   const reader = newReader(bytes);
   const length = readInt32(reader);
   if (length !== bytes.length - LENGTH_PREFIX_BYTES)
     throw new DecodeError(`a frame of ${length} bytes, got ${bytes.length - LENGTH_PREFIX_BYTES}`);
-  return facts.kind === 'request' ? decodeRequest(reader, facts) : decodeResponse(reader, facts);
+  return info.kind === 'request' ? decodeRequest(reader, info) : decodeResponse(reader, info);
 }
 
-function decodeRequest(reader: Reader, facts: FrameFacts): RequestFrame {
-  const { api, version } = facts;
+function decodeRequest(reader: Reader, info: FrameInfo): RequestFrame {
+  const { api, version } = info;
   const from = reader.at;
   const headerVersion = requestHeaderVersion(api, version);
   const [apiKey, apiVersion] = [readInt16(reader), readInt16(reader)];
@@ -135,8 +135,8 @@ function decodeRequest(reader: Reader, facts: FrameFacts): RequestFrame {
   } as RequestFrame;
 }
 
-function decodeResponse(reader: Reader, facts: FrameFacts): ResponseFrame {
-  const { api, version } = facts;
+function decodeResponse(reader: Reader, info: FrameInfo): ResponseFrame {
+  const { api, version } = info;
   const correlationId = readInt32(reader);
   if (responseHeaderVersion(api, version) === 1) readTags(reader, () => undefined);
   const body = RESPONSE_CODECS[api].decode(reader.bytes.subarray(reader.at), version);

@@ -117,7 +117,7 @@ export function record<T extends object>(fields: { readonly [Name in keyof T]-?:
 }
 
 /** Returns a codec for a string enum that is encoded as an int. */
-export function word<Word extends string>(numbers: { readonly [Name in Word]: number }): Jute<Word> {
+export function stringEnum<Word extends string>(numbers: { readonly [Name in Word]: number }): Jute<Word> {
   const words = Object.keys(numbers) as Word[];
   return {
     size: () => 4,
@@ -133,7 +133,7 @@ export function word<Word extends string>(numbers: { readonly [Name in Word]: nu
 }
 
 /** Returns a codec for a fixed byte sequence, such as the one supported ACL. Reading only verifies it. */
-export function skipped(bytes: Uint8Array): Jute<undefined> {
+export function fixedBytes(bytes: Uint8Array): Jute<undefined> {
   return {
     size: () => bytes.length,
     write(writer) {

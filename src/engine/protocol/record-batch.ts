@@ -3,7 +3,7 @@ import { utf8Decode, utf8Encode } from '../kernel/bytes.ts';
 import { CODEC_NAMES, type CodecName, type Codecs } from '../kernel/codecs.ts';
 import { MAX_INT, unboxed } from '../kernel/units.ts';
 import { DecodeError } from './codec.ts';
-import { CODEC_IDS, MOST_RECORDS_BYTES } from './compression.ts';
+import { CODEC_IDS, MAX_RECORDS_BYTES } from './compression.ts';
 import { crc32c } from './crc32c.ts';
 import type { ErrorName } from './errors.ts';
 import { sizeOfRecordBody } from './record-size.ts';
@@ -150,14 +150,14 @@ export function buildBatch(
   return batch;
 }
 
-interface HeaderFacts {
+interface HeaderInfo {
   readonly count: number;
   readonly lastOffsetDelta: number;
   readonly baseTimestamp: number;
   readonly maxTimestamp: number;
 }
 
-function writeHeader(batch: Uint8Array, fields: BatchFields, facts: HeaderFacts): void {
+function writeHeader(batch: Uint8Array, fields: BatchFields, info: HeaderInfo): void {
   putInt64(batch, AT.baseOffset, fields.baseOffset ?? 0);
   putInt32(batch, AT.length, batch.length - LOG_OVERHEAD_BYTES);
   putInt32(batch, AT.leaderEpoch, fields.partitionLeaderEpoch ?? -1);
@@ -169,13 +169,13 @@ function writeHeader(batch: Uint8Array, fields: BatchFields, facts: HeaderFacts)
       (fields.isTransactional === true ? 0x10 : 0) |
       (fields.isControl === true ? 0x20 : 0),
   );
-  putInt32(batch, AT.lastOffsetDelta, facts.lastOffsetDelta);
-  putInt64(batch, AT.baseTimestamp, facts.baseTimestamp);
-  putInt64(batch, AT.maxTimestamp, facts.maxTimestamp);
+  putInt32(batch, AT.lastOffsetDelta, info.lastOffsetDelta);
+  putInt64(batch, AT.baseTimestamp, info.baseTimestamp);
+  putInt64(batch, AT.maxTimestamp, info.maxTimestamp);
   putInt64(batch, AT.producerId, fields.producerId ?? -1);
   putInt16(batch, AT.producerEpoch, fields.producerEpoch ?? -1);
   putInt32(batch, AT.baseSequence, fields.baseSequence ?? -1);
-  putInt32(batch, AT.count, facts.count);
+  putInt32(batch, AT.count, info.count);
   putInt32(batch, AT.crc, crc32c(batch, AT.attributes));
 }
 
@@ -357,7 +357,7 @@ function recordsArea(batch: Uint8Array, codecs: Codecs): RecordsArea {
   const codec = codecOf(batch);
   if (codec === 'none') return { ok: true, cursor: { bytes: batch, at: BATCH_OVERHEAD_BYTES } };
   if (codec === null) return { ok: false, detail: `Unknown compression type id: ${attributes(batch) & 7}` };
-  const opened = codecs.decompress(codec, batch.subarray(BATCH_OVERHEAD_BYTES), MOST_RECORDS_BYTES);
+  const opened = codecs.decompress(codec, batch.subarray(BATCH_OVERHEAD_BYTES), MAX_RECORDS_BYTES);
   return opened === null
     ? { ok: false, detail: `the ${codec} data cannot be decompressed` }
     : { ok: true, cursor: { bytes: opened, at: 0 } };
@@ -365,13 +365,13 @@ function recordsArea(batch: Uint8Array, codecs: Codecs): RecordsArea {
 
 function decodeRecords(batch: Uint8Array, cursor: Cursor): BatchRecord[] {
   const count = recordCount(batch);
-  const facts = {
+  const info = {
     offset: baseOffset(batch),
     timestamp: baseTimestamp(batch),
     appendTime: isLogAppendTime(batch) ? maxTimestamp(batch) : null,
   };
   const records: BatchRecord[] = [];
-  for (let i = 0; i < count; i++) records.push(decodeRecord(cursor, facts));
+  for (let i = 0; i < count; i++) records.push(decodeRecord(cursor, info));
   if (cursor.at !== cursor.bytes.length)
     throw new DecodeError(`${cursor.bytes.length - cursor.at} bytes after the last record`);
   return records;
@@ -379,15 +379,15 @@ function decodeRecords(batch: Uint8Array, cursor: Cursor): BatchRecord[] {
 
 function decodeRecord(
   cursor: Cursor,
-  facts: { offset: number; timestamp: number; appendTime: number | null },
+  info: { offset: number; timestamp: number; appendTime: number | null },
 ): BatchRecord {
   const sizeBytes = readVarint(cursor);
   const end = cursor.at + sizeBytes;
   if (sizeBytes < 0 || end > cursor.bytes.length)
     throw new DecodeError(`a record of ${sizeBytes} bytes at ${cursor.at}`);
   cursor.at += 1;
-  const timestamp = facts.timestamp + readVarlong(cursor);
-  const offset = facts.offset + readVarint(cursor);
+  const timestamp = info.timestamp + readVarlong(cursor);
+  const offset = info.offset + readVarint(cursor);
   const key = decodeField(cursor);
   const value = decodeField(cursor);
   const headerCount = readVarint(cursor);
@@ -400,7 +400,7 @@ function decodeRecord(
     headers.push({ key: utf8Decode(name), value: decodeField(cursor) });
   }
   if (cursor.at !== end) throw new DecodeError(`a record of ${sizeBytes} bytes that ends ${cursor.at - end} off`);
-  return { offset, timestamp: facts.appendTime ?? timestamp, key, value, headers };
+  return { offset, timestamp: info.appendTime ?? timestamp, key, value, headers };
 }
 
 function decodeField(cursor: Cursor): Uint8Array | null {

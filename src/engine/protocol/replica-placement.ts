@@ -1,14 +1,14 @@
-import { compareTexts } from '../kernel/order.ts';
+import { compareStrings } from '../kernel/order.ts';
 import { assert } from '../kernel/assert.ts';
 import type { ErrorName } from './errors.ts';
 
-export interface BrokerPlace {
+export interface PlacementBroker {
   readonly id: number;
   readonly rack?: string;
 }
 
 export interface PlacementRequest {
-  readonly brokers: readonly BrokerPlace[];
+  readonly brokers: readonly PlacementBroker[];
   readonly partitionCount: number;
   readonly replicationFactor: number;
   /** The index of the first broker. It is also the default of `startShift`. */
@@ -17,13 +17,13 @@ export interface PlacementRequest {
   readonly startPartitionId: number;
 }
 
-export interface PlacementProblem {
+export interface PlacementError {
   readonly error: ErrorName;
   readonly message: string | null;
 }
 
 /** Returns whether only some brokers have a rack, in which case Kafka rejects the placement. */
-export function hasSomeRacks(brokers: readonly BrokerPlace[]): boolean {
+export function hasPartialRacks(brokers: readonly PlacementBroker[]): boolean {
   return brokers.some((broker) => broker.rack !== undefined) && brokers.some((broker) => broker.rack === undefined);
 }
 
@@ -31,9 +31,9 @@ export function hasSomeRacks(brokers: readonly BrokerPlace[]): boolean {
  * Returns the error that a client gets if replicas cannot be placed, or null. Partial rack information is an
  * AdminOperationException, which clients see as UNKNOWN_SERVER_ERROR without a message.
  */
-export function placementProblem(
+export function validatePlacement(
   request: Pick<PlacementRequest, 'brokers' | 'partitionCount' | 'replicationFactor'>,
-): PlacementProblem | null {
+): PlacementError | null {
   const { brokers, partitionCount, replicationFactor } = request;
   if (partitionCount <= 0)
     return { error: 'INVALID_PARTITIONS', message: 'Number of partitions must be larger than 0.' };
@@ -44,7 +44,7 @@ export function placementProblem(
       error: 'INVALID_REPLICATION_FACTOR',
       message: `Replication factor: ${replicationFactor} larger than available brokers: ${brokers.length}.`,
     };
-  return hasSomeRacks(brokers) ? { error: 'UNKNOWN_SERVER_ERROR', message: null } : null;
+  return hasPartialRacks(brokers) ? { error: 'UNKNOWN_SERVER_ERROR', message: null } : null;
 }
 
 /**
@@ -57,7 +57,7 @@ export function placeReplicas(request: PlacementRequest): ReadonlyMap<number, re
     replicationFactor >= 1 && replicationFactor <= brokers.length,
     'a replication factor from 1 to the number of brokers',
   );
-  assert(!hasSomeRacks(brokers), 'a rack for every broker or for none');
+  assert(!hasPartialRacks(brokers), 'a rack for every broker or for none');
   const withRacks = brokers.every((broker) => broker.rack !== undefined);
   const order = withRacks ? interleaveRacks(brokers) : brokers.slice().sort((a, b) => a.id - b.id);
   const rackCount = withRacks ? new Set(brokers.map((broker) => broker.rack)).size : 1;
@@ -77,14 +77,14 @@ export function placeReplicas(request: PlacementRequest): ReadonlyMap<number, re
   return assignment;
 }
 
-interface Place {
+interface PlacementParams {
   readonly first: number;
   readonly shift: number;
   readonly rackCount: number;
   readonly replicationFactor: number;
 }
 
-function plainReplicas(order: readonly BrokerPlace[], place: Place): number[] {
+function plainReplicas(order: readonly PlacementBroker[], place: PlacementParams): number[] {
   const replicas = [idAt(order, place.first)];
   for (let j = 0; j < place.replicationFactor - 1; j++)
     replicas.push(idAt(order, replicaIndex(order.length, place, j)));
@@ -92,17 +92,17 @@ function plainReplicas(order: readonly BrokerPlace[], place: Place): number[] {
 }
 
 /** Returns the broker index of follower candidate `j`. Skipped candidates also count towards `j`. */
-function replicaIndex(brokerCount: number, place: Place, j: number): number {
+function replicaIndex(brokerCount: number, place: PlacementParams, j: number): number {
   return (place.first + 1 + ((place.shift * place.rackCount + j) % (brokerCount - 1))) % brokerCount;
 }
 
-function rackReplicas(order: readonly BrokerPlace[], place: Place): number[] {
-  const leader = order[place.first] as BrokerPlace;
+function rackReplicas(order: readonly PlacementBroker[], place: PlacementParams): number[] {
+  const leader = order[place.first] as PlacementBroker;
   const replicas = [leader.id];
   const racks = new Set([leader.rack]);
   let k = 0;
   while (replicas.length < place.replicationFactor) {
-    const broker = order[replicaIndex(order.length, place, k)] as BrokerPlace;
+    const broker = order[replicaIndex(order.length, place, k)] as PlacementBroker;
     k += 1;
     const rackTaken = racks.has(broker.rack) && racks.size < place.rackCount;
     if (rackTaken || replicas.includes(broker.id)) continue;
@@ -112,18 +112,18 @@ function rackReplicas(order: readonly BrokerPlace[], place: Place): number[] {
   return replicas;
 }
 
-function idAt(order: readonly BrokerPlace[], index: number): number {
-  return (order[index] as BrokerPlace).id;
+function idAt(order: readonly PlacementBroker[], index: number): number {
+  return (order[index] as PlacementBroker).id;
 }
 
 /**
  * Orders brokers by alternating racks, with racks sorted by name and brokers by id
  * (AdminUtils.getRackAlternatedBrokerList).
  */
-function interleaveRacks(brokers: readonly BrokerPlace[]): BrokerPlace[] {
-  const racks = [...new Set(brokers.map((broker) => broker.rack ?? ''))].sort(compareTexts);
+function interleaveRacks(brokers: readonly PlacementBroker[]): PlacementBroker[] {
+  const racks = [...new Set(brokers.map((broker) => broker.rack ?? ''))].sort(compareStrings);
   const queues = racks.map((rack) => brokers.filter((broker) => broker.rack === rack).sort((a, b) => a.id - b.id));
-  const order: BrokerPlace[] = [];
+  const order: PlacementBroker[] = [];
   for (let round = 0; order.length < brokers.length; round++) {
     for (const queue of queues) {
       const broker = queue[round];

@@ -18,7 +18,7 @@ import {
   batchError,
   type RecordToWrite,
 } from './record-batch.ts';
-import { placeReplicas, type BrokerPlace } from './replica-placement.ts';
+import { placeReplicas, type PlacementBroker } from './replica-placement.ts';
 import { readVarint, readVarlong, sizeOfVarint, sizeOfVarlong, writeVarint, writeVarlong } from './varint.ts';
 
 function vectors<T>(name: string): T {
@@ -68,7 +68,7 @@ describe('recorded vectors', () => {
 
   test('match replica placement with and without racks', () => {
     interface Row {
-      brokers: BrokerPlace[];
+      brokers: PlacementBroker[];
       partitions: number;
       replicationFactor: number;
       fixedStartIndex: number;

@@ -1,7 +1,7 @@
-import { compareTexts } from '../kernel/order.ts';
+import { compareStrings } from '../kernel/order.ts';
 import type { BrokerEpoch, BrokerId, ControllerEpoch, HostName, LeaderEpoch } from '../kernel/units.ts';
 import type { Assignment } from './assignment.ts';
-import { partitionStateZnode, topicZnode } from './znode-texts.ts';
+import { partitionStateZnode, topicZnode } from './znode-json.ts';
 
 /** The paths and JSON formats of Kafka's znodes (kafka.zk.ZkData). */
 export const CONTROLLER_PATH = '/controller';
@@ -132,7 +132,7 @@ export function decodeConfigs(data: string): Readonly<Record<string, string>> {
   const config = asObject(asObject(parse(data))?.['config']);
   if (config === null) return NO_CONFIGS;
   const texts: Record<string, string> = {};
-  for (const name of Object.keys(config).sort(compareTexts)) texts[name] = String(config[name]);
+  for (const name of Object.keys(config).sort(compareStrings)) texts[name] = String(config[name]);
   return texts;
 }
 

@@ -1,6 +1,6 @@
 import { unreachable } from '../kernel/assert.ts';
-import { DecodeError, decodeWhole, encodeWhole, readInt8, writeInt8 } from './codec.ts';
-import { BOOLEAN, BUFFER, INT, LONG, record, SESSION, TEXT, vector, word, type Jute } from './jute.ts';
+import { DecodeError, decodeExact, encodeExact, readInt8, writeInt8 } from './codec.ts';
+import { BOOLEAN, BUFFER, INT, LONG, record, SESSION, TEXT, vector, stringEnum, type Jute } from './jute.ts';
 import { OPERATION, RESULT, responseBytes } from './zookeeper-operations.ts';
 import { TRANSACTION } from './zookeeper-transactions.ts';
 import type {
@@ -21,9 +21,9 @@ type Fields<K extends Kind> = Omit<MessageOf<K>, 'kind' | 'sizeBytes'>;
 
 const VOTE = record<ZabVote>({ leader: INT, zxid: LONG, peerEpoch: INT });
 /** QuorumPeer.ServerState. */
-const STATE = word<ZabState>({ looking: 0, following: 1, leading: 2 });
+const STATE = stringEnum<ZabState>({ looking: 0, following: 1, leading: 2 });
 /** Watcher.Event.EventType. */
-const EVENT = word<WatchEventType>({ created: 1, deleted: 2, dataChanged: 3, childrenChanged: 4 });
+const EVENT = stringEnum<WatchEventType>({ created: 1, deleted: 2, dataChanged: 3, childrenChanged: 4 });
 
 /** A client operation, which excludes the server-only createSession. */
 const CLIENT_OPERATION: Jute<WireOperation> = {
@@ -139,7 +139,7 @@ function sizeOf(message: Unsized<ZooKeeperMessage>): number {
  */
 export function encodeZooKeeperMessage(message: ZooKeeperMessage): Uint8Array {
   const fields = MESSAGES[message.kind] as Jute<object>;
-  return encodeWhole(1 + fields.size(message), (writer) => {
+  return encodeExact(1 + fields.size(message), (writer) => {
     writeInt8(writer, KINDS.indexOf(message.kind));
     fields.write(writer, message);
   });
@@ -147,7 +147,7 @@ export function encodeZooKeeperMessage(message: ZooKeeperMessage): Uint8Array {
 
 /** Decodes the output of `encodeZooKeeperMessage`. Throws `DecodeError` for invalid bytes. */
 export function decodeZooKeeperMessage(bytes: Uint8Array): ZooKeeperMessage {
-  return decodeWhole(bytes, (reader) => {
+  return decodeExact(bytes, (reader) => {
     const kind = KINDS[readInt8(reader)];
     if (kind === undefined) throw new DecodeError('a kind of ZooKeeper message');
     const fields = (MESSAGES[kind] as Jute<object>).read(reader);

@@ -1,7 +1,7 @@
 import { concatBytes, utf8Encode } from '../kernel/bytes.ts';
 import { unreachable } from '../kernel/assert.ts';
 import { DecodeError, readInt32, readInt8, writeInt32, writeInt8, type Reader, type Writer } from './codec.ts';
-import { BOOLEAN, INT, LONG, record, SESSION, skipped, TEXT, vector, word, type Jute } from './jute.ts';
+import { BOOLEAN, INT, LONG, record, SESSION, fixedBytes, TEXT, vector, stringEnum, type Jute } from './jute.ts';
 import {
   ZK_ERROR_CODES,
   type ForwardedOperation,
@@ -12,12 +12,12 @@ import {
 } from './zookeeper-types.ts';
 
 /** Jute codecs for client operations and their results. */
-export const ERROR: Jute<WireErrorName> = word(ZK_ERROR_CODES);
+export const ERROR: Jute<WireErrorName> = stringEnum(ZK_ERROR_CODES);
 
 /**
  * ZooDefs.Ids.OPEN_ACL_UNSAFE, which grants all permissions to `world:anyone`. `Simplified:` no other ACL is supported.
  */
-export const OPEN_ACL = skipped(
+export const OPEN_ACL = fixedBytes(
   concatBytes([
     new Uint8Array([0, 0, 0, 1, 0, 0, 0, 31, 0, 0, 0, 5]),
     utf8Encode('world'),
@@ -41,7 +41,7 @@ export const OP_CODES: { readonly [Op in ForwardedOperation['op']]: number } = {
   createSession: -10,
   closeSession: -11,
 };
-const OP = word(OP_CODES);
+const OP = stringEnum(OP_CODES);
 const EPHEMERAL_FLAG = 1;
 const SEQUENTIAL_FLAG = 2;
 
@@ -222,7 +222,7 @@ export const OWNER: Jute<string | null> = {
 };
 
 /** `Simplified:` the ACL version is always 0. */
-export const NO_ACL_VERSION = skipped(new Uint8Array(4));
+export const NO_ACL_VERSION = fixedBytes(new Uint8Array(4));
 export const STAT_BYTES = 68;
 
 const STAT: Jute<WireStat> = {
@@ -286,10 +286,10 @@ export const RESULT: Jute<WireResult> = {
   write(writer, result) {
     writeInt8(
       writer,
-      RESULT_NAMES.reduce((bits, name, i) => bits | (isThere(result, name) ? 1 << i : 0), 0),
+      RESULT_NAMES.reduce((bits, name, i) => bits | (hasField(result, name) ? 1 << i : 0), 0),
     );
     for (const name of RESULT_NAMES)
-      if (isThere(result, name)) (RESULT_FIELDS[name] as Jute<unknown>).write(writer, result[name]);
+      if (hasField(result, name)) (RESULT_FIELDS[name] as Jute<unknown>).write(writer, result[name]);
   },
   read(reader) {
     const bits = readInt8(reader);
@@ -301,12 +301,12 @@ export const RESULT: Jute<WireResult> = {
 };
 const RESULTS: Jute<readonly WireResult[]> = vector(RESULT);
 
-function isThere(result: WireResult, name: keyof WireResult): boolean {
+function hasField(result: WireResult, name: keyof WireResult): boolean {
   return result[name] !== undefined && result[name] !== null;
 }
 
 function fieldBytes(result: WireResult, name: keyof WireResult): number {
-  return isThere(result, name) ? (RESULT_FIELDS[name] as Jute<unknown>).size(result[name]) : 0;
+  return hasField(result, name) ? (RESULT_FIELDS[name] as Jute<unknown>).size(result[name]) : 0;
 }
 
 /** Returns the size of a result in ZooKeeper's real response format, without the reply header. */

@@ -1,8 +1,8 @@
 import { assert, unreachable } from '../kernel/assert.ts';
 import {
   DecodeError,
-  decodeWhole,
-  encodeWhole,
+  decodeExact,
+  encodeExact,
   readBool,
   readInt32,
   writeBool,
@@ -10,7 +10,7 @@ import {
   type Reader,
   type Writer,
 } from './codec.ts';
-import { INT, LONG, record, SESSION, TEXT, ZNODE_DATA, vector, word, type Jute } from './jute.ts';
+import { INT, LONG, record, SESSION, TEXT, ZNODE_DATA, vector, stringEnum, type Jute } from './jute.ts';
 import { AT_VERSION, ERROR, OPEN_ACL, PATH, SET_DATA, TIMEOUT } from './zookeeper-operations.ts';
 import type { TransactionBody, ZabTransaction } from './zookeeper-types.ts';
 
@@ -25,7 +25,7 @@ const TRANSACTION_TYPES = {
   check: 13,
   multi: 14,
 } as const;
-const TRANSACTION_TYPE = word(TRANSACTION_TYPES);
+const TRANSACTION_TYPE = stringEnum(TRANSACTION_TYPES);
 type TransactionType = keyof typeof TRANSACTION_TYPES;
 
 const HEADER = record<{
@@ -71,11 +71,11 @@ export const TRANSACTION: Jute<ZabTransaction> = {
 };
 
 export function encodeTransaction(transaction: ZabTransaction): Uint8Array {
-  return encodeWhole(TRANSACTION.size(transaction), (writer) => TRANSACTION.write(writer, transaction));
+  return encodeExact(TRANSACTION.size(transaction), (writer) => TRANSACTION.write(writer, transaction));
 }
 
 export function decodeTransaction(bytes: Uint8Array): ZabTransaction {
-  return decodeWhole(bytes, (reader) => TRANSACTION.read(reader));
+  return decodeExact(bytes, (reader) => TRANSACTION.read(reader));
 }
 
 function typeOf(body: TransactionBody): TransactionType {

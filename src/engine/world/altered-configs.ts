@@ -1,5 +1,5 @@
 import type { ConfigTexts } from '../configs/config-def.ts';
-import { configProblem } from './config-problem.ts';
+import { validateProgramConfigs } from './validate-config.ts';
 
 /** Returns a client's configs after a change. Null restores the profile's value or Kafka's default. */
 export function alteredConfigs(
@@ -9,9 +9,9 @@ export function alteredConfigs(
 ): Record<string, string> {
   const altered: Record<string, string> = { ...configs };
   for (const [name, value] of Object.entries(changes)) {
-    const given = value ?? profile[name];
-    if (given === undefined) delete altered[name];
-    else altered[name] = given;
+    const explicit = value ?? profile[name];
+    if (explicit === undefined) delete altered[name];
+    else altered[name] = explicit;
   }
   return altered;
 }
@@ -20,11 +20,11 @@ export function alteredConfigs(
  * Returns Kafka's error if a client would not start with these configs, or null. Profile values count as defaults
  * rather than explicit settings.
  */
-export function alteredConfigsProblem(
+export function validateAlteredConfigs(
   program: 'producer' | 'consumer',
   altered: ConfigTexts,
   profile: ConfigTexts,
 ): string | null {
-  const given = Object.fromEntries(Object.entries(altered).filter(([name, value]) => profile[name] !== value));
-  return configProblem(program, given, profile)?.reason ?? null;
+  const explicit = Object.fromEntries(Object.entries(altered).filter(([name, value]) => profile[name] !== value));
+  return validateProgramConfigs(program, explicit, profile)?.reason ?? null;
 }

@@ -65,7 +65,7 @@ function leaderOfController({ runners }: World): string {
   return found?.environment.spec.host ?? '';
 }
 
-function wayBack(from: Causes, record: TraceRecord, key: string | null = null): CausedStep[] {
+function causalChain(from: Causes, record: TraceRecord, key: string | null = null): CausedStep[] {
   const way: CausedStep[] = [];
   for (let step = from.stepOf(record.id), effect: CausedStep | null = null; step !== null && way.length < 60;) {
     way.push(step);
@@ -83,7 +83,7 @@ function typesOf(way: readonly CausedStep[]): string[] {
 describe('causes', () => {
   test('traces each packet, timer or disk step back to the earlier step that produced it', () => {
     const step = causes.stepOf((log.at(-1) as TraceRecord).id) as CausedStep;
-    for (const one of wayBack(causes, log.at(-1) as TraceRecord).slice(1)) {
+    for (const one of causalChain(causes, log.at(-1) as TraceRecord).slice(1)) {
       expect(one.id.atUs).toBeLessThanOrEqual(step.id.atUs);
     }
     if (step.origin.type !== 'step') throw new Error('a step behind it');
@@ -104,7 +104,7 @@ describe('causes', () => {
     const elected = log.filter(({ event }) => event.type === 'LeaderElected');
     expect(elected.length).toBeGreaterThan(0);
     for (const record of elected) {
-      const types = typesOf(wayBack(causes, record));
+      const types = typesOf(causalChain(causes, record));
       expect(types).toContain('BrokerFailureHandled');
       expect(types).toContain('ZooKeeperSessionExpiring');
     }
@@ -120,7 +120,7 @@ describe('causes', () => {
     for (const record of changes) {
       const { event } = record;
       const key = event.type === 'IsrChanged' ? `${event.topic}-${event.partition}` : '';
-      const asked = wayBack(causesOfReturn, record, key).flatMap(({ traces }) =>
+      const asked = causalChain(causesOfReturn, record, key).flatMap(({ traces }) =>
         traces.filter((one) => one.event.type === 'IsrChangeRequested'),
       );
       expect(

@@ -3,7 +3,7 @@ import type { EventId, MachineInput, TraceRecord } from '../machine/contract.ts'
 import { recordSteps } from './record-steps.ts';
 import type { WorkQueue } from './waiting-work.ts';
 import type { WorldSink } from './world.ts';
-import { isAskedBy, isZooKeeperAnswer } from './zookeeper-causes.ts';
+import { isRequestFor, isZooKeeperResponse } from './zookeeper-causes.ts';
 
 /** Deterministically replays all events from `fromUs`, or earlier, until just before `toUs`. */
 export type Replay = (fromUs: InstantUs, toUs: InstantUs, sink: WorldSink) => void;
@@ -37,7 +37,7 @@ export interface CausedStep {
   readonly begun: readonly {
     readonly queue: WorkQueue;
     readonly key: string | null;
-    readonly putBy: CausedStep | null;
+    readonly enqueuedBy: CausedStep | null;
   }[];
 }
 
@@ -53,7 +53,7 @@ export interface Causes {
   causeOf(step: CausedStep, effect: CausedStep | null, key?: string | null): CausedStep | null;
   /** Returns the latest matching step before a time, searching at most `withinUs` back. */
   lastStep(
-    isIt: (step: CausedStep) => boolean,
+    matches: (step: CausedStep) => boolean,
     before: { readonly atUs: InstantUs; readonly withinUs: number },
   ): CausedStep | null;
 }
@@ -67,10 +67,10 @@ export interface Recording {
 }
 
 /** The length of the first replay. Most causes are recent, and the length doubles whenever it is not enough. */
-const FIRST_STRETCH_US = 4_000_000;
+const FIRST_REPLAY_US = 4_000_000;
 
 /** The longest time that a ZooKeeper client waits for a response. */
-const ANSWERED_US = 30_000_000;
+const MAX_ZK_RESPONSE_US = 30_000_000;
 
 /**
  * Returns the causal graph before `endUs`. Nothing is recorded during a run, so each query replays the range before its
@@ -79,70 +79,71 @@ const ANSWERED_US = 30_000_000;
 export function causesOf(replay: Replay, endUs: InstantUs): Causes {
   let known: Recording = { fromUs: endUs, steps: [], byMachine: [] };
   /** The start of the range recorded in a single replay. Queued work can be matched by identity only within it. */
-  let wholeFromUs = endUs;
+  let onePassFromUs = endUs;
   /** Extends the recording backwards. Returns false if it already reaches the start of the run. */
-  const knowMore = (fromUs: InstantUs): boolean => {
+  const extendRecording = (fromUs: InstantUs): boolean => {
     if (known.fromUs === 0) return false;
-    let stretchUs = Math.max(FIRST_STRETCH_US, 2 * (endUs - known.fromUs));
-    while (endUs - stretchUs > fromUs) stretchUs *= 2;
-    known = joined(recordSteps(replay, Math.max(0, endUs - stretchUs), known.fromUs), known);
+    let rangeUs = Math.max(FIRST_REPLAY_US, 2 * (endUs - known.fromUs));
+    while (endUs - rangeUs > fromUs) rangeUs *= 2;
+    known = joinRecordings(recordSteps(replay, Math.max(0, endUs - rangeUs), known.fromUs), known);
     return true;
   };
-  const recordWhole = (): void => {
+  const recordInOnePass = (): void => {
     known = recordSteps(replay, known.fromUs, endUs);
-    wholeFromUs = known.fromUs;
+    onePassFromUs = known.fromUs;
   };
   const stepOf = ({ atUs, machine, step }: EventId): CausedStep | null => {
     if (atUs >= endUs) return null;
-    if (atUs < known.fromUs) knowMore(atUs);
+    if (atUs < known.fromUs) extendRecording(atUs);
     const steps = known.byMachine[machine];
     return steps?.[step - (steps[0]?.id.step ?? 0)] ?? null;
   };
   /** Returns the step that enqueued the work behind `effect`, or null if `step` started no such work. */
-  const putBy = (step: CausedStep, effect: CausedStep, key: string | null): CausedStep | null => {
+  const enqueuedBy = (step: CausedStep, effect: CausedStep, key: string | null): CausedStep | null => {
     const queue = queueOf(effect);
     for (;;) {
       const begun = queue === null ? [] : (stepOf(step.id)?.begun.filter((one) => one.queue === queue) ?? []);
       const work = begun.find((one) => one.key === key) ?? begun[0];
       if (work === undefined) return null;
-      if (work.putBy !== null) return work.putBy;
-      if (wholeFromUs > known.fromUs) recordWhole();
-      else if (!knowMore(known.fromUs - 1)) return null;
+      if (work.enqueuedBy !== null) return work.enqueuedBy;
+      if (onePassFromUs > known.fromUs) recordInOnePass();
+      else if (!extendRecording(known.fromUs - 1)) return null;
     }
   };
-  const lastStep: Causes['lastStep'] = (isIt, { atUs, withinUs }) => {
+  const lastStep: Causes['lastStep'] = (matches, { atUs, withinUs }) => {
     const limitUs = Math.max(0, atUs - withinUs);
     for (;;) {
-      const found = latest(known.steps, isIt, { atUs, limitUs });
-      if (found !== null || known.fromUs <= limitUs || !knowMore(known.fromUs - 1)) return found;
+      const found = latest(known.steps, matches, { atUs, limitUs });
+      if (found !== null || known.fromUs <= limitUs || !extendRecording(known.fromUs - 1)) return found;
     }
   };
   /**
    * Returns the earlier step in which a ZooKeeper server received the request that `step` responds to, or null if there
    * is none.
    */
-  const askedIn = (step: CausedStep, { input: answer }: CausedStep): CausedStep | null => {
-    if (answer.type !== 'packet' || answer.packet.from !== step.id.machine || !isZooKeeperAnswer(answer.packet))
+  const requestStepOf = (step: CausedStep, { input: answer }: CausedStep): CausedStep | null => {
+    if (answer.type !== 'packet' || answer.packet.from !== step.id.machine || !isZooKeeperResponse(answer.packet))
       return null;
-    const isIt = ({ input }: CausedStep): boolean => input.type === 'packet' && isAskedBy(input.packet, answer.packet);
-    return isIt(step) ? null : lastStep(isIt, { atUs: step.id.atUs, withinUs: ANSWERED_US });
+    const matches = ({ input }: CausedStep): boolean =>
+      input.type === 'packet' && isRequestFor(input.packet, answer.packet);
+    return matches(step) ? null : lastStep(matches, { atUs: step.id.atUs, withinUs: MAX_ZK_RESPONSE_US });
   };
   return {
     stepOf,
     lastStep,
     causeOf: (step, effect, key = null) => {
-      const waited = effect === null ? null : (putBy(step, effect, key) ?? askedIn(step, effect));
+      const waited = effect === null ? null : (enqueuedBy(step, effect, key) ?? requestStepOf(step, effect));
       if (waited !== null || step.origin.type !== 'step') return waited;
       const { machine, sequence } = step.origin;
       for (;;) {
-        const found = madeBy(known.byMachine[machine] ?? [], sequence);
-        if (found !== null || !knowMore(known.fromUs - 1)) return found;
+        const found = stepOfSequence(known.byMachine[machine] ?? [], sequence);
+        if (found !== null || !extendRecording(known.fromUs - 1)) return found;
       }
     },
   };
 }
 
-function joined(earlier: Recording, later: Recording): Recording {
+function joinRecordings(earlier: Recording, later: Recording): Recording {
   const machines = Math.max(earlier.byMachine.length, later.byMachine.length);
   return {
     fromUs: earlier.fromUs,
@@ -156,13 +157,13 @@ function joined(earlier: Recording, later: Recording): Recording {
 
 function latest(
   steps: readonly CausedStep[],
-  isIt: (step: CausedStep) => boolean,
+  matches: (step: CausedStep) => boolean,
   { atUs, limitUs }: { readonly atUs: InstantUs; readonly limitUs: InstantUs },
 ): CausedStep | null {
   for (let i = steps.length - 1; i >= 0; i--) {
     const step = steps[i] as CausedStep;
     if (step.id.atUs < limitUs) return null;
-    if (step.id.atUs < atUs && isIt(step)) return step;
+    if (step.id.atUs < atUs && matches(step)) return step;
   }
   return null;
 }
@@ -176,7 +177,7 @@ function queueOf({ input, servedFrom }: CausedStep): WorkQueue | null {
 }
 
 /** Returns the step in which a machine issued this sequence number. */
-function madeBy(steps: readonly CausedStep[], sequence: number): CausedStep | null {
+function stepOfSequence(steps: readonly CausedStep[], sequence: number): CausedStep | null {
   let low = 0;
   let high = steps.length;
   while (low < high) {

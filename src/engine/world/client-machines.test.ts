@@ -5,7 +5,7 @@ import { consumerOf, producerOf } from '../../projection/clients/project-machine
 import { groupsOf } from '../../projection/groups/project-groups.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import type { Command } from './command.ts';
-import { isGone } from './client-machines.ts';
+import { isRemoved } from './client-machines.ts';
 import { runnerOf } from './world-state.ts';
 
 const READER = {
@@ -64,7 +64,7 @@ describe('removing a client', () => {
     give(player, { type: 'removeClient', client: 'consumer-2' });
     playUntil(player, 40_001);
     const runner = runnerOf(player.world, 'consumer-2');
-    expect(runner !== undefined && isGone(runner)).toBe(true);
+    expect(runner !== undefined && isRemoved(runner)).toBe(true);
     give(player, { type: 'siteReload', flushSequences: {} });
     playUntil(player, 70_000);
     expect(clientsOf(player)).toEqual(['producer-1', 'consumer-1']);

@@ -5,7 +5,7 @@ import type { ProcessSpec } from '../machine/process-kinds.ts';
 import { programOf, type Runner } from '../machine/runner.ts';
 import { processOfClient } from './cluster.ts';
 import type { Command } from './command.ts';
-import { configProblem } from './config-problem.ts';
+import { validateProgramConfigs } from './validate-config.ts';
 import { runnerOf, type World } from './world-state.ts';
 
 /**
@@ -16,18 +16,18 @@ import { runnerOf, type World } from './world-state.ts';
 type Addition = Extract<Command, { type: 'addProducer' | 'addConsumer' }>;
 
 /** Returns whether the machine has been removed and powered off. */
-export function isGone({ state }: Runner): boolean {
+export function isRemoved({ state }: Runner): boolean {
   return state.isRetired && state.power === 'off';
 }
 
 export function checkAddition(world: World, command: Addition): string | null {
   const runner = runnerOf(world, command.name);
-  if (runner !== undefined && !isGone(runner))
+  if (runner !== undefined && !isRemoved(runner))
     return runner.state.isRetired
       ? `${command.name} is still closing.`
       : `A machine named ${command.name} exists already.`;
   const program = command.type === 'addProducer' ? 'producer' : 'consumer';
-  return configProblem(program, command.config.configs, world.profile[`${program}Configs`])?.reason ?? null;
+  return validateProgramConfigs(program, command.config.configs, world.profile[`${program}Configs`])?.reason ?? null;
 }
 
 export function checkRemoval(world: World, client: string): string | null {
@@ -39,11 +39,11 @@ export function checkRemoval(world: World, client: string): string | null {
 /** Returns the program that a machine runs or would run on its next start, or null if there is no such machine. */
 export function programAt(world: World, host: string): ProcessSpec | null {
   const runner = runnerOf(world, host);
-  return runner === undefined || isGone(runner) ? null : (programToCome(runner) ?? programOf(runner));
+  return runner === undefined || isRemoved(runner) ? null : (pendingProgram(runner) ?? programOf(runner));
 }
 
 /** Returns the program of the latest install command that the machine has not handled yet. */
-function programToCome({ heap }: Runner): ProcessSpec | null {
+function pendingProgram({ heap }: Runner): ProcessSpec | null {
   let last: { readonly sequence: number; readonly program: ProcessSpec } | null = null;
   for (const { input, sequence } of heap.items) {
     if (input.type !== 'command' || input.command.type !== 'install') continue;
@@ -61,20 +61,20 @@ export interface CommandFor {
  * Returns the commands that heal a removed client's links and install a new program on its machine. The result is empty
  * for a new name.
  */
-export function moveIn(world: World, addition: Addition): readonly CommandFor[] {
+export function reuseMachine(world: World, addition: Addition): readonly CommandFor[] {
   const runner = runnerOf(world, addition.name);
-  if (runner === undefined || !isGone(runner)) return [];
+  if (runner === undefined || !isRemoved(runner)) return [];
   const { rank } = runner.environment.spec;
-  const cables: CommandFor[] = [];
+  const links: CommandFor[] = [];
   for (const other of world.runners) {
     const peer = other.environment.spec.rank;
     if (arrayGet(runner.state.links, peer)?.cut === true)
-      cables.push({ rank, command: { type: 'setLink', to: peer, cut: false, settings: null } });
+      links.push({ rank, command: { type: 'setLink', to: peer, cut: false, settings: null } });
     if (arrayGet(other.state.links, rank)?.cut === true)
-      cables.push({ rank: peer, command: { type: 'setLink', to: rank, cut: false, settings: null } });
+      links.push({ rank: peer, command: { type: 'setLink', to: rank, cut: false, settings: null } });
   }
   return [
-    ...cables,
+    ...links,
     { rank, command: { type: 'install', program: processOfClient(world, addition) } },
     { rank, command: { type: 'start' } },
   ];

@@ -77,7 +77,7 @@ export function machineOfTopologyCommand(world: World, command: Command): BuiltM
   const { scenario, profile } = world;
   switch (command.type) {
     case 'addBroker':
-      return built(world, 'broker', {
+      return toBuiltMachine(world, 'broker', {
         rank,
         host: brokerHost(command.brokerId),
         process: brokerProcess(scenario, profile, command),
@@ -86,7 +86,7 @@ export function machineOfTopologyCommand(world: World, command: Command): BuiltM
     case 'addProducer':
     case 'addConsumer':
       if (runnerOf(world, command.name) !== undefined) return null;
-      return built(world, 'client', {
+      return toBuiltMachine(world, 'client', {
         rank,
         host: command.name,
         process: processOfClient(world, command),
@@ -97,7 +97,7 @@ export function machineOfTopologyCommand(world: World, command: Command): BuiltM
   }
 }
 
-function built(world: World, role: MachineRole, machine: MachineSpec): BuiltMachine {
+function toBuiltMachine(world: World, role: MachineRole, machine: MachineSpec): BuiltMachine {
   return { roles: [role], machine, startUs: world.nowUs };
 }
 
@@ -119,7 +119,7 @@ function brokerProcess(
   const configs = {
     ...profile.brokerConfigs,
     ...defaultsOf(features),
-    ...makesTopicsItself(scenario),
+    ...autoCreateOverride(scenario),
     ...scenario.cluster.brokerConfigs,
   };
   return {
@@ -140,7 +140,7 @@ function brokerProcess(
  * Disables topic auto-creation when a scenario declares topics. Otherwise clients, which start during setup, would
  * create them first with one partition.
  */
-function makesTopicsItself({ cluster }: Scenario): Readonly<Record<string, string>> {
+function autoCreateOverride({ cluster }: Scenario): Readonly<Record<string, string>> {
   return cluster.topics.length > 0 ? { 'auto.create.topics.enable': 'false' } : {};
 }
 

@@ -48,7 +48,7 @@ export interface CommandSpec {
 
 /**
  * Every command, declared once. Clicks, the terminal, scenarios, links, lessons and the fault generator all use these.
- * The `Command` type, validation, the link syntax and the reference in `docs/scenarios.md` are derived from this table.
+ * The `Command` type, validation, the link syntax and `docs/commands.md` are derived from this table.
  */
 export const COMMANDS = {
   siteReload: {

@@ -16,8 +16,8 @@ import {
 } from './command.ts';
 import { ADMIN_HOST } from './cluster.ts';
 import { checkDiskCommand, diskCommandOf } from './disk-commands.ts';
-import { checkAddition, checkRemoval, isGone, moveIn } from './client-machines.ts';
-import { alterationProblem, consumerAlteration } from './consumer-commands.ts';
+import { checkAddition, checkRemoval, isRemoved, reuseMachine } from './client-machines.ts';
+import { validateConsumerAlteration, consumerAlteration } from './consumer-commands.ts';
 import { checkProducerCommand, producerInputs } from './producer-commands.ts';
 import { commandSequence, runnerOf, type IssuedCommand, type World } from './world-state.ts';
 import { brokerHost } from '../metadata/hosts.ts';
@@ -45,7 +45,7 @@ function checkTopologyCommand(world: World, command: CommandFor<'topology'>): st
 }
 
 function checkConsumerCommand(world: World, command: ConsumerCommand): string | null {
-  if (command.type === 'alterConsumer') return alterationProblem(world, command);
+  if (command.type === 'alterConsumer') return validateConsumerAlteration(world, command);
   return runningProcess(world, command.client)?.kind === 'consumer'
     ? null
     : `There is no consumer named ${command.client} that runs.`;
@@ -63,22 +63,24 @@ function checkBrokerId(brokerId: number): string | null {
 
 function checkProcessCommand(world: World, command: ProcessCommand): string | null {
   const runner = runnerOf(world, command.machine);
-  if (runner === undefined || isGone(runner)) return `There is no machine named ${command.machine}.`;
+  if (runner === undefined || isRemoved(runner)) return `There is no machine named ${command.machine}.`;
   const { status } = runner.state.process;
-  const says = `${command.machine} ${describeStatus(runner, status)}`;
+  const statusText = `${command.machine} ${describeStatus(runner, status)}`;
   switch (command.type) {
     case 'stopProcess':
-      return status === 'running' || status === 'starting' ? null : `${says}: nothing to stop.`;
+      return status === 'running' || status === 'starting' ? null : `${statusText}: nothing to stop.`;
     case 'killProcess':
-      return status === 'running' || status === 'starting' || status === 'paused' ? null : `${says}: nothing to kill.`;
+      return status === 'running' || status === 'starting' || status === 'paused'
+        ? null
+        : `${statusText}: nothing to kill.`;
     case 'pauseProcess':
-      return status === 'running' ? null : `${says}: only a running process can be paused.`;
+      return status === 'running' ? null : `${statusText}: only a running process can be paused.`;
     case 'resumeProcess':
-      return status === 'paused' ? null : `${says}: only a paused process can be resumed.`;
+      return status === 'paused' ? null : `${statusText}: only a paused process can be resumed.`;
     case 'powerOff':
       return runner.state.power === 'on' ? null : `${command.machine} is switched off already.`;
     case 'start':
-      return status === 'off' || status === 'exited' || status === 'killed' ? null : `${says} already.`;
+      return status === 'off' || status === 'exited' || status === 'killed' ? null : `${statusText} already.`;
     default:
       return unreachable(command);
   }
@@ -107,8 +109,8 @@ function describeStatus(runner: Runner, status: ProcessStatus): string {
 function checkLinkCommand(world: World, command: LinkCommand): string | null {
   const from = runnerOf(world, command.from);
   const to = runnerOf(world, command.to);
-  if (from === undefined || isGone(from)) return `There is no machine named ${command.from}.`;
-  if (to === undefined || isGone(to)) return `There is no machine named ${command.to}.`;
+  if (from === undefined || isRemoved(from)) return `There is no machine named ${command.from}.`;
+  if (to === undefined || isRemoved(to)) return `There is no machine named ${command.to}.`;
   if (from === to) return `${command.from} has no link to itself.`;
   if (command.type === 'slowLink') return command.latencyMs > 0 ? null : 'A link has a latency above zero.';
   const oneWay = command.oneWay === true;
@@ -152,7 +154,7 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
   switch (command.type) {
     case 'siteReload':
       for (const runner of world.runners)
-        add(runner.environment.spec.rank, cutOfReload(runner, command.flushSequences));
+        add(runner.environment.spec.rank, powerOffForReload(runner, command.flushSequences));
       for (const runner of world.runners)
         if (!runner.state.isRetired) add(runner.environment.spec.rank, { type: 'start' });
       break;
@@ -187,7 +189,7 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
       break;
     case 'addProducer':
     case 'addConsumer':
-      for (const one of moveIn(world, command)) add(one.rank, one.command);
+      for (const one of reuseMachine(world, command)) add(one.rank, one.command);
       break;
     case 'removeClient':
       add(rankOf(world, command.client), { type: 'retire' });
@@ -214,7 +216,10 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
   return events;
 }
 
-function cutOfReload({ environment, state }: Runner, flushSequences: Readonly<Record<string, number>>): MachineCommand {
+function powerOffForReload(
+  { environment, state }: Runner,
+  flushSequences: Readonly<Record<string, number>>,
+): MachineCommand {
   return {
     type: 'powerOff',
     torn: false,

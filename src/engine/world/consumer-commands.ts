@@ -1,6 +1,6 @@
 import type { ConsumerConfig } from '../client/consumer/state/consumer-state.ts';
 import type { MachineCommand } from '../machine/contract.ts';
-import { alteredConfigs, alteredConfigsProblem } from './altered-configs.ts';
+import { alteredConfigs, validateAlteredConfigs } from './altered-configs.ts';
 import { programAt } from './client-machines.ts';
 import type { ConsumerCommand } from './command.ts';
 import type { World } from './world-state.ts';
@@ -8,10 +8,10 @@ import type { World } from './world-state.ts';
 type AlterConsumer = Extract<ConsumerCommand, { type: 'alterConsumer' }>;
 
 /** Returns the reason why the altered consumer would not start, or null. */
-export function alterationProblem(world: World, command: AlterConsumer): string | null {
+export function validateConsumerAlteration(world: World, command: AlterConsumer): string | null {
   const altered = alteredConsumer(world, command);
   if (altered === null) return `There is no consumer named ${command.client}.`;
-  return alteredConfigsProblem('consumer', altered.configs, world.profile.consumerConfigs);
+  return validateAlteredConfigs('consumer', altered.configs, world.profile.consumerConfigs);
 }
 
 /** Returns the machine commands that install the altered consumer and restart it if it is running. */

@@ -1,7 +1,7 @@
 import { namesOf, resolveLogDirs } from '../broker/contract/log-dirs.ts';
 import { unreachable } from '../kernel/assert.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
-import { rottableEnd } from '../machine/bit-rot.ts';
+import { corruptibleEnd } from '../machine/bit-rot.ts';
 import type { DiskCommand as MachineDiskCommand, DiskState } from '../machine/contract.ts';
 import type { ProcessSpec } from '../machine/process-kinds.ts';
 import { PAGE_BYTES } from '../machine/page-ranges.ts';
@@ -68,7 +68,7 @@ function checkPage(disk: DiskState, command: Extract<DiskCommand, { type: 'corru
   const pageCount = Math.ceil(file.dataEnd / PAGE_BYTES);
   if (page < 0 || page >= pageCount)
     return `${path} has ${pageCount} ${pageCount === 1 ? 'page' : 'pages'} of data: there is no page ${page}.`;
-  const end = rottableEnd(disk, path, page);
+  const end = corruptibleEnd(disk, path, page);
   if (end === null)
     return `Page ${page} of ${path} is dirty: write-back would put it right again. Only what is on the device can rot.`;
   if (byte === undefined || (byte >= 0 && page * PAGE_BYTES + byte < end)) return null;

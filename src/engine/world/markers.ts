@@ -76,7 +76,7 @@ export function isMarker(record: TraceRecord): boolean {
  * The other events shown to the user, such as segment rolls, retention, cleaning and routine client activity. Stepping
  * does not stop at them.
  */
-const TOLD_TYPES: readonly EventType[] = [
+const NOTABLE_TYPES: readonly EventType[] = [
   'SegmentRolled',
   'SegmentsDeleted',
   'LogStartOffsetIncremented',
@@ -103,30 +103,30 @@ const TOLD_TYPES: readonly EventType[] = [
   'TransactionAborted',
 ];
 
-const TOLD = new Set<EventType>([...MARKER_TYPES, ...TOLD_TYPES]);
+const NOTABLE = new Set<EventType>([...MARKER_TYPES, ...NOTABLE_TYPES]);
 
 /** Returns whether an event is shown to the user. */
-export function isTold(record: TraceRecord): boolean {
-  return TOLD.has(record.event.type);
+export function isNotable(record: TraceRecord): boolean {
+  return NOTABLE.has(record.event.type);
 }
 
 /** An event filter: all events, those of a machine, those of a partition such as `orders-0`, or certain types. */
-export type EventsOf =
+export type EventFilter =
   | { readonly kind: 'any' }
   | { readonly kind: 'machine'; readonly host: string }
   | { readonly kind: 'partition'; readonly key: string }
   | { readonly kind: 'types'; readonly types: readonly string[] };
 
-export const ANY_EVENT: EventsOf = { kind: 'any' };
+export const ANY_EVENT: EventFilter = { kind: 'any' };
 
 /** A trace record or a view's event. */
-interface Told {
+interface HostEvent {
   readonly host: string;
   readonly event: { readonly type: string };
 }
 
 /** Returns whether an event matches a filter. A machine also matches events that mention its name or broker id. */
-export function isOf({ host, event }: Told, of: EventsOf): boolean {
+export function matchesFilter({ host, event }: HostEvent, of: EventFilter): boolean {
   switch (of.kind) {
     case 'any':
       return true;
@@ -144,8 +144,8 @@ export function isOf({ host, event }: Told, of: EventsOf): boolean {
 }
 
 /** Returns whether stepping stops at an event, which is a marker or a merged group of markers. */
-export function isStop({ event }: Told): boolean {
-  return MARKERS.has(event.type as EventType) || MELTED.has(event.type);
+export function isStop({ event }: HostEvent): boolean {
+  return MARKERS.has(event.type as EventType) || MERGED_TYPES.has(event.type);
 }
 
-const MELTED: ReadonlySet<string> = new Set(['SiteReloaded', 'LinksCut', 'LinksHealed']);
+const MERGED_TYPES: ReadonlySet<string> = new Set(['SiteReloaded', 'LinksCut', 'LinksHealed']);

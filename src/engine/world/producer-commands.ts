@@ -2,7 +2,7 @@ import type { GroupMember } from '../client/consumer/state/group-member.ts';
 import type { ProducerConfig } from '../client/producer/producer-state.ts';
 import type { GroupMetadata } from '../client/producer/transaction-manager.ts';
 import type { MachineCommand } from '../machine/contract.ts';
-import { alteredConfigs, alteredConfigsProblem } from './altered-configs.ts';
+import { alteredConfigs, validateAlteredConfigs } from './altered-configs.ts';
 import { programAt } from './client-machines.ts';
 import type { Command, ProducerCommand } from './command.ts';
 import { runnerOf, type World } from './world-state.ts';
@@ -25,7 +25,7 @@ export function checkProducerCommand(
   if (command.type !== 'alterProducer') return null;
   const altered = alteredProducer(world, command);
   if (altered === null) return null;
-  return alteredConfigsProblem('producer', altered.configs, world.profile.producerConfigs);
+  return validateAlteredConfigs('producer', altered.configs, world.profile.producerConfigs);
 }
 
 function memberOf(world: World, host: string): GroupMember | null {

@@ -39,7 +39,7 @@ const KAFKA: TimingProfile = {
     loopbackUs: 20,
     restartDelayUs: 5_000_000,
     tcpRetransmitUs: 200_000,
-    tcpGreatestRetransmitUs: 5_000_000,
+    tcpMaxRetransmitUs: 5_000_000,
     tcpUserTimeoutUs: 900_000_000,
     deviceFlushUs: 2_000,
     deviceBytesPerSecond: 400_000_000,
@@ -81,7 +81,7 @@ const CLASSROOM: TimingProfile = {
     loopbackUs: 20_000,
     restartDelayUs: 2_000_000,
     tcpRetransmitUs: 500_000,
-    tcpGreatestRetransmitUs: 2_000_000,
+    tcpMaxRetransmitUs: 2_000_000,
     tcpUserTimeoutUs: 60_000_000,
     deviceFlushUs: 30_000,
     deviceBytesPerSecond: 50_000_000,
@@ -156,47 +156,47 @@ const CLASSROOM: TimingProfile = {
 /** Returns the named profile after validating it. */
 export function timingProfile(name: 'classroom' | 'kafka'): TimingProfile {
   const profile = name === 'kafka' ? KAFKA : CLASSROOM;
-  const problems = profileProblems(profile);
-  assert(problems.length === 0, `a timing profile that fits: ${problems.join('; ')}`);
+  const errors = validateProfile(profile);
+  assert(errors.length === 0, `a timing profile that fits: ${errors.join('; ')}`);
   return profile;
 }
 
 /** Returns a profile's inconsistencies between timeouts, round trips, ticks and Kafka's limits. */
-export function profileProblems(profile: TimingProfile): string[] {
-  const problems: string[] = [];
+export function validateProfile(profile: TimingProfile): string[] {
+  const errors: string[] = [];
   const roundTripMs = (link: { latencyUs: number; jitterUs: number }): number =>
     (2 * (link.latencyUs + link.jitterUs)) / 1000;
   const { links, zookeeper } = profile;
   const broker = (key: string, kafkaDefault: number): number => Number(profile.brokerConfigs[key] ?? kafkaDefault);
-  const demand = (holds: boolean, text: string): void => {
-    if (!holds) problems.push(text);
+  const check = (holds: boolean, text: string): void => {
+    if (!holds) errors.push(text);
   };
   const sessionMs = broker('zookeeper.session.timeout.ms', 18_000);
   const lagMs = broker('replica.lag.time.max.ms', 30_000);
   const fetchWaitMs = broker('replica.fetch.wait.max.ms', 500);
-  demand(
+  check(
     sessionMs >= 2 * zookeeper.tickTime && sessionMs <= 20 * zookeeper.tickTime,
     'zookeeper.session.timeout.ms within 2 to 20 ticks',
   );
-  demand(
+  check(
     sessionMs / 3 > roundTripMs(links.brokerToZookeeper) * 2,
     'a third of the session time-out above two round trips to ZooKeeper',
   );
-  demand(
+  check(
     zookeeper.syncLimit * zookeeper.tickTime > 3 * roundTripMs(links.zookeeperToZookeeper),
     'syncLimit above three round trips of the ensemble',
   );
-  demand(
+  check(
     zookeeper.finalizeWaitMs > 2 * roundTripMs(links.zookeeperToZookeeper) ||
       roundTripMs(links.zookeeperToZookeeper) < 10,
     'finalizeWait above two round trips of the ensemble',
   );
-  demand(
+  check(
     profile.machine.dirtyWritebackCentisecs <= profile.machine.dirtyExpireCentisecs,
     'dirty_writeback_centisecs at most dirty_expire_centisecs',
   );
-  demand(fetchWaitMs <= lagMs, 'replica.fetch.wait.max.ms at most replica.lag.time.max.ms');
-  demand(
+  check(fetchWaitMs <= lagMs, 'replica.fetch.wait.max.ms at most replica.lag.time.max.ms');
+  check(
     lagMs > 2 * (fetchWaitMs + roundTripMs(links.brokerToBroker)),
     'replica.lag.time.max.ms above two fetch rounds',
   );
@@ -205,21 +205,21 @@ export function profileProblems(profile: TimingProfile): string[] {
     ['consumer', profile.consumerConfigs],
   ] as const) {
     const requestMs = Number(configs['request.timeout.ms'] ?? 30_000);
-    demand(requestMs > 3 * roundTripMs(links.clientToBroker), `${kind} request.timeout.ms above three round trips`);
+    check(requestMs > 3 * roundTripMs(links.clientToBroker), `${kind} request.timeout.ms above three round trips`);
   }
   const consumer = (key: string, kafkaDefault: number): number => Number(profile.consumerConfigs[key] ?? kafkaDefault);
-  demand(
+  check(
     consumer('heartbeat.interval.ms', 3000) * 3 + roundTripMs(links.clientToBroker) <=
       consumer('session.timeout.ms', 45_000),
     'three heartbeats and a round trip within session.timeout.ms',
   );
-  demand(
+  check(
     consumer('session.timeout.ms', 45_000) >= broker('group.min.session.timeout.ms', 6000),
     'session.timeout.ms at least group.min.session.timeout.ms',
   );
   const lingerMs = Number(profile.producerConfigs['linger.ms'] ?? 0);
   const requestMs = Number(profile.producerConfigs['request.timeout.ms'] ?? 30_000);
   const deliveryMs = Number(profile.producerConfigs['delivery.timeout.ms'] ?? 120_000);
-  demand(deliveryMs >= lingerMs + requestMs, 'delivery.timeout.ms at least linger.ms + request.timeout.ms');
-  return problems;
+  check(deliveryMs >= lingerMs + requestMs, 'delivery.timeout.ms at least linger.ms + request.timeout.ms');
+  return errors;
 }

@@ -25,7 +25,7 @@ export interface WorkOfProcess {
 const NONE: WorkOfProcess = { waiting: [], underWay: [] };
 
 /** Returns the machine's kafka-server, the only process with work queues, or null. */
-export function workerOf({ state }: Runner): KafkaServerState | null {
+export function kafkaServerOf({ state }: Runner): KafkaServerState | null {
   const process = state.process.state;
   return process?.kind === 'kafka' ? process.state : null;
 }

@@ -1,6 +1,6 @@
 import type { Codecs } from '../kernel/codecs.ts';
 import type { InstantUs } from '../kernel/units.ts';
-import type { Surroundings } from '../machine/contract.ts';
+import type { Topology } from '../machine/contract.ts';
 import type { Runner } from '../machine/runner.ts';
 import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
@@ -17,7 +17,7 @@ export interface World {
   readonly profile: TimingProfile;
   readonly runners: Runner[];
   readonly codecs: Codecs;
-  surroundings: Surroundings;
+  surroundings: Topology;
   nowUs: InstantUs;
   /** The minimum latency of any link, before which one machine cannot affect another. */
   lookaheadUs: number;

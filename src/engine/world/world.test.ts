@@ -3,7 +3,7 @@ import type { FileTree } from '../kernel/files.ts';
 import { stateDigest } from '../machine/machine.ts';
 import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
-import { profileProblems, timingProfile } from './timing-profile.ts';
+import { validateProfile, timingProfile } from './timing-profile.ts';
 import { checkpointWorld, issueCommand, newWorld, restoreWorld, runUntil, traceHash } from './world.ts';
 import { runnerOf, type World } from './world-state.ts';
 
@@ -36,7 +36,7 @@ function worldAt(atUs: number): World {
   return world;
 }
 
-function refusal(world: World, command: Command): string | null {
+function rejectionOf(world: World, command: Command): string | null {
   const outcome = issueCommand(world, command);
   return outcome.ok ? null : outcome.reason;
 }
@@ -65,16 +65,16 @@ describe('commands', () => {
   ])('rejects %s with a sentence and changes nothing', (_, command) => {
     const world = worldAt(5_000_000);
     const [hash, count] = [traceHash(world), world.runners.length];
-    expect(refusal(world, command)).toMatch(/\w+ .*\w[.]?$/);
+    expect(rejectionOf(world, command)).toMatch(/\w+ .*\w[.]?$/);
     expect([traceHash(world), world.runners.length, world.commands.length]).toEqual([hash, count, 0]);
   });
 
   test('rejects killing a dead process but allows starting it', () => {
     const world = worldAt(5_000_000);
-    expect(refusal(world, { type: 'killProcess', machine: 'b2' })).toBeNull();
+    expect(rejectionOf(world, { type: 'killProcess', machine: 'b2' })).toBeNull();
     runUntil(world, 5_100_000, {});
-    expect(refusal(world, { type: 'killProcess', machine: 'b2' })).toMatch(/b2/);
-    expect(refusal(world, { type: 'start', machine: 'b2' })).toBeNull();
+    expect(rejectionOf(world, { type: 'killProcess', machine: 'b2' })).toMatch(/b2/);
+    expect(rejectionOf(world, { type: 'start', machine: 'b2' })).toBeNull();
     runUntil(world, 60_000_000, {});
     expect(runnerOf(world, 'b2')?.state.process.status).toBe('running');
   });
@@ -82,21 +82,21 @@ describe('commands', () => {
 
 describe('order and time', () => {
   test('gives the same hash for any window boundaries', () => {
-    const whole = worldAt(8_000_000);
+    const uncut = worldAt(8_000_000);
     const cut = newWorld(SCENARIO);
     let n = 0;
     runUntil(cut, 8_000_000, {}, (from, to) => from + 1 + ((n++ * 7919) % Math.max(1, to - from)));
-    expect(traceHash(cut)).toBe(traceHash(whole));
+    expect(traceHash(cut)).toBe(traceHash(uncut));
     expect(n).toBeGreaterThan(100);
   });
 
   test('emits traces in order of time, rank and step', () => {
     const world = newWorld(SCENARIO);
-    const told: { atUs: number; rank: number; step: number }[] = [];
-    runUntil(world, 6_000_000, { trace: ({ id }) => told.push({ atUs: id.atUs, rank: id.machine, step: id.step }) });
-    const sorted = told.toSorted((a, b) => a.atUs - b.atUs || a.rank - b.rank || a.step - b.step);
-    expect(told.length).toBeGreaterThan(50);
-    expect(told).toEqual(sorted);
+    const emitted: { atUs: number; rank: number; step: number }[] = [];
+    runUntil(world, 6_000_000, { trace: ({ id }) => emitted.push({ atUs: id.atUs, rank: id.machine, step: id.step }) });
+    const sorted = emitted.toSorted((a, b) => a.atUs - b.atUs || a.rank - b.rank || a.step - b.step);
+    expect(emitted.length).toBeGreaterThan(50);
+    expect(emitted).toEqual(sorted);
   });
 
   test('shares unchanged state between checkpoints', () => {
@@ -164,11 +164,11 @@ describe('order and time', () => {
   });
 
   test('accepts both timing profiles and rejects a session shorter than its round trips', () => {
-    for (const name of ['classroom', 'kafka'] as const) expect(profileProblems(timingProfile(name))).toEqual([]);
+    for (const name of ['classroom', 'kafka'] as const) expect(validateProfile(timingProfile(name))).toEqual([]);
     const bad = {
       ...timingProfile('classroom'),
       brokerConfigs: { ...timingProfile('classroom').brokerConfigs, 'zookeeper.session.timeout.ms': '900' },
     };
-    expect(profileProblems(bad)).toContain('zookeeper.session.timeout.ms within 2 to 20 ticks');
+    expect(validateProfile(bad)).toContain('zookeeper.session.timeout.ms within 2 to 20 ticks');
   });
 });

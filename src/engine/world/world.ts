@@ -3,14 +3,7 @@ import { assert } from '../kernel/assert.ts';
 import { emptyMap, mapSet } from '../kernel/persistent-map.ts';
 import { combinedHash } from '../kernel/hash.ts';
 import type { InstantUs, MachineRank } from '../kernel/units.ts';
-import type {
-  MachineEvent,
-  MachineRoles,
-  MachineSpec,
-  Packet,
-  Surroundings,
-  TraceRecord,
-} from '../machine/contract.ts';
+import type { MachineEvent, MachineRoles, MachineSpec, Packet, Topology, TraceRecord } from '../machine/contract.ts';
 import { peekEvent } from '../machine/event-heap.ts';
 import { PROGRAMS } from '../machine/programs/all.ts';
 import {
@@ -38,7 +31,7 @@ import { commandSequence, type IssuedCommand, type World } from './world-state.t
 
 export interface WorldCheckpoint {
   readonly atUs: InstantUs;
-  readonly surroundings: Surroundings;
+  readonly surroundings: Topology;
   readonly runners: readonly RunnerCheckpoint[];
   readonly commands: readonly IssuedCommand[];
   readonly lookaheadUs: number;
@@ -84,12 +77,12 @@ function emptyWorld(scenario: Scenario, cluster: BuiltCluster, options: { seed: 
     nowUs: 0,
     commands: [],
     stepCount: 0,
-    lookaheadUs: leastLatencyUs(cluster.profile),
+    lookaheadUs: minLatencyUs(cluster.profile),
     surroundings: { ranks: emptyMap(), hosts: [], roles: [], links: cluster.profile.links },
   };
 }
 
-function leastLatencyUs(profile: TimingProfile): number {
+function minLatencyUs(profile: TimingProfile): number {
   let least = Infinity;
   const { zookeeperToZookeeper, brokerToZookeeper, brokerToBroker, clientToBroker } = profile.links;
   for (const settings of [zookeeperToZookeeper, brokerToZookeeper, brokerToBroker, clientToBroker])

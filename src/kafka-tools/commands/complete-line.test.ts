@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
-import { completeLine, isCommandLine, withWord } from './complete-line.ts';
+import { completeLine, isCommandLine, applyCompletion } from './complete-line.ts';
 
 const VIEW = fixtureView('failover', 0);
 
@@ -33,8 +33,8 @@ describe('command line completion', () => {
   });
 
   test('replaces the typed prefix with the completed word', () => {
-    expect(withWord('echo a | kafka-top', 'kafka-topics')).toBe('echo a | kafka-topics ');
-    expect(withWord('kafka-topics --config min', 'min.insync.replicas=')).toBe(
+    expect(applyCompletion('echo a | kafka-top', 'kafka-topics')).toBe('echo a | kafka-topics ');
+    expect(applyCompletion('kafka-topics --config min', 'min.insync.replicas=')).toBe(
       'kafka-topics --config min.insync.replicas=',
     );
   });

@@ -1,12 +1,12 @@
 import { CONFIG_TABLES } from '../../engine/configs/config-tables.ts';
 import type { View } from '../../projection/view.ts';
-import { optionsOf, readCommandLine, TOOL_NAMES, type OptionValue, type ToolName } from './tool-options.ts';
+import { optionsOf, parseCommandLine, TOOL_NAMES, type OptionValue, type ToolName } from './tool-options.ts';
 
-type Known = Pick<View, 'topics' | 'groups' | 'brokers' | 'partitions' | 'quorum'>;
+type CompletionContext = Pick<View, 'topics' | 'groups' | 'brokers' | 'partitions' | 'quorum'>;
 
 const SHELL = 'zookeeper-shell';
 /** Options that may appear more than once in a command line. */
-const REPEATED: ReadonlySet<string> = new Set(['config', 'topic', 'group', 'property']);
+const REPEATABLE_OPTIONS: ReadonlySet<string> = new Set(['config', 'topic', 'group', 'property']);
 
 /** The tools that a command line can start with. */
 export const LINE_TOOLS: readonly string[] = [...TOOL_NAMES, SHELL];
@@ -17,40 +17,41 @@ export function isCommandLine(text: string): boolean {
 }
 
 /** Returns completions for the last word of a line: tools, unused options, topics, groups, brokers or configs. */
-export function completeLine(line: string, view: Known): readonly string[] {
+export function completeLine(line: string, view: CompletionContext): readonly string[] {
   const [, before = '', part = ''] = /^(.*[\s|])?(\S*)$/s.exec(line) ?? [];
-  const words = wordsFor(before.slice(before.lastIndexOf('|') + 1), part, view);
+  const words = candidatesFor(before.slice(before.lastIndexOf('|') + 1), part, view);
   return words.filter((word) => word.startsWith(part) && word !== part);
 }
 
 /** Returns the line with its last word completed, ready for the next word. */
-export function withWord(line: string, word: string): string {
+export function applyCompletion(line: string, word: string): string {
   return `${line.replace(/[^\s|]*$/, '')}${word}${word.endsWith('=') ? '' : ' '}`;
 }
 
-function wordsFor(before: string, part: string, view: Known): readonly string[] {
+function candidatesFor(before: string, part: string, view: CompletionContext): readonly string[] {
   if (before.trim() === '') {
     const folder = /^.*\//.exec(part)?.[0] ?? '';
     return LINE_TOOLS.map((tool) => folder + tool);
   }
-  const { tool, words } = readCommandLine(before);
-  if (tool === SHELL) return shellWords(words, view);
+  const { tool, words } = parseCommandLine(before);
+  if (tool === SHELL) return shellCandidates(words, view);
   const known = TOOL_NAMES.find((name) => name === tool);
   if (known === undefined) return [];
   const last = /--([\w-]+)\s+$/.exec(before)?.[1] ?? '';
   const options = optionsOf(known);
   const value = Object.hasOwn(options, last) ? options[last] : undefined;
-  if (value !== undefined && value !== 'nothing' && value !== 'optionalText') return valuesOf(value, words, view);
-  return optionsLeft(known, words);
+  if (value !== undefined && value !== 'nothing' && value !== 'optionalText')
+    return valueCandidates(value, words, view);
+  return unusedOptions(known, words);
 }
 
-function optionsLeft(tool: ToolName, words: readonly string[]): readonly string[] {
+function unusedOptions(tool: ToolName, words: readonly string[]): readonly string[] {
   return Object.keys(optionsOf(tool))
-    .filter((name) => REPEATED.has(name) || !words.includes(`--${name}`))
+    .filter((name) => REPEATABLE_OPTIONS.has(name) || !words.includes(`--${name}`))
     .map((name) => `--${name}`);
 }
 
-function valuesOf(value: OptionValue, words: readonly string[], view: Known): readonly string[] {
+function valueCandidates(value: OptionValue, words: readonly string[], view: CompletionContext): readonly string[] {
   const brokers = view.brokers.map((broker) => String(broker.brokerId));
   switch (value) {
     case 'topic':
@@ -86,7 +87,7 @@ function valuesOf(value: OptionValue, words: readonly string[], view: Known): re
   }
 }
 
-function shellWords(words: readonly string[], { quorum: ensemble, topics }: Known): readonly string[] {
+function shellCandidates(words: readonly string[], { quorum: ensemble, topics }: CompletionContext): readonly string[] {
   if (words.length === 0) return ensemble.servers.map((server) => `${server.host}:2181`);
   if (words.length === 1) return ['get', 'ls', 'stat'];
   return [

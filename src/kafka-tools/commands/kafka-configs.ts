@@ -1,5 +1,5 @@
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
+import { findDuplicates, expectSuccess, ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
 
 type Entity = { readonly topic: string } | { readonly broker: number | 'default' };
 
@@ -7,12 +7,12 @@ type Entity = { readonly topic: string } | { readonly broker: number | 'default'
 const FLAGS = { topic: 'topics', broker: 'brokers', 'broker-defaults': 'brokers' } as const;
 
 /** Implements kafka-configs.sh (ConfigCommand) for topics and brokers. `line` holds the arguments as typed. */
-export function* kafkaConfigs(options: ToolOptions, site: ToolSite, line: string): ToolRun {
+export function* kafkaConfigs(options: ToolOptions, site: ToolContext, line: string): ToolRun {
   const action = options.action(['alter', 'describe'], '--describe, --alter');
   options.forbid('describe', ['add-config', 'delete-config']);
   const lines: string[] = [];
   try {
-    const entity = entityOf(options);
+    const entity = parseEntity(options);
     if (action === 'alter') lines.push(...(yield* alter(entity, options)));
     else
       for (const each of entity === null ? yield* allEntities(options, site) : [entity])
@@ -34,8 +34,8 @@ export function* kafkaConfigs(options: ToolOptions, site: ToolSite, line: string
  * Returns the entity selected by the long or shorthand options (`--topic shop`, `--broker 1`, `--broker-defaults`), or
  * null for all entities of that type.
  */
-function entityOf(options: ToolOptions): Entity | null {
-  const type = typeOf(options);
+function parseEntity(options: ToolOptions): Entity | null {
+  const type = parseEntityType(options);
   if (
     ['entity-type', 'entity-name', 'entity-default'].some((name) => options.has(name)) &&
     Object.keys(FLAGS).some((name) => options.has(name))
@@ -54,14 +54,14 @@ function entityOf(options: ToolOptions): Entity | null {
   return name === null ? null : { broker: Number(name) };
 }
 
-function typeOf(options: ToolOptions): 'topics' | 'brokers' {
+function parseEntityType(options: ToolOptions): 'topics' | 'brokers' {
   const types = [
     ...options.all('entity-type'),
     ...Object.entries(FLAGS).flatMap(([name, type]) => (options.has(name) ? [type] : [])),
   ];
   const [type, another] = types;
-  const twice = duplicatesOf(types);
-  if (twice.length > 0) throw new UsageError(`Duplicate entity type(s) specified: ${twice.join(',')}`);
+  const duplicates = findDuplicates(types);
+  if (duplicates.length > 0) throw new UsageError(`Duplicate entity type(s) specified: ${duplicates.join(',')}`);
   if (type === undefined) throw new UsageError('At least one entity type must be specified');
   if (another !== undefined) throw new UsageError("Only 'users' and 'clients' entity types may be specified together");
   if (type !== 'topics' && type !== 'brokers')
@@ -72,26 +72,27 @@ function typeOf(options: ToolOptions): 'topics' | 'brokers' {
   return type;
 }
 
-function* allEntities(options: ToolOptions, { brokerIds }: ToolSite): Asking<readonly Entity[]> {
-  if (typeOf(options) === 'brokers') return [...brokerIds.map((broker) => ({ broker })), { broker: 'default' }];
-  const topics = expectDone(yield { type: 'listTopics' }).split('\n');
+function* allEntities(options: ToolOptions, { brokerIds }: ToolContext): ToolStep<readonly Entity[]> {
+  if (parseEntityType(options) === 'brokers')
+    return [...brokerIds.map((broker) => ({ broker })), { broker: 'default' }];
+  const topics = expectSuccess(yield { type: 'listTopics' }).split('\n');
   return topics.filter((topic) => topic !== '').map((topic) => ({ topic }));
 }
 
-function* describe(entity: Entity, options: ToolOptions, lines: string[]): Asking<void> {
-  const answer = yield { type: 'describeConfigs', ...entity, ...(options.has('all') ? { all: true } : {}) };
+function* describe(entity: Entity, options: ToolOptions, lines: string[]): ToolStep<void> {
+  const response = yield { type: 'describeConfigs', ...entity, ...(options.has('all') ? { all: true } : {}) };
   // Kafka's tool has already printed the header when the request fails.
-  if (!answer.ok)
+  if (!response.ok)
     lines.push(
       `${options.has('all') ? 'All' : 'Dynamic'} configs for ${'topic' in entity ? `topic ${entity.topic}` : `broker ${entity.broker}`} are:`,
     );
-  lines.push(...expectDone(answer).split('\n'));
+  lines.push(...expectSuccess(response).split('\n'));
 }
 
-function* alter(entity: Entity | null, options: ToolOptions): Asking<readonly string[]> {
+function* alter(entity: Entity | null, options: ToolOptions): ToolStep<readonly string[]> {
   if (entity === null)
     throw new UsageError(
-      typeOf(options) === 'topics'
+      parseEntityType(options) === 'topics'
         ? 'an entity name must be specified with --alter of topics'
         : 'an entity-name or default entity must be specified with --alter of users, clients, brokers or ips',
     );
@@ -106,7 +107,7 @@ function* alter(entity: Entity | null, options: ToolOptions): Asking<readonly st
     .split(',')
     .map((name) => name.trim())
     .filter((name) => name !== '');
-  const present = dynamicConfigs(expectDone(yield { type: 'describeConfigs', ...entity }));
+  const present = dynamicConfigs(expectSuccess(yield { type: 'describeConfigs', ...entity }));
   const invalid = remove.filter((name) => !present.has(name));
   if (invalid.length > 0)
     throw new ToolError('InvalidConfigurationException', `Invalid config(s): ${invalid.join(',')}`);
@@ -121,7 +122,7 @@ function* alter(entity: Entity | null, options: ToolOptions): Asking<readonly st
       `All sensitive broker config entries must be specified for --alter, missing entries: Set(${names})`,
     );
   }
-  return [expectDone(yield { type: 'alterConfig', ...entity, set, remove })];
+  return [expectSuccess(yield { type: 'alterConfig', ...entity, set, remove })];
 }
 
 /** Parses `a=1,b=[x,y]`. Values that contain commas are enclosed in brackets. */

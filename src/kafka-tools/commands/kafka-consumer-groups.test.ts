@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { issueCommand } from '../../engine/world/world.ts';
-import { askedRun } from '../../testing/asked-run.ts';
+import { createWhyRun } from '../../testing/why-run.ts';
 import { consumerOf } from '../../scenario/format/building-blocks.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
-import { answerTo } from '../../app/store/selectors.ts';
+import { findCommandResult } from '../../app/store/selectors.ts';
 import { runTool } from './run-tool.ts';
 
 const DESCRIBE = '--describe --group readers';
@@ -12,7 +12,7 @@ const DESCRIBE = '--describe --group readers';
 function printed(words: string, type: 'killProcess' | 'pauseProcess', machines: readonly string[]): string {
   const consumers = [{ name: 'consumer-1', config: { ...consumerOf('orders'), group: 'readers' } }];
   const commands = machines.map((machine) => ({ atMs: 50_000, command: { type, machine } }));
-  const run = askedRun({ ...firstLook, cluster: { ...firstLook.cluster, consumers }, commands, untilMs: 200_000 });
+  const run = createWhyRun({ ...firstLook, cluster: { ...firstLook.cluster, consumers }, commands, untilMs: 200_000 });
   run.playTo(50_100);
   const tool = runTool(`kafka-consumer-groups ${words}`, {
     bootstrapServer: 'b1:9092',
@@ -26,7 +26,7 @@ function printed(words: string, type: 'killProcess' | 'pauseProcess', machines: 
     const outcome = issueCommand(run.world, step.value);
     if (!outcome.ok) throw new Error(outcome.reason);
     run.playTo(run.world.nowUs / 1000 + 62_000);
-    const event = answerTo(run.view().events, outcome.issued.id)?.event;
+    const event = findCommandResult(run.view().events, outcome.issued.id)?.event;
     step = tool.next(
       event?.type === 'CommandRefused'
         ? { ok: false, error: event.error, message: event.message }

@@ -1,9 +1,9 @@
 import { describeGroup, inPrintedOrder, type GroupReport } from '../../projection/groups/describe-group.ts';
 import type { GroupView } from '../../projection/groups-view.ts';
-import { isAtWork } from '../../projection/standing.ts';
+import { isServing } from '../../projection/cluster-health.ts';
 import type { ReplicaView } from '../../projection/view.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
+import { ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
 
 const PORT = 9092;
 const LOGGER = 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand';
@@ -15,7 +15,7 @@ const FAILED_WAITING = `${FAILED} java.util.concurrent.ExecutionException:`;
 const NO_TOPIC = `${FAILED_WAITING} org.apache.kafka.common.errors.UnknownTopicOrPartitionException: This server does not host this topic-partition.`;
 
 /** Implements kafka-consumer-groups.sh (ConsumerGroupCommand). */
-export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): ToolRun {
+export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): ToolRun {
   const action = options.action(
     ['list', 'describe', 'reset-offsets'],
     '--list, --describe, --delete, --reset-offsets, --delete-offsets',
@@ -27,17 +27,17 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): Tool
   options.forbid('group', ['all-groups', 'list']);
   options.forbid('topic', ['list', 'describe']);
   // Validate the arguments before sending any request.
-  if (action === 'list') inStates([], options.one('state') ?? '');
-  else if (action === 'describe') reportOf(options);
+  if (action === 'list') filterByState([], options.one('state') ?? '');
+  else if (action === 'describe') parseReport(options);
   else {
-    targetOf(options, null, site);
-    placesOf(options, null, site);
+    resetTargetResolver(options, null, site);
+    partitionsToReset(options, null, site);
   }
-  const silence = yield* silenceOf(options.has('all-groups') ? 'list' : action);
-  if (silence !== null) return silence;
+  const failure = yield* connectionFailure(options.has('all-groups') ? 'list' : action);
+  if (failure !== null) return failure;
   if (action === 'list')
     return options.has('state')
-      ? withStates(inStates(site.view.groups, options.one('state') ?? ''))
+      ? formatStateTable(filterByState(site.view.groups, options.one('state') ?? ''))
       : site.view.groups.map((group) => group.groupId);
   const ids = options.has('all-groups')
     ? site.view.groups.map((group) => group.groupId)
@@ -58,11 +58,11 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolSite): Tool
  * Returns the tool's output when no broker responds to its first call, or null if one does. `Simplified:` the admin
  * client has no group calls, so this lists topics instead, which any broker can also serve.
  */
-function* silenceOf(first: 'list' | 'describe' | 'reset-offsets'): Asking<readonly string[] | null> {
-  const answer = yield { type: 'listTopics' };
-  if (answer.ok) return null;
+function* connectionFailure(first: 'list' | 'describe' | 'reset-offsets'): ToolStep<readonly string[] | null> {
+  const response = yield { type: 'listTopics' };
+  if (response.ok) return null;
   const call = first === 'list' ? 'findAllBrokers' : 'describeConsumerGroups(api=FIND_COORDINATOR)';
-  const { text } = new ToolError(answer.error, answer.message.replace('listTopics', call));
+  const { text } = new ToolError(response.error, response.message.replace('listTopics', call));
   if (first !== 'list') return ['', `${first === 'describe' ? FAILED : FAILED_WAITING} ${text}`];
   return [
     '',
@@ -75,7 +75,7 @@ function* silenceOf(first: 'list' | 'describe' | 'reset-offsets'): Asking<readon
  * Filters groups by a list of states such as `Stable,empty`. An empty list keeps all groups
  * (ConsumerGroupCommand.stateValues).
  */
-function inStates(groups: readonly GroupView[], list: string): readonly GroupView[] {
+function filterByState(groups: readonly GroupView[], list: string): readonly GroupView[] {
   if (list === '') return groups;
   const names = list.replace(/,+$/, '').split(',');
   const wanted = names.map((name) => STATES.find((state) => state.toLowerCase() === name.trim().toLowerCase()));
@@ -84,14 +84,14 @@ function inStates(groups: readonly GroupView[], list: string): readonly GroupVie
   return groups.filter(({ state }) => wanted.includes(state));
 }
 
-function withStates(groups: readonly GroupView[]): readonly string[] {
+function formatStateTable(groups: readonly GroupView[]): readonly string[] {
   const width = Math.max(15, ...groups.map(({ groupId }) => groupId.length)) + 10;
   return [{ groupId: 'GROUP', state: 'STATE' }, ...groups].map(
     ({ groupId, state }) => `${groupId.padEnd(width)} ${state.padEnd(20)}`,
   );
 }
 
-function reportOf(options: ToolOptions): GroupReport {
+function parseReport(options: ToolOptions): GroupReport {
   const reports: readonly GroupReport[] = ['members', 'offsets', 'state'];
   const [report = 'offsets', another] = reports.filter((name) => options.has(name));
   if (another !== undefined)
@@ -100,11 +100,11 @@ function reportOf(options: ToolOptions): GroupReport {
   return report;
 }
 
-function describe(id: string, options: ToolOptions, { view }: ToolSite): readonly string[] {
-  const report = reportOf(options);
+function describe(id: string, options: ToolOptions, { view }: ToolContext): readonly string[] {
+  const report = parseReport(options);
   const group = view.groups.find((each) => each.groupId === id) ?? null;
   const coordinator = view.brokers.find(
-    ({ brokerId, process }) => brokerId === group?.coordinator && isAtWork(process),
+    ({ brokerId, process }) => brokerId === group?.coordinator && isServing(process),
   );
   if (group !== null && coordinator === undefined)
     return [
@@ -121,7 +121,7 @@ function withoutAssignments(lines: readonly string[]): readonly string[] {
   return end < 0 ? lines : lines.map((line) => (line.length > end ? line.slice(0, end).trimEnd() : line));
 }
 
-interface Place {
+interface ResetPartition {
   readonly topic: string;
   readonly partition: number;
 }
@@ -135,10 +135,10 @@ type Row = readonly string[];
 type ResetOutcome = { readonly remarks: readonly string[]; readonly rows: readonly Row[] } | 'unknownTopic';
 
 /** Computes the new offsets for all partitions first, then commits them one by one if `--execute` is set. */
-function* reset(id: string, options: ToolOptions, site: ToolSite): Asking<ResetOutcome> {
+function* reset(id: string, options: ToolOptions, site: ToolContext): ToolStep<ResetOutcome> {
   const group = site.view.groups.find((each) => each.groupId === id) ?? null;
-  const targetFor = targetOf(options, group, site);
-  const places = placesOf(options, group, site);
+  const targetFor = resetTargetResolver(options, group, site);
+  const places = partitionsToReset(options, group, site);
   if (group !== null && group.state !== 'Empty' && group.state !== 'Dead')
     return {
       remarks: [
@@ -163,8 +163,8 @@ function* reset(id: string, options: ToolOptions, site: ToolSite): Asking<ResetO
   const rows: Row[] = [];
   for (const { topic, partition, offset, to } of planned) {
     if (options.has('execute') && to !== null) {
-      const answer = yield { type: 'resetOffsets', group: id, topic, partition, to };
-      if (!answer.ok) return { remarks: [...warnings, '', `Error: ${answer.message}`], rows };
+      const response = yield { type: 'resetOffsets', group: id, topic, partition, to };
+      if (!response.ok) return { remarks: [...warnings, '', `Error: ${response.message}`], rows };
     }
     rows.push([id, topic, String(partition), String(offset)]);
   }
@@ -186,7 +186,11 @@ interface Target {
  * Returns a function that computes each partition's new offset. Explicit and shifted offsets are clamped to the log's
  * range (ConsumerGroupCommand.prepareOffsetsToReset).
  */
-function targetOf(options: ToolOptions, group: GroupView | null, { view }: ToolSite): (place: Place) => Target {
+function resetTargetResolver(
+  options: ToolOptions,
+  group: GroupView | null,
+  { view }: ToolContext,
+): (place: ResetPartition) => Target {
   const specs = ['to-earliest', 'to-latest', 'to-current', 'to-offset', 'shift-by'] as const;
   const [spec, another] = specs.filter((name) => options.has(name));
   if (spec === undefined)
@@ -202,7 +206,7 @@ function targetOf(options: ToolOptions, group: GroupView | null, { view }: ToolS
     const name = `${place.topic}-${place.partition}`;
     if (spec === 'shift-by' && committed === null)
       throw new UsageError(`Cannot shift offset for partition ${name} since there is no current committed offset`);
-    const log = servedLog(view, name);
+    const log = leaderLog(view, name);
     if (log === null)
       throw new UsageError(
         `Error getting ${spec === 'to-earliest' ? 'starting' : 'ending'} offset of topic partition: ${name}`,
@@ -226,17 +230,21 @@ function targetOf(options: ToolOptions, group: GroupView | null, { view }: ToolS
 }
 
 /** Returns the offsets of the leader's log, or null if the partition has no running leader. */
-export function servedLog(
-  view: ToolSite['view'],
+export function leaderLog(
+  view: ToolContext['view'],
   key: string,
 ): Pick<ReplicaView, 'logStartOffset' | 'highWatermark'> | null {
   const leader = view.partitions.find((row) => row.key === key)?.leader;
-  const broker = view.brokers.find(({ brokerId, process }) => brokerId === leader && isAtWork(process));
+  const broker = view.brokers.find(({ brokerId, process }) => brokerId === leader && isServing(process));
   return broker?.replicas.find((replica) => replica.key === key) ?? null;
 }
 
 /** Returns the partitions to reset: `--topic orders:0,1`, `--topic orders`, or all for which the group has offsets. */
-function placesOf(options: ToolOptions, group: GroupView | null, { view }: ToolSite): readonly Place[] {
+function partitionsToReset(
+  options: ToolOptions,
+  group: GroupView | null,
+  { view }: ToolContext,
+): readonly ResetPartition[] {
   if (options.has('all-topics')) return group?.offsets ?? [];
   if (!options.has('topic')) throw new UsageError('One of the reset scopes should be defined: --all-topics, --topic.');
   return options.all('topic').flatMap((text) => {

@@ -7,7 +7,7 @@ import { threeBrokers } from '../../scenario/format/building-blocks.ts';
 import { readMoves } from '../import/read-plan.ts';
 import { runTool } from './run-tool.ts';
 import { throttleMoves } from './throttle-moves.ts';
-import type { ToolAnswer } from './tool.ts';
+import type { ToolResponse } from './tool.ts';
 
 const TOOL = 'kafka-reassign-partitions';
 const ORDERS = `--topics-to-move-json-file '{"version":1,"topics":[{"topic":"orders"}]}'`;
@@ -54,7 +54,7 @@ function terminal(): { type(line: string): readonly string[]; wait(ms: number): 
     { onTrace: ({ event }) => log.push(event) },
   );
   const wait = (ms: number): void => playUntil(player, player.world.nowUs / 1000 + ms);
-  const answer = (command: Command): ToolAnswer => {
+  const answer = (command: Command): ToolResponse => {
     const from = log.length;
     expect(give(player, command)).toBeNull();
     for (let tries = 0; tries < 100; tries++) {
@@ -70,7 +70,7 @@ function terminal(): { type(line: string): readonly string[]; wait(ms: number): 
   return {
     wait,
     type(line) {
-      const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+      const view = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
       const run = runTool(line, {
         bootstrapServer: 'b1:9092',
         brokerIds: view.metadata.liveBrokers,

@@ -1,22 +1,30 @@
-import { hashOrderBy } from '../../engine/protocol/znode-texts.ts';
+import { hashOrderBy } from '../../engine/protocol/znode-json.ts';
 import { javaHashCode } from '../../engine/protocol/murmur2.ts';
-import { DescriptionProblem } from '../import/described-cluster.ts';
+import { DescriptionError } from '../import/described-cluster.ts';
 import { readMoves } from '../import/read-plan.ts';
 import { jsonProblem } from '../../scenario/format/json-problem.ts';
 import { generatePlan } from './generate-plan.ts';
 import {
-  existingOf,
-  expectInline,
-  inOrder,
-  knownFieldsOf,
-  nameOf,
+  requireCurrentAssignment,
+  requireInlineJson,
+  sortPlan,
+  pickKnownFields,
+  partitionName,
   planAsJson,
-  presentOf,
+  currentAssignment,
   type ReassignmentPlan,
 } from './reassignment-plan.ts';
 import { throttleMoves } from './throttle-moves.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { askAll, duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
+import {
+  requestAll,
+  findDuplicates,
+  expectSuccess,
+  ToolError,
+  type ToolStep,
+  type ToolRun,
+  type ToolContext,
+} from './tool.ts';
 
 const PERMITTED = {
   generate: ['topics-to-move-json-file', 'broker-list', 'disable-rack-aware'],
@@ -25,7 +33,7 @@ const PERMITTED = {
   cancel: ['reassignment-json-file', 'preserve-throttles'],
   list: [],
 } as const;
-const ANOTHER_MOVE =
+const EXISTING_REASSIGNMENT_MESSAGE =
   'Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.';
 const VERIFY_LATER =
   'Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.';
@@ -38,10 +46,10 @@ const BROKER_THROTTLES = [
 const TOPIC_THROTTLES = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
 
 /** The tool's inputs and its output so far. */
-interface Work {
+interface ReassignContext {
   readonly plan: ReassignmentPlan;
   readonly options: ToolOptions;
-  readonly site: ToolSite;
+  readonly site: ToolContext;
   readonly lines: string[];
 }
 
@@ -49,7 +57,7 @@ interface Work {
  * Implements kafka-reassign-partitions.sh (ReassignPartitionsCommand). There is no file system, so the JSON is passed
  * in place of the file name.
  */
-export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): ToolRun {
+export function* kafkaReassignPartitions(options: ToolOptions, site: ToolContext): ToolRun {
   const action = options.action(
     ['generate', 'execute', 'verify', 'cancel', 'list'],
     '--generate, --execute, --verify, --cancel, --list',
@@ -62,9 +70,9 @@ export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): 
       throw new UsageError(`Option "[${name}]" can't be used with action "[${action}]"`);
   const lines: string[] = [];
   try {
-    if (action === 'list') return expectDone(yield { type: 'listPartitionReassignments' }).split('\n');
+    if (action === 'list') return expectSuccess(yield { type: 'listPartitionReassignments' }).split('\n');
     if (action === 'generate') return yield* generatePlan(options, site);
-    const plan = planIn(options.one('reassignment-json-file') ?? '');
+    const plan = parsePlan(options.one('reassignment-json-file') ?? '');
     yield* { execute, verify, cancel }[action]({ plan, options, site, lines });
   } catch (error) {
     if (!(error instanceof ToolError)) throw error;
@@ -74,43 +82,43 @@ export function* kafkaReassignPartitions(options: ToolOptions, site: ToolSite): 
   return lines;
 }
 
-function planIn(text: string): ReassignmentPlan {
-  expectInline(text);
+function parsePlan(text: string): ReassignmentPlan {
+  requireInlineJson(text);
   try {
     const known =
       jsonProblem(text) === null
-        ? JSON.stringify(knownFieldsOf(text, 'partitions', ['topic', 'partition', 'replicas', 'log_dirs']))
+        ? JSON.stringify(pickKnownFields(text, 'partitions', ['topic', 'partition', 'replicas', 'log_dirs']))
         : text;
-    return inOrder(readMoves(known, 1));
+    return sortPlan(readMoves(known, 1));
   } catch (error) {
-    if (error instanceof DescriptionProblem)
+    if (error instanceof DescriptionError)
       throw new UsageError(`Failed to parse the reassignment JSON: ${error.message}`);
     throw error;
   }
 }
 
 /** Implements `--execute`. Nothing moves unless the entire plan is valid. The rollback plan is printed first. */
-function* execute({ plan, options, site, lines }: Work): Asking<void> {
-  const problem = problemOf(plan);
+function* execute({ plan, options, site, lines }: ReassignContext): ToolStep<void> {
+  const problem = validatePlan(plan);
   if (problem !== null) throw new ToolError('AdminCommandFailedException', problem);
-  const underWay = yield* movesUnderWay();
-  if (underWay.size > 0 && !options.has('additional')) throw new UsageError(ANOTHER_MOVE);
+  const underWay = yield* activeReassignments();
+  if (underWay.size > 0 && !options.has('additional')) throw new UsageError(EXISTING_REASSIGNMENT_MESSAGE);
   const unknown = plan.flatMap(({ replicas }) => replicas).filter((id) => !site.brokerIds.includes(id));
   if (unknown.length > 0)
     throw new ToolError('AdminCommandFailedException', `Unknown broker id ${Math.min(...unknown)}`);
-  const current = yield* existingOf(plan.map(({ topic }) => topic));
-  const missing = plan.map(nameOf).filter((name) => !current.some((row) => nameOf(row) === name));
+  const current = yield* requireCurrentAssignment(plan.map(({ topic }) => topic));
+  const missing = plan.map(partitionName).filter((name) => !current.some((row) => partitionName(row) === name));
   if (missing.length > 0)
     throw new ToolError(
       'UnknownTopicOrPartitionException',
       `Unable to find partition: ${missing.join(', ')}`,
       'cluster',
     );
-  const planned = new Set(plan.map(nameOf));
+  const planned = new Set(plan.map(partitionName));
   lines.push(
     'Current partition replica assignment',
     '',
-    planAsJson(current.filter((row) => planned.has(nameOf(row)))),
+    planAsJson(current.filter((row) => planned.has(partitionName(row)))),
     '',
   );
   lines.push('Save this to use as the --reassignment-json-file option during rollback');
@@ -120,19 +128,21 @@ function* execute({ plan, options, site, lines }: Work): Asking<void> {
     yield* throttleMoves({ plan, current, underWay }, throttle);
     lines.push(`The inter-broker throttle limit was set to ${throttle} B/s`);
   }
-  const refusals = yield* alter(plan);
-  if (refusals.length > 0) lines.push('Error reassigning partition(s):', ...refusals);
-  else lines.push(`Successfully started partition reassignment${plural(plan)} for ${plan.map(nameOf).join(',')}`);
+  const errors = yield* alter(plan);
+  if (errors.length > 0) lines.push('Error reassigning partition(s):', ...errors);
+  else
+    lines.push(`Successfully started partition reassignment${plural(plan)} for ${plan.map(partitionName).join(',')}`);
 }
 
-function problemOf(plan: ReassignmentPlan): string | null {
+function validatePlan(plan: ReassignmentPlan): string | null {
   if (plan.length === 0) return 'Partition reassignment list cannot be empty';
   if (plan.some(({ replicas }) => replicas.length === 0)) return 'Partition replica list cannot be empty';
-  const twice = duplicatesOf(plan.map(nameOf));
-  if (twice.length > 0) return `Partition reassignment contains duplicate topic partitions: ${twice.join(',')}`;
+  const duplicates = findDuplicates(plan.map(partitionName));
+  if (duplicates.length > 0)
+    return `Partition reassignment contains duplicate topic partitions: ${duplicates.join(',')}`;
   const entries = plan
-    .filter(({ replicas }) => duplicatesOf(replicas).length > 0)
-    .map((row) => `${nameOf(row)} contains multiple entries for ${duplicatesOf(row.replicas).join(',')}`);
+    .filter(({ replicas }) => findDuplicates(replicas).length > 0)
+    .map((row) => `${partitionName(row)} contains multiple entries for ${findDuplicates(row.replicas).join(',')}`);
   return entries.length === 0
     ? null
     : `Partition replica lists may not contain duplicate entries: ${entries.join('. ')}`;
@@ -142,15 +152,15 @@ function problemOf(plan: ReassignmentPlan): string | null {
  * Implements `--verify`, which reports the plan's progress. If no reassignment is running anywhere in the cluster, it
  * clears the throttles, even if none were set.
  */
-function* verify(work: Work): Asking<void> {
-  const { plan, lines } = work;
-  const moving = yield* movesUnderWay();
-  const current = yield* presentOf(plan.map(({ topic }) => topic));
+function* verify(context: ReassignContext): ToolStep<void> {
+  const { plan, lines } = context;
+  const moving = yield* activeReassignments();
+  const current = yield* currentAssignment(plan.map(({ topic }) => topic));
   lines.push('Status of partition reassignment:');
   for (const row of plan) {
-    const name = nameOf(row);
+    const name = partitionName(row);
     const [present, wanted] = [
-      current.find((one) => nameOf(one) === name)?.replicas.join(',') ?? '',
+      current.find((one) => partitionName(one) === name)?.replicas.join(',') ?? '',
       row.replicas.join(','),
     ];
     if (moving.has(name)) lines.push(`Reassignment of partition ${name} is still in progress.`);
@@ -161,47 +171,49 @@ function* verify(work: Work): Asking<void> {
       );
   }
   lines.push('');
-  if (moving.size === 0) yield* clearThrottles(work, '');
+  if (moving.size === 0) yield* clearThrottles(context, '');
 }
 
 /**
  * Implements `--cancel`, which cancels the plan's active reassignments. Like Kafka 3.9's tool, it misses a reassignment
  * that only adds replicas.
  */
-function* cancel(work: Work): Asking<void> {
-  const { plan, options, lines } = work;
-  const moving = yield* movesUnderWay();
+function* cancel(context: ReassignContext): ToolStep<void> {
+  const { plan, options, lines } = context;
+  const moving = yield* activeReassignments();
   const active = plan.filter((row) => {
-    const move = moving.get(nameOf(row));
+    const move = moving.get(partitionName(row));
     return move !== undefined && (!move.includes(' adding: ') || move.includes(' removing: '));
   });
-  const refusals = yield* alter(active.map((row) => ({ ...row, replicas: null })));
-  if (refusals.length > 0) {
-    lines.push(`Error cancelling partition reassignment${plural(refusals)} for:`, ...refusals);
+  const errors = yield* alter(active.map((row) => ({ ...row, replicas: null })));
+  if (errors.length > 0) {
+    lines.push(`Error cancelling partition reassignment${plural(errors)} for:`, ...errors);
     return;
   }
   if (active.length === 0) lines.push('None of the specified partition reassignments are active.');
   else
-    lines.push(`Successfully cancelled partition reassignment${plural(active)} for: ${active.map(nameOf).join(',')}`);
+    lines.push(
+      `Successfully cancelled partition reassignment${plural(active)} for: ${active.map(partitionName).join(',')}`,
+    );
   // Kafka's tool prints no newline here, so the next message continues the same line.
   if (options.has('preserve-throttles')) lines.push(NO_DIR_MOVES);
-  yield* clearThrottles(work, NO_DIR_MOVES);
+  yield* clearThrottles(context, NO_DIR_MOVES);
 }
 
 /** Clears the broker and topic throttles. The second argument is the text already printed on the current line. */
-function* clearThrottles({ plan, options, site, lines }: Work, begun: string): Asking<void> {
+function* clearThrottles({ plan, options, site, lines }: ReassignContext, linePrefix: string): ToolStep<void> {
   if (options.has('preserve-throttles')) return;
   const brokers = [...new Set([...site.brokerIds, ...plan.flatMap(({ replicas }) => replicas)])].sort((a, b) => a - b);
-  lines.push(`${begun}Clearing broker-level throttles on broker${plural(brokers)} ${brokers.join(',')}`);
-  yield* askAll(brokers.map((broker) => ({ type: 'alterConfig', broker, remove: BROKER_THROTTLES })));
+  lines.push(`${linePrefix}Clearing broker-level throttles on broker${plural(brokers)} ${brokers.join(',')}`);
+  yield* requestAll(brokers.map((broker) => ({ type: 'alterConfig', broker, remove: BROKER_THROTTLES })));
   const topics = hashOrderBy([...new Set(plan.map(({ topic }) => topic))], javaHashCode);
   lines.push(`Clearing topic-level throttles on topic${plural(topics)} ${topics.join(',')}`);
-  yield* askAll(topics.map((topic) => ({ type: 'alterConfig', topic, remove: TOPIC_THROTTLES })));
+  yield* requestAll(topics.map((topic) => ({ type: 'alterConfig', topic, remove: TOPIC_THROTTLES })));
 }
 
 /** The `--list` output for each partition being reassigned, keyed by partition name. */
-function* movesUnderWay(): Asking<ReadonlyMap<string, string>> {
-  const text = expectDone(yield { type: 'listPartitionReassignments' });
+function* activeReassignments(): ToolStep<ReadonlyMap<string, string>> {
+  const text = expectSuccess(yield { type: 'listPartitionReassignments' });
   return new Map([...text.matchAll(/^(\S+): (replicas: .*)$/gm)].map(([, name = '', move = '']) => [name, move]));
 }
 
@@ -209,12 +221,12 @@ function* movesUnderWay(): Asking<ReadonlyMap<string, string>> {
 function* alter(
   moves: readonly { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] | null }[],
 ): ToolRun {
-  const refusals: string[] = [];
+  const errors: string[] = [];
   for (const move of moves) {
-    const answer = yield { type: 'alterPartitionReassignments', ...move };
-    if (!answer.ok) refusals.push(`${nameOf(move)}: ${answer.message}`);
+    const response = yield { type: 'alterPartitionReassignments', ...move };
+    if (!response.ok) errors.push(`${partitionName(move)}: ${response.message}`);
   }
-  return refusals;
+  return errors;
 }
 
 function plural(things: readonly unknown[]): string {

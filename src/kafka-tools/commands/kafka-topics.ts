@@ -1,20 +1,20 @@
 import { validateTopicConfigs } from '../../engine/log/log-config.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { duplicatesOf, expectDone, ToolError, type Asking, type ToolRun, type ToolSite } from './tool.ts';
+import { findDuplicates, expectSuccess, ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
 
 type Create = Extract<Command, { type: 'createTopic' }>;
 type Report = NonNullable<Extract<Command, { type: 'describeTopics' }>['report']>;
 
-const MOST_REPLICAS = 32_767;
+const MAX_REPLICATION_FACTOR = 32_767;
 const COLLISION =
   "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. To avoid issues it is best to use either, but not both.";
-const CONFIG_ELSEWHERE =
+const ALTER_CONFIG_MESSAGE =
   'Option combination "[bootstrap-server],[config]" can\'t be used with option "[alter]" (the kafka-configs CLI supports altering topic configs with a --bootstrap-server option)';
-const PLACED_BY_KAFKA =
+const ALTER_ASSIGNMENT_MESSAGE =
   'Highwater lets Kafka place new partitions: add them without --replica-assignment, then move them with kafka-reassign-partitions.';
 /** The actions that each option can be combined with. */
-const GOES_WITH: Readonly<Record<string, readonly string[]>> = {
+const ALLOWED_ACTIONS: Readonly<Record<string, readonly string[]>> = {
   config: ['create'],
   partitions: ['create', 'alter'],
   'replication-factor': ['create'],
@@ -30,7 +30,7 @@ const GOES_WITH: Readonly<Record<string, readonly string[]>> = {
 const INTERNAL: ReadonlySet<string> = new Set(['__consumer_offsets', '__transaction_state']);
 
 /** Implements kafka-topics.sh (TopicCommand). */
-export function* kafkaTopics(options: ToolOptions, site: ToolSite): ToolRun {
+export function* kafkaTopics(options: ToolOptions, site: ToolContext): ToolRun {
   const action = options.action(
     ['list', 'describe', 'create', 'alter', 'delete'],
     '--list, --describe, --create, --alter or --delete',
@@ -38,18 +38,18 @@ export function* kafkaTopics(options: ToolOptions, site: ToolSite): ToolRun {
   if (action === 'describe' && options.has('if-exists') && !options.has('topic'))
     throw new UsageError('--topic or --topic-id is required to describe a topic');
   if (action !== 'list' && action !== 'describe') options.require('topic');
-  if (action === 'alter' && options.has('config')) throw new UsageError(CONFIG_ELSEWHERE);
+  if (action === 'alter' && options.has('config')) throw new UsageError(ALTER_CONFIG_MESSAGE);
   if (action === 'alter') options.require('partitions');
-  for (const [name, actions] of Object.entries(GOES_WITH))
+  for (const [name, actions] of Object.entries(ALLOWED_ACTIONS))
     if (!actions.includes(action)) options.forbid(name, [action]);
-  if (action === 'alter' && options.has('replica-assignment')) throw new UsageError(PLACED_BY_KAFKA);
+  if (action === 'alter' && options.has('replica-assignment')) throw new UsageError(ALTER_ASSIGNMENT_MESSAGE);
   const lines: string[] = [];
   try {
     if (action === 'create') yield* create(options, lines);
     else if (action === 'alter') yield* alter(options);
-    else if (action === 'list') lines.push(...(yield* topicsOf(options)));
+    else if (action === 'list') lines.push(...(yield* matchingTopics(options)));
     else if (action === 'describe') yield* describe(options, lines);
-    else for (const topic of yield* existingTopics(options)) expectDone(yield { type: 'deleteTopic', topic });
+    else for (const topic of yield* existingTopics(options)) expectSuccess(yield { type: 'deleteTopic', topic });
   } catch (error) {
     if (!(error instanceof ToolError)) throw error;
     lines.push(
@@ -61,15 +61,15 @@ export function* kafkaTopics(options: ToolOptions, site: ToolSite): ToolRun {
   return lines;
 }
 
-function* create(options: ToolOptions, lines: string[]): Asking<void> {
+function* create(options: ToolOptions, lines: string[]): ToolStep<void> {
   const topic = options.one('topic') ?? '';
   const configs = configsToAdd(options);
   const [partitionCount, replicationFactor] = [options.number('partitions'), options.number('replication-factor')];
   if (/[._]/.test(topic)) lines.push(COLLISION);
-  if (replicationFactor !== null && (replicationFactor < 1 || replicationFactor > MOST_REPLICAS))
+  if (replicationFactor !== null && (replicationFactor < 1 || replicationFactor > MAX_REPLICATION_FACTOR))
     throw new ToolError(
       'IllegalArgumentException',
-      `The replication factor must be between 1 and ${MOST_REPLICAS} inclusive`,
+      `The replication factor must be between 1 and ${MAX_REPLICATION_FACTOR} inclusive`,
     );
   if (partitionCount !== null && partitionCount < 1)
     throw new ToolError('IllegalArgumentException', 'The partitions must be greater than 0');
@@ -78,26 +78,26 @@ function* create(options: ToolOptions, lines: string[]): Asking<void> {
     topic,
     ...(partitionCount === null ? {} : { partitionCount }),
     ...(replicationFactor === null ? {} : { replicationFactor }),
-    ...assignmentOf(options),
+    ...parseReplicaAssignment(options),
     ...(Object.keys(configs).length === 0 ? {} : { configs }),
   };
   const answer = yield command;
   if (!answer.ok && answer.error === 'TopicExistsException' && options.has('if-not-exists')) return;
-  lines.push(expectDone(answer));
+  lines.push(expectSuccess(answer));
 }
 
 /** Parses `--replica-assignment`. In `1:2,2:3`, commas separate partitions and colons separate brokers. */
-function assignmentOf(options: ToolOptions): Pick<Create, 'assignment'> {
+function parseReplicaAssignment(options: ToolOptions): Pick<Create, 'assignment'> {
   const text = options.one('replica-assignment');
   if (text === null) return {};
   options.forbid('replica-assignment', ['partitions', 'replication-factor']);
-  const partitions = text.split(',').map((replicas) => replicas.split(':').map((id) => brokerIdOf(id.trim())));
+  const partitions = text.split(',').map((replicas) => replicas.split(':').map((id) => parseBrokerId(id.trim())));
   for (const [partition, replicas] of partitions.entries()) {
-    const twice = duplicatesOf(replicas);
-    if (twice.length > 0)
+    const duplicates = findDuplicates(replicas);
+    if (duplicates.length > 0)
       throw new ToolError(
         'AdminCommandFailedException',
-        `Partition replica lists may not contain duplicate entries: ${twice.join(',')}`,
+        `Partition replica lists may not contain duplicate entries: ${duplicates.join(',')}`,
       );
     if (replicas.length !== partitions[0]?.length)
       throw new ToolError(
@@ -108,7 +108,7 @@ function assignmentOf(options: ToolOptions): Pick<Create, 'assignment'> {
   return { assignment: Object.fromEntries(partitions.entries()) };
 }
 
-function brokerIdOf(text: string): number {
+function parseBrokerId(text: string): number {
   if (!/^\d+$/.test(text)) throw new ToolError('NumberFormatException', `For input string: "${text}"`);
   return Number(text);
 }
@@ -127,9 +127,9 @@ function configsToAdd(options: ToolOptions): Readonly<Record<string, string>> {
   return configs;
 }
 
-function* alter(options: ToolOptions): Asking<void> {
+function* alter(options: ToolOptions): ToolStep<void> {
   for (const topic of yield* existingTopics(options))
-    expectDone(yield { type: 'createPartitions', topic, totalCount: options.number('partitions') ?? -1 });
+    expectSuccess(yield { type: 'createPartitions', topic, totalCount: options.number('partitions') ?? -1 });
 }
 
 /** Maps each option to the partition filter it enables. */
@@ -140,18 +140,18 @@ const REPORTS: readonly (readonly [string, Report])[] = [
   ['at-min-isr-partitions', 'atMinIsr'],
 ];
 
-function* describe(options: ToolOptions, lines: string[]): Asking<void> {
+function* describe(options: ToolOptions, lines: string[]): ToolStep<void> {
   const topics = yield* existingTopics(options);
   const reports = REPORTS.filter(([name]) => options.has(name)).map(([, report]) => ({ report }));
   const texts: string[] = [];
   for (const report of reports.length === 0 ? [{}] : reports)
-    texts.push(expectDone(yield { type: 'describeTopics', topics, ...report }));
+    texts.push(expectSuccess(yield { type: 'describeTopics', topics, ...report }));
   const told = texts.flatMap((text) => text.split('\n')).filter((line) => line !== '');
-  lines.push(...(reports.length < 2 ? told : eachOnce(told, topics)));
+  lines.push(...(reports.length < 2 ? told : uniquePartitionLines(told, topics)));
 }
 
 /** Removes duplicate lines for partitions that match several filters, and sorts by topic and partition. */
-function eachOnce(lines: readonly string[], topics: readonly string[]): readonly string[] {
+function uniquePartitionLines(lines: readonly string[], topics: readonly string[]): readonly string[] {
   const rows = lines.map((line) => {
     const [key = '', topic = '', partition] = /Topic: (\S+)\tPartition: (\d+)/.exec(line) ?? [];
     return [key, { line, rank: topics.indexOf(topic), partition: Number(partition) }] as const;
@@ -162,13 +162,13 @@ function eachOnce(lines: readonly string[], topics: readonly string[]): readonly
 }
 
 /** Returns all topics, or those whose names match `--topic`. */
-export function* topicsOf(options: ToolOptions): Asking<readonly string[]> {
+export function* matchingTopics(options: ToolOptions): ToolStep<readonly string[]> {
   const wanted = options.one('topic');
-  const names = expectDone(yield { type: 'listTopics' })
+  const names = expectSuccess(yield { type: 'listTopics' })
     .split('\n')
     .filter((name) => name !== '' && !(options.has('exclude-internal') && INTERNAL.has(name)));
   if (wanted === null) return names;
-  const pattern = patternOf(wanted);
+  const pattern = compileTopicPattern(wanted);
   return names.filter((name) => pattern.test(name));
 }
 
@@ -176,7 +176,7 @@ export function* topicsOf(options: ToolOptions): Asking<readonly string[]> {
  * Compiles a regular expression or a comma-separated list of them, dropping spaces and surrounding quotes
  * (TopicFilter.IncludeList).
  */
-function patternOf(wanted: string): RegExp {
+function compileTopicPattern(wanted: string): RegExp {
   const regex = wanted
     .trim()
     .replaceAll(',', '|')
@@ -189,8 +189,8 @@ function patternOf(wanted: string): RegExp {
   }
 }
 
-function* existingTopics(options: ToolOptions): Asking<readonly string[]> {
-  const topics = yield* topicsOf(options);
+function* existingTopics(options: ToolOptions): ToolStep<readonly string[]> {
+  const topics = yield* matchingTopics(options);
   const wanted = options.one('topic');
   if (wanted !== null && topics.length === 0 && !options.has('if-exists'))
     throw new ToolError('IllegalArgumentException', `Topic 'Optional[${wanted}]' does not exist as expected`);

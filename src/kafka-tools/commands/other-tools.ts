@@ -1,14 +1,14 @@
-import { assignmentOf } from './assignment-of.ts';
-import { servedLog } from './kafka-consumer-groups.ts';
-import { topicsOf } from './kafka-topics.ts';
+import { describeAssignment } from './describe-assignment.ts';
+import { leaderLog } from './kafka-consumer-groups.ts';
+import { matchingTopics } from './kafka-topics.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { expectDone, ToolError, type ToolRun, type ToolSite } from './tool.ts';
+import { expectSuccess, ToolError, type ToolRun, type ToolContext } from './tool.ts';
 
 /**
  * Implements kafka-get-offsets.sh (GetOffsetShell). Prints the high watermark or log start offset of each partition of
  * the matching topics, or of all topics.
  */
-export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolSite): ToolRun {
+export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolContext): ToolRun {
   const time = options.one('time') ?? 'latest';
   const isEarliest = time === 'earliest' || time === '-2';
   if (!isEarliest && time !== 'latest' && time !== '-1')
@@ -19,32 +19,32 @@ export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolSite): Tool
       `Error occurred: --partitions expects a comma separated list of numeric partition ids, but received: ${wanted.join(',')}`,
     );
   const places: { name: string; topic: string; partition: number }[] = [];
-  for (const topic of yield* topicsOf(options))
-    for (const partition of (yield* assignmentOf(topic)).keys())
+  for (const topic of yield* matchingTopics(options))
+    for (const partition of (yield* describeAssignment(topic)).keys())
       if (wanted?.map(Number).includes(partition) ?? true)
         places.push({ name: `${topic}-${partition}`, topic, partition });
   if (places.length === 0) return ['Error occurred: Could not match any topic-partitions with the specified filters'];
   const [skipped, lines]: [string[], string[]] = [[], []];
   for (const { name, topic, partition } of places.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    const log = isEarliest ? servedLog(view, name) : null;
+    const log = isEarliest ? leaderLog(view, name) : null;
     // If no leader serves the log, send the request anyway to get the error.
-    const answer =
+    const response =
       log === null
         ? yield { type: 'listOffsets', topic, partition }
         : ({ ok: true, text: `${topic}:${partition}:${log.logStartOffset}` } as const);
-    if (!answer.ok)
+    if (!response.ok)
       skipped.push(
-        `Skip getting offsets for topic-partition ${name} due to error: ${new ToolError(answer.error, answer.message).text}`,
+        `Skip getting offsets for topic-partition ${name} due to error: ${new ToolError(response.error, response.message).text}`,
       );
     else if (isEarliest && log === null)
       skipped.push(`Skip getting offsets for topic-partition ${name} due to error: its leader has changed meanwhile`);
-    else lines.push(answer.text);
+    else lines.push(response.text);
   }
   return [...skipped, ...lines];
 }
 
 /** Implements kafka-leader-election.sh (LeaderElectionCommand) for one partition or for all. */
-export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolSite): ToolRun {
+export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolContext): ToolRun {
   if (!options.has('election-type')) throw new UsageError('Missing required option(s): election-type');
   if (options.has('topic') === options.has('all-topic-partitions'))
     throw new UsageError(
@@ -67,12 +67,12 @@ export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolSite): 
   const failed: string[] = [];
   for (const { topic, partition } of partitions) {
     const name = `${topic}-${partition}`;
-    const answer = yield { type: 'electLeaders', electionType: typed, topic, partition };
-    if (answer.ok) elected.push(name);
-    else if (answer.error === 'ElectionNotNeededException') unneeded.push(name);
+    const response = yield { type: 'electLeaders', electionType: typed, topic, partition };
+    if (response.ok) elected.push(name);
+    else if (response.error === 'ElectionNotNeededException') unneeded.push(name);
     else
       failed.push(
-        `Error completing leader election (${typed}) for partition: ${name}: org.apache.kafka.common.errors.${answer.error}: ${answer.message}`,
+        `Error completing leader election (${typed}) for partition: ${name}: org.apache.kafka.common.errors.${response.error}: ${response.message}`,
       );
   }
   return [
@@ -89,7 +89,7 @@ export function* kafkaLeaderElection(options: ToolOptions, { view }: ToolSite): 
 }
 
 /** Implements kafka-console-producer.sh for one record, read from `input`. Prints nothing on success. */
-export function* kafkaConsoleProducer(options: ToolOptions, { view }: ToolSite, input: string): ToolRun {
+export function* kafkaConsoleProducer(options: ToolOptions, { view }: ToolContext, input: string): ToolRun {
   options.require('topic');
   const topic = options.one('topic') ?? '';
   const running = view.producers.filter((producer) => producer.process === 'running');
@@ -102,6 +102,6 @@ export function* kafkaConsoleProducer(options: ToolOptions, { view }: ToolSite, 
   const at = properties.get('parse.key') === 'true' ? input.indexOf(separator) : null;
   if (at === -1) return [`org.apache.kafka.common.KafkaException: No key separator found on line number 1: '${input}'`];
   const [key, value] = at === null ? [null, input] : [input.slice(0, at), input.slice(at + separator.length)];
-  expectDone(yield { type: 'produce', client, topic, partition: null, key, value });
+  expectSuccess(yield { type: 'produce', client, topic, partition: null, key, value });
   return [];
 }

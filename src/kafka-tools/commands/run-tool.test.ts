@@ -4,12 +4,12 @@ import type { GroupView } from '../../projection/groups-view.ts';
 import { EMPTY_VIEW } from '../../projection/view.ts';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import { runTool } from './run-tool.ts';
-import type { ToolAnswer, ToolSite } from './tool.ts';
+import type { ToolResponse, ToolContext } from './tool.ts';
 
 const SITE = { bootstrapServer: 'b1:9092', brokerIds: [1, 2], time: 'now', view: EMPTY_VIEW };
 
 /** The request that `kafka-consumer-groups` uses to check that a broker is reachable. */
-const ANYBODY = { type: 'listTopics' };
+const PROBE_REQUEST = { type: 'listTopics' };
 
 const READERS: GroupView = {
   groupId: 'readers',
@@ -27,10 +27,10 @@ const READERS: GroupView = {
 };
 
 /** Runs a tool against canned responses by command type. Returns its requests and its output. */
-function typed(
+function runLine(
   line: string,
-  answers: Partial<Record<Command['type'], ToolAnswer>>,
-  view: ToolSite['view'] = EMPTY_VIEW,
+  responses: Partial<Record<Command['type'], ToolResponse>>,
+  view: ToolContext['view'] = EMPTY_VIEW,
 ): { readonly asked: readonly Command[]; readonly printed: readonly string[] } {
   const run = runTool(line, { ...SITE, view });
   if (run === null) throw new Error(`no such tool: ${line}`);
@@ -38,12 +38,12 @@ function typed(
   let step = run.next();
   while (step.done !== true) {
     asked.push(step.value);
-    step = run.next(answers[step.value.type] ?? { ok: true, text: '' });
+    step = run.next(responses[step.value.type] ?? { ok: true, text: '' });
   }
   return { asked, printed: step.value };
 }
 
-function described(topic: string, ...replicas: readonly string[]): ToolAnswer {
+function described(topic: string, ...replicas: readonly string[]): ToolResponse {
   return {
     ok: true,
     text: replicas
@@ -65,13 +65,13 @@ describe("Kafka's tools", () => {
     ],
     ['kafka-topics.sh --create --topic a --config no.such=1', 'Unknown topic config name: no.such'],
   ])('rejects %s without sending a request', (line, message) => {
-    const { asked, printed } = typed(line, {});
+    const { asked, printed } = runLine(line, {});
     expect(asked).toEqual([]);
     expect(printed[0]).toBe(`Error while executing topic command : ${message}`);
   });
 
   test('prints a cluster error with its exception', () => {
-    const { printed } = typed('kafka-configs.sh --alter --broker 1 --add-config a=b', {
+    const { printed } = runLine('kafka-configs.sh --alter --broker 1 --add-config a=b', {
       alterConfig: { ok: false, error: 'InvalidRequestException', message: 'no' },
     });
     expect(printed).toEqual([
@@ -83,7 +83,7 @@ describe("Kafka's tools", () => {
 
   test('parses quoted arguments, bracketed lists and multiple topics', () => {
     expect(
-      typed(
+      runLine(
         "kafka-configs.sh --alter --broker-defaults --add-config 'log.cleanup.policy=[compact,delete],log.retention.ms=5'",
         {},
       ).asked.at(-1),
@@ -94,14 +94,14 @@ describe("Kafka's tools", () => {
       remove: [],
     });
     const listed = { listTopics: { ok: true, text: 'a1\na2\nb' } } as const;
-    expect(typed('kafka-topics.sh --delete --topic a.', listed).asked.slice(1)).toEqual([
+    expect(runLine('kafka-topics.sh --delete --topic a.', listed).asked.slice(1)).toEqual([
       { type: 'deleteTopic', topic: 'a1' },
       { type: 'deleteTopic', topic: 'a2' },
     ]);
-    expect(typed('kafka-topics.sh --list --topic (', listed).printed[0]).toBe(
+    expect(runLine('kafka-topics.sh --list --topic (', listed).printed[0]).toBe(
       'Error while executing topic command : ( is an invalid regex.',
     );
-    expect(typed('kafka-topics.sh --describe --under-min-isr-partitions', listed).asked.at(-1)).toMatchObject({
+    expect(runLine('kafka-topics.sh --describe --under-min-isr-partitions', listed).asked.at(-1)).toMatchObject({
       report: 'underMinIsr',
       topics: ['a1', 'a2', 'b'],
     });
@@ -230,11 +230,11 @@ describe("Kafka's tools", () => {
       'One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file',
     ],
   ])('prints a usage error for %s', (line, message) => {
-    expect(typed(line, {})).toEqual({ asked: [], printed: [message] });
+    expect(runLine(line, {})).toEqual({ asked: [], printed: [message] });
   });
 
   test('accepts a directory, a file extension, a bootstrap server and --option=value', () => {
-    const created = typed(
+    const created = runLine(
       'bin/kafka-topics.sh --bootstrap-server b1:9092 --create --topic=t --partitions 3 --replication-factor 3',
       {},
     );
@@ -243,18 +243,18 @@ describe("Kafka's tools", () => {
 
   test('describes a group, and resets its offsets as a dry run or for real', () => {
     const view = { ...fixtureView('failover', 0), groups: [{ ...READERS, coordinator: 2 }] };
-    expect(typed('kafka-consumer-groups --describe --group readers', {}, view).printed.join('\n')).toMatch(
+    expect(runLine('kafka-consumer-groups --describe --group readers', {}, view).printed.join('\n')).toMatch(
       /GROUP +TOPIC +PARTITION +CURRENT-OFFSET/,
     );
-    expect(typed('kafka-consumer-groups --describe --group nobody', {}, view).printed).toContain(
+    expect(runLine('kafka-consumer-groups --describe --group nobody', {}, view).printed).toContain(
       "Error: Consumer group 'nobody' does not exist.",
     );
     const reset = `kafka-consumer-groups --reset-offsets --to-offset 3 --topic orders:0 --group idle`;
-    const planned = typed(`${reset} --dry-run`, {}, view);
-    expect(planned.asked).toEqual([ANYBODY]);
+    const planned = runLine(`${reset} --dry-run`, {}, view);
+    expect(planned.asked).toEqual([PROBE_REQUEST]);
     expect(planned.printed.at(-1)).toMatch(/^idle +orders +0 +3 *$/);
-    expect(typed(`${reset} --execute`, {}, view).asked).toEqual([
-      ANYBODY,
+    expect(runLine(`${reset} --execute`, {}, view).asked).toEqual([
+      PROBE_REQUEST,
       { type: 'resetOffsets', group: 'idle', topic: 'orders', partition: 0, to: 3 },
     ]);
   });
@@ -262,29 +262,29 @@ describe("Kafka's tools", () => {
   test('a reset requests log ends by name, keeps committed offsets as they are, and does nothing if offsets are unavailable', () => {
     const group: GroupView = { ...READERS, groupId: 'idle', state: 'Empty', members: [] };
     const view = { ...fixtureView('failover', 0), groups: [group] };
-    const reset = (target: string, topic = 'orders:0', on = view): ReturnType<typeof typed> =>
-      typed(`kafka-consumer-groups --reset-offsets --${target} --topic ${topic} --group idle --execute`, {}, on);
-    expect(reset('to-latest').asked).toMatchObject([ANYBODY, { type: 'resetOffsets', to: 'latest' }]);
-    expect(reset('to-earliest').asked).toMatchObject([ANYBODY, { type: 'resetOffsets', to: 'earliest' }]);
+    const reset = (target: string, topic = 'orders:0', on = view): ReturnType<typeof runLine> =>
+      runLine(`kafka-consumer-groups --reset-offsets --${target} --topic ${topic} --group idle --execute`, {}, on);
+    expect(reset('to-latest').asked).toMatchObject([PROBE_REQUEST, { type: 'resetOffsets', to: 'latest' }]);
+    expect(reset('to-earliest').asked).toMatchObject([PROBE_REQUEST, { type: 'resetOffsets', to: 'earliest' }]);
     const committed = group.offsets.find((row) => row.key === 'orders-0')?.committedOffset;
     expect(reset('to-current')).toMatchObject({
-      asked: [ANYBODY],
+      asked: [PROBE_REQUEST],
       printed: expect.arrayContaining([expect.stringMatching(new RegExp(`^idle +orders +0 +${committed} *$`))]),
     });
     expect(reset('shift-by -1', 'orders:0', { ...view, groups: [{ ...group, offsets: [] }] })).toEqual({
-      asked: [ANYBODY],
+      asked: [PROBE_REQUEST],
       printed: ['Cannot shift offset for partition orders-0 since there is no current committed offset'],
     });
     const gone = { ...view, brokers: view.brokers.map((broker) => ({ ...broker, process: 'killed' as const })) };
     expect(reset('to-latest', 'orders:0', gone)).toEqual({
-      asked: [ANYBODY],
+      asked: [PROBE_REQUEST],
       printed: ['Error getting ending offset of topic partition: orders-0'],
     });
   });
 
   test('accepts inline JSON in place of a file, and a record piped from echo', () => {
     const plan = `'{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[2,1]}]}'`;
-    const moved = typed(`kafka-reassign-partitions --execute --reassignment-json-file ${plan}`, {
+    const moved = runLine(`kafka-reassign-partitions --execute --reassignment-json-file ${plan}`, {
       listTopics: { ok: true, text: 'a' },
       describeTopics: described('a', '1,2'),
     });
@@ -295,7 +295,7 @@ describe("Kafka's tools", () => {
       replicas: [2, 1],
     });
     expect(moved.printed.at(-1)).toBe('Successfully started partition reassignment for a-0');
-    const sent = typed(
+    const sent = runLine(
       'echo "k:v" | kafka-console-producer --topic orders --property parse.key=true --property key.separator=:',
       {},
       fixtureView('failover', 0),
@@ -305,21 +305,21 @@ describe("Kafka's tools", () => {
   });
 
   test('accepts quotes inside a word and line continuations', () => {
-    expect(typed(`kafka-topics --create \\\n --topic="t" --config cleanup.policy='compact,delete'`, {}).asked).toEqual([
-      { type: 'createTopic', topic: 't', configs: { 'cleanup.policy': 'compact,delete' } },
-    ]);
+    expect(
+      runLine(`kafka-topics --create \\\n --topic="t" --config cleanup.policy='compact,delete'`, {}).asked,
+    ).toEqual([{ type: 'createTopic', topic: 't', configs: { 'cleanup.policy': 'compact,delete' } }]);
   });
 
   test('kafka-topics validates an assignment locally and merges several reports', () => {
     const refusal = (assignment: string): string | undefined =>
-      typed(`kafka-topics --create --topic t --replica-assignment ${assignment}`, {}).printed[0];
+      runLine(`kafka-topics --create --topic t --replica-assignment ${assignment}`, {}).printed[0];
     expect(refusal('1:1')).toMatch(/: Partition replica lists may not contain duplicate entries: 1$/);
     expect(refusal('1,1:2')).toMatch(/: Partition 1 has different replication factor: \[1, 2\]$/);
     expect(refusal('1:x')).toMatch(/: For input string: "x"$/);
-    const answers = { listTopics: { ok: true, text: 'a' }, describeTopics: described('a', '1', '2') } as const;
-    const { asked, printed } = typed(
+    const responses = { listTopics: { ok: true, text: 'a' }, describeTopics: described('a', '1', '2') } as const;
+    const { asked, printed } = runLine(
       'kafka-topics --describe --under-replicated-partitions --unavailable-partitions',
-      answers,
+      responses,
     );
     expect(asked.slice(1)).toMatchObject([{ report: 'underReplicated' }, { report: 'unavailable' }]);
     expect(printed).toHaveLength(2);
@@ -327,19 +327,19 @@ describe("Kafka's tools", () => {
 
   test('kafka-get-offsets filters by pattern and partition, reads either end, and skips unavailable partitions', () => {
     const view = fixtureView('failover', 0);
-    const answers = {
+    const responses = {
       listTopics: { ok: true, text: 'orders\nb' },
       describeTopics: described('orders', '1', '2'),
     } as const;
-    expect(typed('kafka-get-offsets --topic nope', answers).printed).toEqual([
+    expect(runLine('kafka-get-offsets --topic nope', responses).printed).toEqual([
       'Error occurred: Could not match any topic-partitions with the specified filters',
     ]);
-    expect(typed('kafka-get-offsets --topic ord.* --partitions 0 --time -2', answers, view).printed).toEqual([
+    expect(runLine('kafka-get-offsets --topic ord.* --partitions 0 --time -2', responses, view).printed).toEqual([
       'orders:0:0',
     ]);
     expect(
-      typed('kafka-get-offsets --topic orders', {
-        ...answers,
+      runLine('kafka-get-offsets --topic orders', {
+        ...responses,
         listOffsets: { ok: false, error: 'TimeoutException', message: 'late' },
       }).printed,
     ).toEqual(
@@ -352,7 +352,7 @@ describe("Kafka's tools", () => {
 
   test('an election for all partitions omits unneeded elections and counts failures', () => {
     const elect = (which: string, error: string): readonly string[] =>
-      typed(
+      runLine(
         `kafka-leader-election --election-type preferred ${which}`,
         { electLeaders: { ok: false, error, message: 'no' } },
         fixtureView('failover', 0),
@@ -369,11 +369,11 @@ describe("Kafka's tools", () => {
     ['--list --state Empty,Stable', ['readers', 'busy']],
     ['--state --list', ['readers', 'busy']],
   ])('kafka-consumer-groups %s lists the groups in those states', (words, ids) => {
-    const view: ToolSite['view'] = {
+    const view: ToolContext['view'] = {
       ...EMPTY_VIEW,
       groups: [READERS, { ...READERS, groupId: 'busy', state: 'Stable' }],
     };
-    expect(typed(`kafka-consumer-groups ${words}`, {}, view).printed.map((line) => line.split(' ')[0])).toEqual([
+    expect(runLine(`kafka-consumer-groups ${words}`, {}, view).printed.map((line) => line.split(' ')[0])).toEqual([
       'GROUP',
       ...ids,
     ]);
@@ -391,7 +391,7 @@ describe("Kafka's tools", () => {
     ['to-offset 16', []],
   ])('a reset with --%s warns if the offset is clamped to the log', (target, warnings) => {
     const view = { ...fixtureView('failover', 0), groups: [READERS] };
-    const { printed } = typed(
+    const { printed } = runLine(
       `kafka-consumer-groups --reset-offsets --${target} --topic orders:0 --group readers --dry-run`,
       {},
       view,
@@ -404,13 +404,13 @@ describe("Kafka's tools", () => {
   test('lists groups with their states, and fails to reset an unknown topic', () => {
     const view = { ...fixtureView('failover', 0), groups: [READERS] };
     expect(
-      typed('kafka-consumer-groups --list --state', {}, view).printed.map((line) => line.trim().split(/ +/)),
+      runLine('kafka-consumer-groups --list --state', {}, view).printed.map((line) => line.trim().split(/ +/)),
     ).toEqual([
       ['GROUP', 'STATE'],
       ['readers', 'Empty'],
     ]);
     expect(
-      typed(
+      runLine(
         'kafka-consumer-groups --reset-offsets --to-latest --group readers --topic nope --execute',
         {},
         view,
@@ -422,7 +422,7 @@ describe("Kafka's tools", () => {
     ['--entity-name 1 --entity-default', 1],
     ['--entity-default --entity-name 1', 'default'],
   ])('kafka-configs --describe %s describes the entity specified first', (words, broker) => {
-    expect(typed(`kafka-configs --describe --entity-type brokers ${words}`, {}).asked).toEqual([
+    expect(runLine(`kafka-configs --describe --entity-type brokers ${words}`, {}).asked).toEqual([
       { type: 'describeConfigs', broker },
     ]);
   });
@@ -430,7 +430,7 @@ describe("Kafka's tools", () => {
   test.each([`"a, orders"`, `" 'a , orders' "`])(
     'strips spaces and surrounding quotes from the topics %s',
     (topics) => {
-      const { asked } = typed(`kafka-topics --delete --topic ${topics}`, {
+      const { asked } = runLine(`kafka-topics --delete --topic ${topics}`, {
         listTopics: { ok: true, text: 'a\nb\norders' },
       });
       expect(asked.slice(1)).toEqual(['a', 'orders'].map((topic) => ({ type: 'deleteTopic', topic })));
@@ -444,7 +444,7 @@ describe("Kafka's tools", () => {
       { ...READERS, groupId: 'idle' },
     ];
     const reset = (topic: string, of = groups): readonly string[] =>
-      typed(
+      runLine(
         `kafka-consumer-groups --reset-offsets --all-groups --to-offset 3 --topic ${topic} --dry-run`,
         {},
         { ...fixtureView('failover', 0), groups: of },
@@ -474,13 +474,13 @@ describe('kafka-reassign-partitions', () => {
     plan: Readonly<Record<number, readonly number[]>>,
     moving = '',
     more = {},
-  ): ReturnType<typeof typed> {
+  ): ReturnType<typeof runLine> {
     const partitions = Object.entries(plan).map(([partition, replicas]) => ({
       topic: 'a',
       partition: Number(partition),
       replicas,
     }));
-    return typed(
+    return runLine(
       `kafka-reassign-partitions ${words} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: partitions.toReversed() })}'`,
       {
         listTopics: { ok: true, text: 'a' },
@@ -493,7 +493,7 @@ describe('kafka-reassign-partitions', () => {
       },
     );
   }
-  const changes = ({ asked }: ReturnType<typeof typed>): readonly Command[] =>
+  const changes = ({ asked }: ReturnType<typeof runLine>): readonly Command[] =>
     asked.filter(({ type }) => type.startsWith('alter'));
   const ANOTHER = 'data-0: replicas: 2,1. adding: 2. removing: 1.';
 

@@ -5,28 +5,28 @@ import { kafkaTopics } from './kafka-topics.ts';
 import { kafkaConsoleProducer, kafkaGetOffsets, kafkaLeaderElection } from './other-tools.ts';
 import {
   optionsOf,
-  readCommandLine,
+  parseCommandLine,
   TOOL_NAMES,
   ToolOptions,
   UsageError,
   type CommandLine,
   type ToolName,
 } from './tool-options.ts';
-import { ToolError, type ToolRun, type ToolSite } from './tool.ts';
+import { ToolError, type ToolRun, type ToolContext } from './tool.ts';
 
 /**
  * Starts a command line such as `kafka-topics.sh --list`, or returns null for an unknown tool. The last argument is the
  * tool's standard input, unless the line pipes in its own.
  */
-export function runTool(line: string, site: ToolSite, typed: string | null = null): ToolRun | null {
-  const read = readCommandLine(line);
+export function runTool(line: string, site: ToolContext, typed: string | null = null): ToolRun | null {
+  const read = parseCommandLine(line);
   const command = { ...read, input: read.input ?? typed };
   const tool = TOOL_NAMES.find((name) => name === command.tool);
   return tool === undefined ? null : run(tool, command, site);
 }
 
 /** Runs a tool, and turns usage errors and uncaught tool errors into its output. */
-function* run(tool: ToolName, { words, input }: CommandLine, site: ToolSite): ToolRun {
+function* run(tool: ToolName, { words, input }: CommandLine, site: ToolContext): ToolRun {
   if (words.length === 0 || words.includes('--help')) return usage(tool);
   try {
     return yield* start(new ToolOptions(tool, words), site, words, input);
@@ -37,7 +37,7 @@ function* run(tool: ToolName, { words, input }: CommandLine, site: ToolSite): To
   }
 }
 
-function start(options: ToolOptions, site: ToolSite, words: readonly string[], input: string | null): ToolRun {
+function start(options: ToolOptions, site: ToolContext, words: readonly string[], input: string | null): ToolRun {
   switch (options.tool) {
     case 'kafka-topics':
       return kafkaTopics(options, site);

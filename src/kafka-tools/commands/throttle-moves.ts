@@ -1,9 +1,9 @@
 import type { Command } from '../../engine/world/command.ts';
-import { nameOf, type ReassignmentPlan } from './reassignment-plan.ts';
-import { askAll, type Asking } from './tool.ts';
+import { partitionName, type ReassignmentPlan } from './reassignment-plan.ts';
+import { requestAll, type ToolStep } from './tool.ts';
 
 /** The brokers that have a partition and the brokers that will copy it. */
-interface Copying {
+interface PartitionMove {
   readonly topic: string;
   readonly partition: number;
   readonly sources: readonly number[];
@@ -21,8 +21,8 @@ export interface Moves {
  * Implements `--throttle` (KIP-73) for the plan and for all running reassignments. Source replicas are throttled as
  * leaders, destination replicas as followers, and the rate is set on each of their brokers.
  */
-export function* throttleMoves(moves: Moves, bytesPerSecond: bigint): Asking<void> {
-  const all = copyingOf(moves);
+export function* throttleMoves(moves: Moves, bytesPerSecond: bigint): ToolStep<void> {
+  const all = partitionMoves(moves);
   const ofTopics = [...new Set(all.map((one) => one.topic))].map((topic): Command => {
     const replicas = (side: 'sources' | 'destinations'): string =>
       all
@@ -35,17 +35,17 @@ export function* throttleMoves(moves: Moves, bytesPerSecond: bigint): Asking<voi
     };
     return { type: 'alterConfig', topic, set };
   });
-  yield* askAll(ofTopics);
+  yield* requestAll(ofTopics);
   const set = {
     'leader.replication.throttled.rate': String(bytesPerSecond),
     'follower.replication.throttled.rate': String(bytesPerSecond),
   };
   const brokers = new Set(all.flatMap(({ sources, destinations }) => [...sources, ...destinations]));
-  yield* askAll([...brokers].sort((a, b) => a - b).map((broker) => ({ type: 'alterConfig', broker, set })));
+  yield* requestAll([...brokers].sort((a, b) => a - b).map((broker) => ({ type: 'alterConfig', broker, set })));
 }
 
-function copyingOf({ plan, current, underWay }: Moves): readonly Copying[] {
-  const all = new Map<string, Copying>();
+function partitionMoves({ plan, current, underWay }: Moves): readonly PartitionMove[] {
+  const all = new Map<string, PartitionMove>();
   for (const [name, move] of underWay) {
     const ids = (label: string): readonly number[] =>
       new RegExp(`${label}: ([\\d,]+)`).exec(move)?.[1]?.split(',').map(Number) ?? [];
@@ -55,8 +55,8 @@ function copyingOf({ plan, current, underWay }: Moves): readonly Copying[] {
     all.set(name, { topic: name.slice(0, dash), partition: Number(name.slice(dash + 1)), sources, destinations });
   }
   for (const { topic, partition, replicas } of plan) {
-    const name = nameOf({ topic, partition });
-    const sources = all.get(name)?.sources ?? current.find((row) => nameOf(row) === name)?.replicas ?? [];
+    const name = partitionName({ topic, partition });
+    const sources = all.get(name)?.sources ?? current.find((row) => partitionName(row) === name)?.replicas ?? [];
     all.set(name, { topic, partition, sources, destinations: replicas.filter((id) => !sources.includes(id)) });
   }
   return [...all.values()];

@@ -1,4 +1,4 @@
-import { wordsOf } from './words-of.ts';
+import { splitWords } from './split-words.ts';
 
 /**
  * The argument of an option: none, optional text, a number, a kind of text (which determines completion), or one of a
@@ -19,7 +19,7 @@ export type OptionValue =
   | 'server'
   | readonly string[];
 
-const EVERYWHERE = { 'bootstrap-server': 'server', help: 'nothing' } as const;
+const COMMON_OPTIONS = { 'bootstrap-server': 'server', help: 'nothing' } as const;
 
 /** The supported options of each tool, in the order in which completion offers them. */
 export const TOOL_OPTIONS = {
@@ -41,7 +41,7 @@ export const TOOL_OPTIONS = {
     'unavailable-partitions': 'nothing',
     'under-min-isr-partitions': 'nothing',
     'at-min-isr-partitions': 'nothing',
-    ...EVERYWHERE,
+    ...COMMON_OPTIONS,
   },
   'kafka-consumer-groups': {
     describe: 'nothing',
@@ -62,7 +62,7 @@ export const TOOL_OPTIONS = {
     'shift-by': 'number',
     'dry-run': 'nothing',
     execute: 'nothing',
-    ...EVERYWHERE,
+    ...COMMON_OPTIONS,
   },
   'kafka-configs': {
     describe: 'nothing',
@@ -76,7 +76,7 @@ export const TOOL_OPTIONS = {
     'add-config': 'topicConfig',
     'delete-config': 'topicConfig',
     all: 'nothing',
-    ...EVERYWHERE,
+    ...COMMON_OPTIONS,
   },
   'kafka-reassign-partitions': {
     generate: 'nothing',
@@ -91,17 +91,17 @@ export const TOOL_OPTIONS = {
     additional: 'nothing',
     throttle: 'number',
     'preserve-throttles': 'nothing',
-    ...EVERYWHERE,
+    ...COMMON_OPTIONS,
   },
   'kafka-leader-election': {
     'election-type': ['preferred', 'unclean'],
     topic: 'topic',
     partition: 'number',
     'all-topic-partitions': 'nothing',
-    ...EVERYWHERE,
+    ...COMMON_OPTIONS,
   },
-  'kafka-get-offsets': { topic: 'topic', partitions: 'text', time: ['latest', 'earliest'], ...EVERYWHERE },
-  'kafka-console-producer': { topic: 'topic', property: ['parse.key=true', 'key.separator=:'], ...EVERYWHERE },
+  'kafka-get-offsets': { topic: 'topic', partitions: 'text', time: ['latest', 'earliest'], ...COMMON_OPTIONS },
+  'kafka-console-producer': { topic: 'topic', property: ['parse.key=true', 'key.separator=:'], ...COMMON_OPTIONS },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, OptionValue>>>>;
 
 export type ToolName = keyof typeof TOOL_OPTIONS;
@@ -110,7 +110,7 @@ export type ToolName = keyof typeof TOOL_OPTIONS;
  * Common options of Kafka's tools that are not supported here. They get their own error, since calling them unknown
  * would be wrong.
  */
-const LEFT_OUT: Readonly<Record<ToolName, readonly string[]>> = {
+const UNSUPPORTED_OPTIONS: Readonly<Record<ToolName, readonly string[]>> = {
   'kafka-topics': ['topic-id', 'topics-with-overrides', 'delete-config', 'command-config'],
   'kafka-consumer-groups': [
     'delete',
@@ -150,7 +150,7 @@ const LEFT_OUT: Readonly<Record<ToolName, readonly string[]>> = {
 };
 
 /** Unsupported options that every Kafka tool has (CommandDefaultOptions). */
-const LEFT_OUT_EVERYWHERE = ['version'];
+const UNSUPPORTED_COMMON_OPTIONS = ['version'];
 
 export const TOOL_NAMES = Object.keys(TOOL_OPTIONS) as readonly ToolName[];
 
@@ -180,18 +180,18 @@ export class ToolOptions {
     this.tool = tool;
     const known = optionsOf(tool);
     for (let i = 0; i < words.length; i++) {
-      const [, name = '', given] = /^--([^=]*)(?:=(.*))?$/s.exec(words[i] ?? '') ?? [];
+      const [, name = '', inlineValue] = /^--([^=]*)(?:=(.*))?$/s.exec(words[i] ?? '') ?? [];
       if (name === '') continue;
       const value = Object.hasOwn(known, name) ? known[name] : undefined;
-      if ([...LEFT_OUT[tool], ...LEFT_OUT_EVERYWHERE].includes(name))
+      if ([...UNSUPPORTED_OPTIONS[tool], ...UNSUPPORTED_COMMON_OPTIONS].includes(name))
         throw new UsageError(`Kafka's tool has --${name}, but Highwater's has not; --help lists what it has.`);
       if (value === undefined) throw new UsageError(`${name} is not a recognized option`);
       const list = this.values.get(name) ?? [];
       this.values.set(name, list);
       if (value === 'nothing') continue;
-      if (value === 'optionalText' && given === undefined && (words[i + 1] ?? '-').startsWith('-')) continue;
-      const text = given ?? words[++i];
-      if (text === undefined || (given === undefined && text.startsWith('--')))
+      if (value === 'optionalText' && inlineValue === undefined && (words[i + 1] ?? '-').startsWith('-')) continue;
+      const text = inlineValue ?? words[++i];
+      if (text === undefined || (inlineValue === undefined && text.startsWith('--')))
         throw new UsageError(`Option ${name} requires an argument`);
       if (value === 'number' && !isNumberFor(name, text))
         throw new UsageError(`Cannot parse argument '${text}' of option ${name}`);
@@ -258,12 +258,12 @@ export interface CommandLine {
 }
 
 /** Parses a line such as `bin/kafka-topics.sh --list` or `echo hello | kafka-console-producer --topic orders`. */
-export function readCommandLine(line: string): CommandLine {
+export function parseCommandLine(line: string): CommandLine {
   const [, echoed, rest] = /^\s*echo\s+((?:'[^']*'|"[^"]*"|[^|'"])*)\|(.*)$/s.exec(line) ?? [];
-  const [typed = '', ...words] = wordsOf(rest ?? line);
+  const [typed = '', ...words] = splitWords(rest ?? line);
   return {
     tool: typed.replace(/^.*\//, '').replace(/\.sh$/, ''),
     words,
-    input: echoed === undefined ? null : wordsOf(echoed).join(' '),
+    input: echoed === undefined ? null : splitWords(echoed).join(' '),
   };
 }

@@ -2,21 +2,21 @@ import type { Command } from '../../engine/world/command.ts';
 import type { BrokerView, ReplicaView, View } from '../../projection/view.ts';
 
 /** The admin client's result for one request from a tool. */
-export type ToolAnswer =
+export type ToolResponse =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly error: string; readonly message: string };
 
 /** A step of a tool that yields requests, receives their responses and returns a result. */
-export type Asking<Found> = Generator<Command, Found, ToolAnswer>;
+export type ToolStep<Found> = Generator<Command, Found, ToolResponse>;
 
 /**
  * One run of a tool. It yields one request at a time and returns its output lines. The caller issues the commands and
  * passes back the responses.
  */
-export type ToolRun = Asking<readonly string[]>;
+export type ToolRun = ToolStep<readonly string[]>;
 
 /** The environment in which a tool runs. */
-export interface ToolSite {
+export interface ToolContext {
   /** The value of `--bootstrap-server`. */
   readonly bootstrapServer: string;
   /** The registered brokers, as DescribeCluster reports them. */
@@ -68,19 +68,19 @@ function packageOf(exception: string): string {
 }
 
 /** Returns the text of a successful response, and throws for an error. */
-export function expectDone(answer: ToolAnswer): string {
-  if (!answer.ok) throw new ToolError(answer.error, answer.message, 'cluster');
-  return answer.text;
+export function expectSuccess(response: ToolResponse): string {
+  if (!response.ok) throw new ToolError(response.error, response.message, 'cluster');
+  return response.text;
 }
 
 /** Sends every request and only then throws the first error, like `all()` on an admin client result. */
-export function* askAll(commands: readonly Command[]): Asking<void> {
-  const answers: ToolAnswer[] = [];
-  for (const command of commands) answers.push(yield command);
-  for (const answer of answers) expectDone(answer);
+export function* requestAll(commands: readonly Command[]): ToolStep<void> {
+  const responses: ToolResponse[] = [];
+  for (const command of commands) responses.push(yield command);
+  for (const response of responses) expectSuccess(response);
 }
 
 /** Returns the items that appear more than once. */
-export function duplicatesOf<Item>(items: readonly Item[]): readonly Item[] {
+export function findDuplicates<Item>(items: readonly Item[]): readonly Item[] {
   return [...new Set(items.filter((item, i) => items.indexOf(item) < i))];
 }

@@ -5,7 +5,7 @@ import { rowAt, type ZnodesView } from '../../projection/znodes/znodes-state.ts'
 
 const COMMANDS = ['get', 'ls', 'stat'] as const;
 /** The unsupported commands of ZooKeeper 3.8's shell. They get their own error, since "not found" would be wrong. */
-const LEFT_OUT: readonly string[] = [
+const UNSUPPORTED_COMMANDS: readonly string[] = [
   'create',
   'set',
   'delete',
@@ -40,7 +40,7 @@ const LEFT_OUT: readonly string[] = [
 export function zookeeperShell(words: readonly string[], znodes: ZnodesView): readonly string[] {
   const [server = '', typed = '', ...rest] = words;
   const head = [`Connecting to ${server}`, ''];
-  if (LEFT_OUT.includes(typed))
+  if (UNSUPPORTED_COMMANDS.includes(typed))
     return [...head, `ZooKeeper's shell has ${typed}, but Highwater's has not; it has ${COMMANDS.join(', ')}.`];
   if (!znodes.head.isServing) return [...head, 'KeeperErrorCode = ConnectionLoss'];
   const command = COMMANDS.find((name) => name === typed);
@@ -56,22 +56,22 @@ export function zookeeperShell(words: readonly string[], znodes: ZnodesView): re
   const stat = rest.includes('-s') || command === 'stat' ? statLines(row) : [];
   const children = (of: string): readonly string[] =>
     (mapGet(znodes.children, of) ?? [])
-      .filter((name) => rowAt(znodes, under(of, name))?.presence === 'here')
+      .filter((name) => rowAt(znodes, childPath(of, name))?.presence === 'here')
       .toSorted();
   if (command === 'get') return [...head, row.data === '' ? 'null' : row.data, ...stat];
   if (command === 'stat') return [...head, ...stat];
-  if (rest.includes('-R')) return [...head, path, ...allBelow(path, children)];
+  if (rest.includes('-R')) return [...head, path, ...listDescendants(path, children)];
   return [...head, `[${children(path).join(', ')}]`, ...stat];
 }
 
-function under(parent: string, name: string): string {
+function childPath(parent: string, name: string): string {
   return parent === '/' ? `/${name}` : `${parent}/${name}`;
 }
 
 /** Lists all children of a znode, then the descendants of each (ZKUtil.visitSubTreeDFSHelper). */
-function allBelow(path: string, children: (of: string) => readonly string[]): readonly string[] {
-  const paths = children(path).map((name) => under(path, name));
-  return [...paths, ...paths.flatMap((child) => allBelow(child, children))];
+function listDescendants(path: string, children: (of: string) => readonly string[]): readonly string[] {
+  const paths = children(path).map((name) => childPath(path, name));
+  return [...paths, ...paths.flatMap((child) => listDescendants(child, children))];
 }
 
 function statLines({ stat }: ZnodeRow): readonly string[] {

@@ -1,6 +1,6 @@
 import type { Codecs } from '../../engine/protocol/compression.ts';
 import { MAX_INT, type DumpOptions } from './dump-options.ts';
-import { invalidRecord, JavaProblem } from './java-problem.ts';
+import { invalidRecord, JavaException } from './java-exception.ts';
 import {
   batchAt,
   codecOf,
@@ -13,7 +13,7 @@ import {
   type BatchHeader,
   type LogFile,
 } from './log-file.ts';
-import { recordsOf, textOf, type DumpRecord } from './read-records.ts';
+import { readRecords, decodeUtf8, type DumpRecord } from './read-records.ts';
 import { fileName, startOffsetOf, type DumpReport } from './report.ts';
 
 /** Prints one line per batch and, with deep iteration, one per record (DumpLogSegments.dumpLog). */
@@ -30,7 +30,7 @@ export function dumpLog(
   for (let batch = batchAt(log, 0, end); batch !== null; batch = batchAt(log, validBytes, end)) {
     report.out(batchLine(log, batch));
     if (options.deepIteration) {
-      for (const record of recordsOf(log, batch, to.codecs)) {
+      for (const record of readRecords(log, batch, to.codecs)) {
         if (lastOffset !== -1n && record.offset !== lastOffset + 1n)
           report.nonConsecutive(log.path, lastOffset, record.offset);
         lastOffset = record.offset;
@@ -71,8 +71,8 @@ function recordLine(batch: BatchHeader, record: DumpRecord, options: DumpOptions
     if (isControlBatch(batch)) line += controlText(record);
   }
   if (!options.printDataLog || isControlBatch(batch)) return line;
-  if (record.key !== null) line += `${prefix}key: ${textOf(record.key)}`;
-  if (record.value !== null) line += ` payload: ${textOf(record.value)}`;
+  if (record.key !== null) line += `${prefix}key: ${decodeUtf8(record.key)}`;
+  if (record.value !== null) line += ` payload: ${decodeUtf8(record.value)}`;
   return line;
 }
 
@@ -88,7 +88,7 @@ const CONTROL_TYPES = [
 
 /** Formats a control record (ControlRecordType.parseTypeId, EndTransactionMarker.deserialize). */
 function controlText({ key, value }: DumpRecord): string {
-  if (key === null) throw new JavaProblem('java.lang.NullPointerException', null);
+  if (key === null) throw new JavaException('java.lang.NullPointerException', null);
   if (key.length < 4)
     throw invalidRecord(
       `Invalid value size found for end control record key. Must have at least 4 bytes, but found only ${key.length}`,

@@ -2,9 +2,9 @@ import { resolve } from 'node:path';
 import type { Codecs } from '../../engine/protocol/compression.ts';
 import type { DumpOptions } from './dump-options.ts';
 import { lookUp, offsetEntry, OFFSET_ENTRY_BYTES, timeEntry, TIME_ENTRY_BYTES, type IndexFile } from './index-file.ts';
-import { corruptIndex, JavaProblem } from './java-problem.ts';
+import { corruptIndex, JavaException } from './java-exception.ts';
 import { batchAt, type BatchHeader, type LogFile } from './log-file.ts';
-import { recordsOf } from './read-records.ts';
+import { readRecords } from './read-records.ts';
 import type { DumpReport } from './report.ts';
 
 const NO_TIMESTAMP = -1n;
@@ -30,7 +30,7 @@ export function dumpIndex(
     if (entry.offset === index.baseOffset && i > 0) return;
     const end = sliceEnd(log, entry.position, options.maxMessageSize);
     const batch = batchAt(log, entry.position, end);
-    if (batch === null) throw new JavaProblem('java.util.NoSuchElementException', null);
+    if (batch === null) throw new JavaException('java.util.NoSuchElementException', null);
     if (batch.lastOffset !== entry.offset) report.mismatch(index.path, entry.offset, batch.lastOffset);
     if (!options.verifyIndexOnly) report.out(`offset: ${entry.offset} position: ${entry.position}`);
   }
@@ -60,10 +60,10 @@ export function dumpTimeIndex(
     else if (batch.lastOffset !== entry.offset) report.offsetNotFound(timeIndex.path, entry.offset, batch.lastOffset);
     else {
       let greatest = NO_TIMESTAMP;
-      for (const { timestamp } of recordsOf(files.log, batch, to.codecs))
+      for (const { timestamp } of readRecords(files.log, batch, to.codecs))
         if (timestamp > greatest) greatest = timestamp;
-      if (greatest !== entry.timestamp) report.wrongTime(timeIndex.path, entry.timestamp, greatest);
-      if (previous >= entry.timestamp) report.timeBack(timeIndex.path, entry.timestamp, previous);
+      if (greatest !== entry.timestamp) report.timestampMismatch(timeIndex.path, entry.timestamp, greatest);
+      if (previous >= entry.timestamp) report.outOfOrderTimestamp(timeIndex.path, entry.timestamp, previous);
     }
     if (!options.verifyIndexOnly) report.out(`timestamp: ${entry.timestamp} offset: ${entry.offset}`);
     previous = entry.timestamp;
@@ -85,12 +85,12 @@ function findBatch(log: LogFile, position: number, offset: bigint): BatchHeader 
 function sliceEnd(log: LogFile, position: number, sizeBytes: number): number {
   const records = `FileRecords(size=${log.bytes.length}, file=${log.path}, start=0, end=2147483647)`;
   if (position < 0)
-    throw new JavaProblem(
+    throw new JavaException(
       'java.lang.IllegalArgumentException',
       `Invalid position: ${position} in read from ${records}`,
     );
   if (position > log.bytes.length)
-    throw new JavaProblem(
+    throw new JavaException(
       'java.lang.IllegalArgumentException',
       `Slice from position ${position} exceeds end position of ${records}`,
     );

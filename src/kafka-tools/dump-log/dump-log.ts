@@ -1,16 +1,16 @@
 import { readFileSync, statSync } from 'node:fs';
 import type { Codecs } from '../../engine/protocol/compression.ts';
-import { UsageProblem, type ExitStatus, type Io } from '../output.ts';
+import { UsageError, type ExitStatus, type Io } from '../output.ts';
 import { dumpLog } from './dump-batches.ts';
 import { dumpIndex, dumpTimeIndex } from './dump-indexes.ts';
 import type { DumpOptions } from './dump-options.ts';
 import { dumpProducerSnapshot, dumpTxnIndex } from './dump-producers.ts';
 import { indexFile, OFFSET_ENTRY_BYTES, TIME_ENTRY_BYTES, type IndexFile } from './index-file.ts';
-import { JavaProblem } from './java-problem.ts';
+import { JavaException } from './java-exception.ts';
 import { logFile, type LogFile } from './log-file.ts';
 import { DumpReport, fileName, startOffsetOf } from './report.ts';
 
-const MOST_FILE_BYTES = 100 * 1024 * 1024;
+const MAX_FILE_BYTES = 100 * 1024 * 1024;
 
 /**
  * Dumps the files of a partition directory like Kafka's DumpLogSegments. Returns 0 if nothing is wrong. Returns 1 if an
@@ -19,18 +19,18 @@ const MOST_FILE_BYTES = 100 * 1024 * 1024;
 export function runDumpLog(options: DumpOptions, io: Io, codecs: Codecs): ExitStatus {
   for (const path of options.files) checkFile(path);
   const report = new DumpReport(io);
-  let isSound = true;
+  let allValid = true;
   try {
     for (const path of options.files) {
       report.out(`Dumping ${path}`);
-      isSound = dumpFile(path, { options, report, codecs }) && isSound;
+      allValid = dumpFile(path, { options, report, codecs }) && allValid;
     }
   } catch (error) {
-    if (!(error instanceof JavaProblem)) throw error;
+    if (!(error instanceof JavaException)) throw error;
     report.err(error.line);
     return 1;
   }
-  return report.printErrors() || !isSound ? 1 : 0;
+  return report.printErrors() || !allValid ? 1 : 0;
 }
 
 interface Dump {
@@ -85,17 +85,17 @@ function readIndex(path: string, entryBytes: number): IndexFile {
 
 function checkFile(path: string): void {
   const stats = statSync(path, { throwIfNoEntry: false });
-  if (stats === undefined) throw new UsageProblem(`${path}: there is no such file`);
-  if (!stats.isFile()) throw new UsageProblem(`${path}: this is no file`);
-  if (stats.size > MOST_FILE_BYTES)
-    throw new UsageProblem(`${path}: the file has ${stats.size} bytes; files over 100 MB are not read`);
+  if (stats === undefined) throw new UsageError(`${path}: there is no such file`);
+  if (!stats.isFile()) throw new UsageError(`${path}: this is no file`);
+  if (stats.size > MAX_FILE_BYTES)
+    throw new UsageError(`${path}: the file has ${stats.size} bytes; files over 100 MB are not read`);
 }
 
 function read(path: string): Uint8Array {
   try {
     return new Uint8Array(readFileSync(path));
   } catch (error) {
-    throw new UsageProblem(`${path}: it cannot be read: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new UsageError(`${path}: it cannot be read: ${error instanceof Error ? error.message : String(error)}`, {
       cause: error,
     });
   }

@@ -1,4 +1,4 @@
-import { UsageProblem, splitWords } from '../output.ts';
+import { UsageError, splitArguments } from '../output.ts';
 
 /** The supported options of kafka-dump-log.sh. */
 export interface DumpOptions {
@@ -29,7 +29,7 @@ const STRING_DECODER = 'org.apache.kafka.tools.api.StringDecoder';
  * tool.
  */
 export function parseDumpOptions(words: readonly string[]): DumpOptions {
-  const { plain, options } = splitWords(words, {
+  const { plain, options } = splitArguments(words, {
     withValue: ['--files', '--max-bytes', '--max-message-size', ...DECODER_CLASSES],
     without: [
       '--print-data-log',
@@ -42,17 +42,17 @@ export function parseDumpOptions(words: readonly string[]): DumpOptions {
   });
   for (const name of DECODERS) {
     if (options.has(name))
-      throw new UsageProblem(`${name} is not offered here: --print-data-log prints keys and values as text`);
+      throw new UsageError(`${name} is not offered here: --print-data-log prints keys and values as text`);
   }
   for (const name of DECODER_CLASSES) {
     const given = options.get(name);
     if (given !== undefined && given !== STRING_DECODER)
-      throw new UsageProblem(
+      throw new UsageError(
         `${name} names a Java class, of which only ${STRING_DECODER} is known here, not ${JSON.stringify(given)}`,
       );
   }
   const files = [...(options.get('--files')?.split(',') ?? []), ...plain];
-  if (files.length === 0) throw new UsageProblem('dump-log needs a file, such as 00000000000000000000.log');
+  if (files.length === 0) throw new UsageError('dump-log needs a file, such as 00000000000000000000.log');
   const printDataLog = options.has('--print-data-log') || DECODER_CLASSES.some((name) => options.has(name));
   return {
     files,
@@ -70,6 +70,6 @@ function parseSize(text: string | undefined, name: string): number | null {
   if (text === undefined) return null;
   const size = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
   if (!(size <= MAX_INT))
-    throw new UsageProblem(`${name} is a number of bytes from 0 to ${MAX_INT}, not ${JSON.stringify(text)}`);
+    throw new UsageError(`${name} is a number of bytes from 0 to ${MAX_INT}, not ${JSON.stringify(text)}`);
   return size;
 }

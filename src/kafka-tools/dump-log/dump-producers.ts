@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { crc32c } from '../../engine/protocol/crc32c.ts';
-import { JavaProblem } from './java-problem.ts';
+import { JavaException } from './java-exception.ts';
 import { decrementSequence } from './log-file.ts';
 import type { DumpReport } from './report.ts';
 
@@ -19,7 +19,7 @@ export function dumpTxnIndex(path: string, bytes: Uint8Array, report: DumpReport
     const version = view.getInt8(at);
     if (version > 0) {
       const message = `Unexpected aborted transaction version ${version} in transaction index ${resolve(path)}, current version is 0`;
-      throw new JavaProblem('org.apache.kafka.common.KafkaException', message);
+      throw new JavaException('org.apache.kafka.common.KafkaException', message);
     }
     lines.push(
       `version: ${version} producerId: ${view.getBigInt64(at + 2)} firstOffset: ${view.getBigInt64(at + 10)}` +
@@ -31,7 +31,7 @@ export function dumpTxnIndex(path: string, bytes: Uint8Array, report: DumpReport
 
 /** Prints a producer snapshot, or returns false if it is corrupt (DumpLogSegments.dumpProducerIdSnapshot). */
 export function dumpProducerSnapshot(bytes: Uint8Array, report: DumpReport): boolean {
-  const problem = snapshotProblem(bytes);
+  const problem = snapshotError(bytes);
   if (problem !== null) {
     report.err(problem);
     return false;
@@ -59,8 +59,8 @@ function producerLine(view: DataView, at: number): string {
 }
 
 /** Returns the error that ProducerStateManager.readSnapshot raises for this snapshot, or null if it is valid. */
-function snapshotProblem(bytes: Uint8Array): string | null {
-  const schema = schemaProblem(bytes);
+function snapshotError(bytes: Uint8Array): string | null {
+  const schema = schemaError(bytes);
   if (schema !== null) return `Snapshot failed schema validation: ${schema}`;
   const view = viewOf(bytes);
   const version = view.getInt16(VERSION_AT);
@@ -84,7 +84,7 @@ const ENTRY_FIELDS: readonly (readonly [string, number])[] = [
 ];
 
 /** Returns the error that Kafka's Schema raises for truncated input, or null. */
-function schemaProblem(bytes: Uint8Array): string | null {
+function schemaError(bytes: Uint8Array): string | null {
   if (bytes.length < CRC_AT) return underflow('version');
   if (bytes.length < COUNT_AT) return underflow('crc');
   if (bytes.length < SNAPSHOT_HEADER_BYTES) return underflow('producer_entries');

@@ -1,5 +1,5 @@
 import { crc32c } from '../../engine/protocol/crc32c.ts';
-import { corruptRecord, JavaProblem } from './java-problem.ts';
+import { corruptRecord, JavaException } from './java-exception.ts';
 
 /** The raw, unvalidated fields of a batch header, with full 64-bit numbers (DefaultRecordBatch). */
 export interface BatchHeader {
@@ -55,12 +55,12 @@ export function batchAt(log: LogFile, position: number, end: number): BatchHeade
   if (position > end - LOG_OVERHEAD_BYTES - size) return null;
   const magic = view.getInt8(position + 16);
   if (magic < 2)
-    throw new JavaProblem(
+    throw new JavaException(
       'org.apache.kafka.common.errors.UnsupportedForMessageFormatException',
       `Magic v${magic}, of before Kafka 0.11, is not read here`,
     );
   if (position + HEADER_BYTES > log.bytes.length)
-    throw new JavaProblem(
+    throw new JavaException(
       'org.apache.kafka.common.KafkaException',
       `Failed to load record batch at position ${position} from ${log.path}`,
     );
@@ -98,7 +98,7 @@ export function codecOf(batch: BatchHeader): DumpCodec {
   const id = batch.attributes & 7;
   const codec = CODEC_NAMES[id];
   if (codec === undefined)
-    throw new JavaProblem('java.lang.IllegalArgumentException', `Unknown compression type id: ${id}`);
+    throw new JavaException('java.lang.IllegalArgumentException', `Unknown compression type id: ${id}`);
   return codec;
 }
 

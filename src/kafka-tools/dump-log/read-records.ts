@@ -1,5 +1,5 @@
 import type { Codecs } from '../../engine/protocol/compression.ts';
-import { invalidRecord, JavaProblem } from './java-problem.ts';
+import { invalidRecord, JavaException } from './java-exception.ts';
 import {
   codecOf,
   HEADER_BYTES,
@@ -20,9 +20,9 @@ export interface DumpRecord {
 }
 
 /** A batch that decompresses to more than this is treated as corrupt. */
-const MOST_DECOMPRESSED_BYTES = 256 * 1024 * 1024;
+const MAX_DECOMPRESSED_BYTES = 256 * 1024 * 1024;
 const PREMATURE_END = 'Incorrect declared batch size, premature EOF reached';
-const BROKEN = 'Found invalid record structure';
+const INVALID_STRUCTURE = 'Found invalid record structure';
 
 interface Cursor {
   readonly bytes: Uint8Array;
@@ -36,17 +36,20 @@ interface Cursor {
  * parsed before its first record is yielded. An uncompressed one is parsed lazily, so records before a corrupt one are
  * still yielded.
  */
-export function* recordsOf(log: LogFile, batch: BatchHeader, codecs: Codecs): Generator<DumpRecord> {
-  if (batch.sizeBytes < HEADER_BYTES) throw new JavaProblem('java.lang.IndexOutOfBoundsException', null);
+export function* readRecords(log: LogFile, batch: BatchHeader, codecs: Codecs): Generator<DumpRecord> {
+  if (batch.sizeBytes < HEADER_BYTES) throw new JavaException('java.lang.IndexOutOfBoundsException', null);
   if (batch.count === 0) return;
   const area = log.bytes.subarray(batch.position + HEADER_BYTES, batch.position + batch.sizeBytes);
   const codec = codecOf(batch);
   if (codec === 'none') yield* walk(area, batch, false);
   else {
-    const opened = codecs.decompress(codec, area, MOST_DECOMPRESSED_BYTES);
-    if (opened === null)
-      throw new JavaProblem('org.apache.kafka.common.KafkaException', `Failed to decompress record stream (${codec})`);
-    yield* Array.from(walk(opened, batch, true));
+    const decompressed = codecs.decompress(codec, area, MAX_DECOMPRESSED_BYTES);
+    if (decompressed === null)
+      throw new JavaException(
+        'org.apache.kafka.common.KafkaException',
+        `Failed to decompress record stream (${codec})`,
+      );
+    yield* Array.from(walk(decompressed, batch, true));
   }
 }
 
@@ -84,13 +87,13 @@ function readRecord(cursor: Cursor, batch: BatchHeader, wasCompressed: boolean):
 }
 
 function readBody(body: Cursor, batch: BatchHeader): DumpRecord {
-  if (body.at >= body.end) throw invalidRecord(BROKEN);
+  if (body.at >= body.end) throw invalidRecord(INVALID_STRUCTURE);
   body.at += 1;
-  const timestampDelta = readVarint(body, 10, BROKEN);
-  const offsetDelta = readVarint(body, 5, BROKEN);
+  const timestampDelta = readVarint(body, 10, INVALID_STRUCTURE);
+  const offsetDelta = readVarint(body, 5, INVALID_STRUCTURE);
   const key = readField(body);
   const value = readField(body);
-  const headerCount = Number(readVarint(body, 5, BROKEN));
+  const headerCount = Number(readVarint(body, 5, INVALID_STRUCTURE));
   if (headerCount < 0) throw invalidRecord(`Found invalid number of record headers ${headerCount}`);
   if (headerCount > body.end - body.at)
     throw invalidRecord(
@@ -99,8 +102,8 @@ function readBody(body: Cursor, batch: BatchHeader): DumpRecord {
   const headerKeys: string[] = [];
   for (let i = 0; i < headerCount; i++) {
     const header = readField(body);
-    if (header === null) throw invalidRecord(BROKEN);
-    headerKeys.push(textOf(header));
+    if (header === null) throw invalidRecord(INVALID_STRUCTURE);
+    headerKeys.push(decodeUtf8(header));
     readField(body);
   }
   return {
@@ -115,29 +118,29 @@ function readBody(body: Cursor, batch: BatchHeader): DumpRecord {
 
 /** Reads a length-prefixed field. Any negative length means null (Utils.readBytes). */
 function readField(cursor: Cursor): Uint8Array | null {
-  const size = Number(readVarint(cursor, 5, BROKEN));
+  const size = Number(readVarint(cursor, 5, INVALID_STRUCTURE));
   if (size < 0) return null;
-  if (size > cursor.end - cursor.at) throw invalidRecord(BROKEN);
+  if (size > cursor.end - cursor.at) throw invalidRecord(INVALID_STRUCTURE);
   cursor.at += size;
   return cursor.bytes.subarray(cursor.at - size, cursor.at);
 }
 
 /** Reads a zig-zag varint (up to 5 bytes, 32 bits) or varlong (up to 10 bytes, 64 bits) at full precision. */
-function readVarint(cursor: Cursor, mostBytes: 5 | 10, problem: string): bigint {
+function readVarint(cursor: Cursor, maxBytes: 5 | 10, problem: string): bigint {
   const start = cursor.at;
   let raw = 0n;
   for (let shift = 0n; ; shift += 7n) {
     const byte = cursor.at < cursor.end ? cursor.bytes[cursor.at] : undefined;
-    if (byte === undefined || cursor.at - start >= mostBytes) throw invalidRecord(problem);
+    if (byte === undefined || cursor.at - start >= maxBytes) throw invalidRecord(problem);
     raw |= BigInt(byte & 127) << shift;
     cursor.at += 1;
     if (byte < 128) break;
   }
-  raw = BigInt.asUintN(mostBytes === 5 ? 32 : 64, raw);
+  raw = BigInt.asUintN(maxBytes === 5 ? 32 : 64, raw);
   return (raw >> 1n) ^ -(raw & 1n);
 }
 
 /** Decodes like Java's `new String(bytes, UTF_8)`: invalid bytes become U+FFFD and a byte order mark is preserved. */
-export function textOf(bytes: Uint8Array): string {
+export function decodeUtf8(bytes: Uint8Array): string {
   return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
 }

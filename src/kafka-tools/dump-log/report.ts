@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { printable, type Io } from '../output.ts';
-import { JavaProblem } from './java-problem.ts';
+import { JavaException } from './java-exception.ts';
 
 type Pair = readonly [bigint, bigint];
 
@@ -12,7 +12,7 @@ export function fileName(path: string): string {
 export function startOffsetOf(path: string): bigint {
   const digits = fileName(path).split('.')[0] ?? '';
   if (!/^[+-]?\d{1,20}$/.test(digits))
-    throw new JavaProblem('java.lang.NumberFormatException', `For input string: "${digits}"`);
+    throw new JavaException('java.lang.NumberFormatException', `For input string: "${digits}"`);
   return BigInt(digits);
 }
 
@@ -21,8 +21,8 @@ export class DumpReport {
   private readonly io: Io;
   private readonly mismatches = new Map<string, Pair[]>();
   private readonly gaps = new Map<string, Pair[]>();
-  private readonly wrongTimes = new Map<string, Pair[]>();
-  private readonly timesBack = new Map<string, Pair[]>();
+  private readonly timestampMismatches = new Map<string, Pair[]>();
+  private readonly outOfOrderTimestamps = new Map<string, Pair[]>();
   private readonly notFound = new Map<string, Pair[]>();
 
   constructor(io: Io) {
@@ -49,12 +49,12 @@ export class DumpReport {
     listOf(this.gaps, path).unshift([first, second]);
   }
 
-  wrongTime(path: string, indexTimestamp: bigint, logTimestamp: bigint): void {
-    listOf(this.wrongTimes, path).push([indexTimestamp, logTimestamp]);
+  timestampMismatch(path: string, indexTimestamp: bigint, logTimestamp: bigint): void {
+    listOf(this.timestampMismatches, path).push([indexTimestamp, logTimestamp]);
   }
 
-  timeBack(path: string, indexTimestamp: bigint, previous: bigint): void {
-    listOf(this.timesBack, path).push([indexTimestamp, previous]);
+  outOfOrderTimestamp(path: string, indexTimestamp: bigint, previous: bigint): void {
+    listOf(this.outOfOrderTimestamps, path).push([indexTimestamp, previous]);
   }
 
   offsetNotFound(path: string, indexOffset: bigint, logOffset: bigint): void {
@@ -65,12 +65,12 @@ export class DumpReport {
   printErrors(): boolean {
     this.print(this.mismatches, 'Mismatches in :', ([index, log]) => `  Index offset: ${index}, log offset: ${log}`);
     this.print(
-      this.wrongTimes,
+      this.timestampMismatches,
       'Found timestamp mismatch in :',
       ([index, log]) => `  Index timestamp: ${index}, log timestamp: ${log}`,
     );
     this.print(
-      this.timesBack,
+      this.outOfOrderTimestamps,
       'Found out of order timestamp in :',
       ([index, before]) => `  Index timestamp: ${index}, Previously indexed timestamp: ${before}`,
     );
@@ -79,7 +79,9 @@ export class DumpReport {
       for (const [index, log] of pairs) this.err(`Indexed offset: ${index}, found log offset: ${log}`);
     }
     this.print(this.gaps, 'Non-consecutive offsets in ', ([first, second]) => `  ${first} is followed by ${second}`);
-    return [this.mismatches, this.wrongTimes, this.timesBack, this.notFound].some((one) => one.size > 0);
+    return [this.mismatches, this.timestampMismatches, this.outOfOrderTimestamps, this.notFound].some(
+      (one) => one.size > 0,
+    );
   }
 
   private print(found: ReadonlyMap<string, readonly Pair[]>, title: string, text: (pair: Pair) => string): void {

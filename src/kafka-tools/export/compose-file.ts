@@ -10,7 +10,7 @@ const DATA = '/var/lib/kafka/data';
 /** A broker's port on the host is this number plus its id. */
 const FIRST_HOST_PORT = 29_000;
 /** Configs that are specific to one broker or determined by the container setup, so they are not copied. */
-const DECIDED_HERE = new Set([
+const RESERVED_CONFIGS = new Set([
   'broker.id',
   'broker.rack',
   'zookeeper.connect',
@@ -29,7 +29,7 @@ export function composeFile(cluster: RealCluster): string {
   const { brokers } = cluster;
   const servers = Array.from({ length: cluster.zookeeperServers }, (_, i) => zooKeeperHost(i + 1));
   const bootstrap = brokers.map(({ brokerId }) => `b${brokerId}:9092`).join(',');
-  const altered = cluster.dynamicConfigs.map(({ broker, configs }) => ({ broker, configs: withoutDecided(configs) }));
+  const altered = cluster.dynamicConfigs.map(({ broker, configs }) => ({ broker, configs: withoutReserved(configs) }));
   const commands = [
     ...altered.filter(({ configs }) => Object.keys(configs).length > 0).map((one) => configsCommand(one, bootstrap)),
     ...cluster.topics.map((topic) => topicCommand(topic, bootstrap)),
@@ -45,7 +45,7 @@ export function composeFile(cluster: RealCluster): string {
       kafka({ ...broker, servers, configs: cluster.brokerConfigs, hasTopics: cluster.topics.length > 0 }),
     ),
     ...(commands.length === 0 ? [] : [topics(commands, brokers)]),
-    ...clients.map(({ name, command }) => client(freeName(name, taken), command, commands.length > 0)),
+    ...clients.map(({ name, command }) => client(uniqueServiceName(name, taken), command, commands.length > 0)),
   ];
   const header = [
     `${oneLine(cluster.title)}: Apache Kafka 3.9 with ZooKeeper, as it stood in Highwater.`,
@@ -59,7 +59,7 @@ export function composeFile(cluster: RealCluster): string {
     'Times are Kafka’s own, not those of a classroom. Records are not taken along.',
     ...cluster.dynamicConfigs.flatMap(({ broker, configs }) =>
       Object.keys(configs)
-        .filter((name) => DECIDED_HERE.has(name))
+        .filter((name) => RESERVED_CONFIGS.has(name))
         .map((name) => `Left out, as the containers decide it: ${name} of broker ${broker}.`),
     ),
   ];
@@ -115,12 +115,12 @@ export function brokerProperties({
     'transaction.state.log.min.isr': '2',
     'group.initial.rebalance.delay.ms': '3000',
     ...(hasTopics ? { 'auto.create.topics.enable': 'false' } : {}),
-    ...withoutDecided(configs),
+    ...withoutReserved(configs),
   };
 }
 
-function withoutDecided(configs: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(configs).filter(([name]) => !DECIDED_HERE.has(name)));
+function withoutReserved(configs: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(configs).filter(([name]) => !RESERVED_CONFIGS.has(name)));
 }
 
 /** The image's own entry point supports only KRaft, so the broker is started with Kafka's start script. */
@@ -162,7 +162,7 @@ function topics(commands: readonly ToolCommand[], brokers: RealCluster['brokers'
     {
       image: KAFKA_IMAGE,
       depends_on: Object.fromEntries(healthy),
-      command: script(['set -e', ...commands.map(lineOf)], []),
+      command: script(['set -e', ...commands.map(shellLine)], []),
     },
   ];
 }
@@ -174,13 +174,13 @@ function client(name: string, command: ToolCommand, afterTopics: boolean): Servi
       image: KAFKA_IMAGE,
       ...(afterTopics ? { depends_on: { topics: { condition: 'service_completed_successfully' } } } : {}),
       restart: 'on-failure',
-      command: script([lineOf(command)], command.notes),
+      command: script([shellLine(command)], command.notes),
     },
   ];
 }
 
 /** Returns a unique service name made of lower-case letters, digits, `_` and `-`. */
-function freeName(wanted: string, taken: Set<string>): string {
+function uniqueServiceName(wanted: string, taken: Set<string>): string {
   const base = wanted.toLowerCase().replace(/[^a-z0-9_-]/g, '-');
   let name = base;
   for (let n = 2; taken.has(name); n++) name = `${base}-${n}`;
@@ -197,11 +197,11 @@ function script(lines: readonly string[], notes: readonly string[]): readonly un
 }
 
 /** Formats a tool command as a shell line, with the tool's full path. */
-export function lineOf({ before, tool, words }: ToolCommand): string {
-  return `${before}${BIN}/${tool} ${words.map(shellWord).join(' ')}`;
+export function shellLine({ before, tool, words }: ToolCommand): string {
+  return `${before}${BIN}/${tool} ${words.map(shellQuote).join(' ')}`;
 }
 
-function shellWord(word: string): string {
+function shellQuote(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 

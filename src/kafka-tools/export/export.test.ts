@@ -83,7 +83,7 @@ describe('exporting a cluster for Docker Compose', () => {
     const player = newPlayer(scenarioOfRun(RUN));
     playUntil(player, 27_000);
     const text = composeFile(
-      realClusterOf(RUN, projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] })),
+      realClusterOf(RUN, projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] })),
     );
     for (const service of ['zk1', 'zk2', 'zk3', 'b1', 'b2', 'b3', 'topics', 'producer-1', 'p-2', 'consumer-1'])
       expect(text).toContain(`\n  ${service}:\n`);
@@ -113,7 +113,10 @@ describe('exporting a cluster for Docker Compose', () => {
     const run = { ...RUN, commands };
     const player = newPlayer(scenarioOfRun(run));
     playUntil(player, 27_000);
-    const cluster = realClusterOf(run, projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] }));
+    const cluster = realClusterOf(
+      run,
+      projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] }),
+    );
     const calls = (text: string): string[] =>
       [...text.matchAll(/\/kafka-(?:configs|topics)\.sh \S+ \S+ (.*)/g)].map(([, words = '']) => words);
     const altered = [

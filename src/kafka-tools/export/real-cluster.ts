@@ -35,7 +35,7 @@ export interface RealTopic {
  */
 export function realClusterOf(run: SharedRun, view: View): RealCluster {
   const { cluster, title } = run.scenario;
-  const { producers, consumers } = clientsNow(run);
+  const { producers, consumers } = currentClients(run);
   return {
     title: title.en,
     zookeeperServers: cluster.zookeeperServers,
@@ -55,9 +55,9 @@ export function realClusterOf(run: SharedRun, view: View): RealCluster {
  * one may have missed a change.
  */
 function dynamicConfigsOf({ configs: { brokers }, metadata }: View): readonly DynamicConfigs[] {
-  const informed = brokers.find(({ brokerId }) => metadata.liveBrokers.includes(brokerId)) ?? brokers[0];
+  const liveBroker = brokers.find(({ brokerId }) => metadata.liveBrokers.includes(brokerId)) ?? brokers[0];
   return [
-    { broker: 'default', configs: informed?.sources.dynamicDefaultConfigs ?? {} },
+    { broker: 'default', configs: liveBroker?.sources.dynamicDefaultConfigs ?? {} },
     ...brokers.map(({ brokerId, sources }) => ({ broker: brokerId, configs: sources.dynamicBrokerConfigs })),
   ];
 }
@@ -68,7 +68,7 @@ function assignmentOf(view: View, topic: string): readonly (readonly number[])[]
   return rows.map(({ replicas, removing }) => replicas.filter((id) => !removing.includes(id)));
 }
 
-function clientsNow(run: SharedRun): Pick<RealCluster, 'producers' | 'consumers'> {
+function currentClients(run: SharedRun): Pick<RealCluster, 'producers' | 'consumers'> {
   const { cluster } = run.scenario;
   const producers = new Map(cluster.producers.map(({ name, config }) => [name, config]));
   const consumers = new Map(cluster.consumers.map(({ name, config }) => [name, config]));
@@ -79,10 +79,15 @@ function clientsNow(run: SharedRun): Pick<RealCluster, 'producers' | 'consumers'
     else if (command.type === 'alterProducer') {
       const before = producers.get(command.client);
       if (before !== undefined)
-        producers.set(command.client, { ...before, ...command.workload, configs: changed(before, command.configs) });
+        producers.set(command.client, {
+          ...before,
+          ...command.workload,
+          configs: applyConfigChange(before, command.configs),
+        });
     } else if (command.type === 'alterConsumer') {
       const before = consumers.get(command.client);
-      if (before !== undefined) consumers.set(command.client, { ...before, configs: changed(before, command.configs) });
+      if (before !== undefined)
+        consumers.set(command.client, { ...before, configs: applyConfigChange(before, command.configs) });
     }
   }
   const listed = <T>(clients: ReadonlyMap<string, T>): { name: string; config: T }[] =>
@@ -91,7 +96,7 @@ function clientsNow(run: SharedRun): Pick<RealCluster, 'producers' | 'consumers'
 }
 
 /** Applies a config change. A null value resets the config to its default. */
-function changed(
+function applyConfigChange(
   { configs }: ProducerSpec | ConsumerSpec,
   change: Readonly<Record<string, string | null>> = {},
 ): Readonly<Record<string, string>> {

@@ -49,7 +49,7 @@ export function configsCommand({ broker, configs }: DynamicConfigs, bootstrap: s
 }
 
 /** The highest rate, in records per second, that a shell loop can produce. */
-const MOST_BY_HAND = 20;
+const MAX_SHELL_LOOP_RATE = 20;
 
 /**
  * Builds the command for a producer. Keyed records come from a shell loop, while high-rate and transactional producers
@@ -58,7 +58,7 @@ const MOST_BY_HAND = 20;
 export function producerCommand(config: ProducerSpec, bootstrap: string): ToolCommand {
   const { topic, recordsPerSecond, keyCount, valueBytes, configs } = config;
   const { 'transactional.id': transactionalId, ...others } = configs;
-  if (transactionalId !== undefined || recordsPerSecond > MOST_BY_HAND) {
+  if (transactionalId !== undefined || recordsPerSecond > MAX_SHELL_LOOP_RATE) {
     const transactions =
       transactionalId === undefined ? [] : ['--transactional-id', transactionalId, '--transaction-duration-ms', '1000'];
     return {

@@ -58,7 +58,7 @@ export interface Move {
 }
 
 /** An error in the imported text, with its 1-based line number. */
-export class DescriptionProblem extends Error {
+export class DescriptionError extends Error {
   readonly line: number;
 
   constructor(line: number, reason: string) {

@@ -7,8 +7,8 @@ import type { PartitionView } from '../../projection/view.ts';
 import { composeFile } from '../export/compose-file.ts';
 import { realClusterOf } from '../export/real-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
-import { importCluster, type Imported } from './imported-scenario.ts';
-import { readGiven } from '../../app/files/read-given.ts';
+import { importCluster, type ImportResult } from './imported-scenario.ts';
+import { parseImport } from '../../app/files/parse-import.ts';
 import { readToolOutput } from './read-tool-output.ts';
 
 const golden = (name: string): string =>
@@ -17,7 +17,7 @@ const golden = (name: string): string =>
 const OFFSETS = 'GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID';
 const MEMBERS = 'GROUP CONSUMER-ID HOST CLIENT-ID #PARTITIONS';
 
-function imported(text: string, withProducers = false): Extract<Imported, { ok: true }> {
+function imported(text: string, withProducers = false): Extract<ImportResult, { ok: true }> {
   const read = readToolOutput(text);
   if (!read.ok) throw new Error(`${read.line}: ${read.reason}`);
   const made = importCluster(read.cluster, { withProducers });
@@ -29,7 +29,7 @@ function imported(text: string, withProducers = false): Extract<Imported, { ok: 
 function played({
   scenario,
   openAtMs,
-}: Extract<Imported, { ok: true }>): (readonly [
+}: Extract<ImportResult, { ok: true }>): (readonly [
   string,
   PartitionView['leader'],
   readonly number[],
@@ -38,7 +38,7 @@ function played({
   const player = newPlayer(scenario);
   playUntil(player, openAtMs);
   expect(player.refusals).toEqual([]);
-  const { partitions } = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+  const { partitions } = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
   return partitions
     .filter(({ topic }) => !topic.startsWith('__'))
     .map(({ key, leader, replicas, isr }) => [key, leader, replicas, isr.toSorted((a, b) => a - b)]);
@@ -189,11 +189,11 @@ Consumer group 'audit' has no active members.`;
       );
       const player = newPlayer(scenario);
       playUntil(player, 35_000);
-      const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+      const view = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
       expect(view.groups).toMatchObject([{ groupId: 'g', state: 'Stable' }]);
       const count = view.brokers.length;
       expect(notes).toContainEqual({ type: 'fewBrokers', count });
-      const given = readGiven(JSON.stringify(scenario), { withProducers: false });
+      const given = parseImport(JSON.stringify(scenario), { withProducers: false });
       const compose = given.ok ? composeFile(realClusterOf(given.run, view)) : given.reason;
       for (const name of [
         'offsets.topic.replication.factor',

@@ -22,7 +22,7 @@ export type ImportNote =
 /**
  * Returns a note's text in both languages. Notes are shown before the cluster opens and are included in its scenario.
  */
-export function noteWords(note: ImportNote): Readonly<Record<'en' | 'ko', string>> {
+export function noteStrings(note: ImportNote): Readonly<Record<'en' | 'ko', string>> {
   switch (note.type) {
     case 'brokersRenumbered':
       return {

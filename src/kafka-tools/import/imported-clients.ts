@@ -3,7 +3,7 @@ import { steadyProducer } from '../../scenario/format/building-blocks.ts';
 import type { DescribedGroup } from './described-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
 
-const MOST_PRODUCERS = 4;
+const MAX_PRODUCERS = 4;
 
 /** Assignor classes, keyed by the names that `--state` prints. */
 const ASSIGNORS: Readonly<Record<string, string>> = {
@@ -16,7 +16,7 @@ const ASSIGNORS: Readonly<Record<string, string>> = {
 /** Creates one producer for each of the first few topics. */
 export function producersFor(topics: readonly string[]): ClusterSpec['producers'] {
   return topics
-    .slice(0, MOST_PRODUCERS)
+    .slice(0, MAX_PRODUCERS)
     .map((topic, i) => ({ name: `producer-${i + 1}`, config: { ...steadyProducer(2), topic } }));
 }
 
@@ -25,7 +25,7 @@ export function consumersOf(
   groups: readonly DescribedGroup[],
   note: (one: ImportNote) => void,
 ): ClusterSpec['consumers'] {
-  const taken = new Set(Array.from({ length: MOST_PRODUCERS }, (_, i) => `producer-${i + 1}`));
+  const taken = new Set(Array.from({ length: MAX_PRODUCERS }, (_, i) => `producer-${i + 1}`));
   return groups.flatMap(({ group, assignor, isActive, members, topics }) => {
     const [first, ...more] = topics.map(({ topic }) => topic);
     if (members.length === 0 || first === undefined) {
@@ -38,7 +38,7 @@ export function consumersOf(
     const strategy = assignor === null ? undefined : ASSIGNORS[assignor];
     if (assignor !== null && strategy === undefined) note({ type: 'assignorUnknown', group, assignor });
     return members.map(({ clientId, instanceId }) => ({
-      name: freeName(instanceId ?? clientId, taken),
+      name: uniqueMachineName(instanceId ?? clientId, taken),
       config: {
         configs: {
           'auto.offset.reset': 'earliest',
@@ -57,7 +57,7 @@ export function consumersOf(
  * Returns a unique machine name that does not clash with a server's. Members of one application often share a client
  * id.
  */
-function freeName(wanted: string, taken: Set<string>): string {
+function uniqueMachineName(wanted: string, taken: Set<string>): string {
   const plain = wanted.replace(/[^\w.-]/g, '-').slice(0, 50);
   const base = plain === '' || plain === 'admin' || /^(b|zk)\d+$/.test(plain) ? `consumer-${plain}` : plain;
   let name = base;

@@ -2,54 +2,56 @@ import type { Command } from '../../engine/world/command.ts';
 import type { ClusterSpec, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { threeBrokers } from '../../scenario/format/building-blocks.ts';
 import { parseScenario } from '../../scenario/format/parse-scenario.ts';
-import { fatesOf, type BrokerFates } from './broker-fates.ts';
+import { inferFailures, type InferredFailures } from './infer-failures.ts';
 import type { DescribedCluster, DescribedTopic } from './described-cluster.ts';
 import { consumersOf, producersFor } from './imported-clients.ts';
-import { fewestReplicas, leaderFirst, topicsFor } from './imported-topics.ts';
-import { noteWords, type ImportNote } from './import-notes.ts';
-import { withKnownBrokers } from './renumber.ts';
+import { minReplicaCount, leaderFirst, topicsFor } from './imported-topics.ts';
+import { noteStrings, type ImportNote } from './import-notes.ts';
+import { renumberBrokers } from './renumber.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 /** The time at which the scenario opens. With classroom timing, the topics exist by then. */
 const OPENING_MS = 22_000;
 /** The delay between setup steps, long enough for each to take effect. */
-const SETTLED_MS = 14_000;
+const STEP_INTERVAL_MS = 14_000;
 /**
  * The time for the last step to take effect: a new replica joins the ISR, or a follower that cannot fetch leaves it.
  */
-const SHOWN_MS = 18_000;
+const FINAL_WAIT_MS = 18_000;
 
-export type Imported =
+export type ImportResult =
   | { readonly ok: true; readonly scenario: Scenario; readonly notes: readonly ImportNote[]; readonly openAtMs: number }
   | { readonly ok: false; readonly reason: string };
 
 /** Converts a described cluster to a scenario that leads to the described state. */
-export function importCluster(described: DescribedCluster, options: { readonly withProducers: boolean }): Imported {
+export function importCluster(described: DescribedCluster, options: { readonly withProducers: boolean }): ImportResult {
   const notes: ImportNote[] = [];
   const note = (one: ImportNote): void => void notes.push(one);
-  const cluster = withKnownBrokers(described, note);
+  const cluster = renumberBrokers(described, note);
   const own = cluster.topics.filter((topic) => !isInternal(topic.topic));
   for (const { topic } of cluster.topics) if (isInternal(topic)) note({ type: 'internalTopic', topic });
   const brokerIds = brokersOf(cluster);
   if (cluster.topics.length === 0) note({ type: 'brokersUnknown', brokerIds });
   const brokerConfigs = configsFor(brokerIds.length, note);
-  const fates = fatesOf(own);
+  const failures = inferFailures(own);
   const topics = topicsFor(own, cluster.groups, { brokerCount: brokerIds.length, note });
-  const commands = commandsOf(own, fates);
-  const settledMs = commands.length === 0 ? OPENING_MS : (commands.at(-1)?.atMs ?? 0) + SHOWN_MS;
-  const movedMs = settledMs + SHOWN_MS;
+  const commands = setupCommands(own, failures);
+  const settledMs = commands.length === 0 ? OPENING_MS : (commands.at(-1)?.atMs ?? 0) + FINAL_WAIT_MS;
+  const movedMs = settledMs + FINAL_WAIT_MS;
   const moves = cluster.moves.map(({ topic, partition, replicas }): TimedCommand => ({
     atMs: movedMs,
     command: { type: 'alterPartitionReassignments', topic, partition, replicas },
   }));
   // An isolated follower stays in the ISR until it misses a record, so these topics need a producer.
   const cutOff = own.filter((topic) =>
-    topic.partitions.some((row) => fates.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from))),
+    topic.partitions.some((row) =>
+      failures.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from)),
+    ),
   );
   const written = options.withProducers ? [...cutOff, ...topics] : cutOff;
   const producers = producersFor([...new Set(written.map(({ topic }) => topic))]);
   const consumers = consumersOf(cluster.groups, note);
-  noteFates(fates, note);
+  noteFailures(failures, note);
   if (producers.length > 0) note({ type: 'producersAdded', count: producers.length });
   if (moves.length > 0) note({ type: 'planAsCommands', count: moves.length, atMs: movedMs });
   if (cluster.groups.some((group) => group.hasOffsets)) note({ type: 'recordsNotTaken' });
@@ -58,17 +60,17 @@ export function importCluster(described: DescribedCluster, options: { readonly w
     ...threeBrokers({ topics, producers, consumers, brokerConfigs }),
     brokers: brokerIds.map((brokerId) => ({ brokerId })),
   };
-  return checked({ spec, commands: [...commands, ...moves], notes, openAtMs: settledMs });
+  return buildScenario({ spec, commands: [...commands, ...moves], notes, openAtMs: settledMs });
 }
 
-function checked(parts: {
+function buildScenario(parts: {
   readonly spec: ClusterSpec;
   readonly commands: readonly TimedCommand[];
   readonly notes: readonly ImportNote[];
   readonly openAtMs: number;
-}): Imported {
+}): ImportResult {
   const { spec, commands, notes, openAtMs } = parts;
-  const words = notes.map(noteWords);
+  const words = notes.map(noteStrings);
   const inLanguage = (language: 'en' | 'ko'): string =>
     words
       .map((one) => one[language])
@@ -123,11 +125,11 @@ function brokersOf({ topics, moves }: DescribedCluster): readonly number[] {
  * with the smallest replica count of its partitions, since Kafka requires equal counts. The commands then add the other
  * replicas, fail the brokers, and finally restore the described replica order, which does not change the leader.
  */
-function commandsOf(topics: readonly DescribedTopic[], fates: BrokerFates): TimedCommand[] {
+function setupCommands(topics: readonly DescribedTopic[], failures: InferredFailures): TimedCommand[] {
   const rows = topics.flatMap(({ topic, partitions }) =>
-    partitions.map((row) => ({ topic, fewest: fewestReplicas(partitions), ...row })),
+    partitions.map((row) => ({ topic, fewest: minReplicaCount(partitions), ...row })),
   );
-  const { dead, awayMeanwhile, cuts } = fates;
+  const { dead, temporarilyDown, cuts } = failures;
   const lastOfOffline = new Set(rows.flatMap((row) => (row.leader === null ? row.isr : [])));
   const steps: readonly (readonly Command[])[] = [
     rows
@@ -138,14 +140,14 @@ function commandsOf(topics: readonly DescribedTopic[], fates: BrokerFates): Time
         partition: row.partition,
         replicas: leaderFirst(row),
       })),
-    [...dead.filter((id) => !lastOfOffline.has(id)), ...awayMeanwhile].map((id) => ({
+    [...dead.filter((id) => !lastOfOffline.has(id)), ...temporarilyDown].map((id) => ({
       type: 'stopProcess',
       machine: brokerHost(id),
     })),
     dead.filter((id) => lastOfOffline.has(id)).map((id) => ({ type: 'killProcess', machine: brokerHost(id) })),
-    awayMeanwhile.map((id) => ({ type: 'start', machine: brokerHost(id) })),
+    temporarilyDown.map((id) => ({ type: 'start', machine: brokerHost(id) })),
     rows
-      .filter((row) => row.leader !== null && awayMeanwhile.includes(row.leader))
+      .filter((row) => row.leader !== null && temporarilyDown.includes(row.leader))
       .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'PREFERRED', topic, partition })),
     rows
       .filter((row) => leaderFirst(row)[0] !== row.replicas[0])
@@ -154,11 +156,11 @@ function commandsOf(topics: readonly DescribedTopic[], fates: BrokerFates): Time
   ];
   return steps
     .filter((step) => step.length > 0)
-    .flatMap((step, i) => step.map((command) => ({ atMs: OPENING_MS + 2000 + i * SETTLED_MS, command })));
+    .flatMap((step, i) => step.map((command) => ({ atMs: OPENING_MS + 2000 + i * STEP_INTERVAL_MS, command })));
 }
 
-function noteFates(fates: BrokerFates, note: (one: ImportNote) => void): void {
-  if (fates.dead.length > 0) note({ type: 'dead', brokerIds: fates.dead });
-  for (const cut of fates.cuts) note({ type: 'cut', ...cut });
-  for (const one of fates.otherwise.slice(0, 20)) note({ type: 'isrNotTaken', ...one });
+function noteFailures(failures: InferredFailures, note: (one: ImportNote) => void): void {
+  if (failures.dead.length > 0) note({ type: 'dead', brokerIds: failures.dead });
+  for (const cut of failures.cuts) note({ type: 'cut', ...cut });
+  for (const one of failures.otherwise.slice(0, 20)) note({ type: 'isrNotTaken', ...one });
 }

@@ -1,12 +1,12 @@
 import { findConfig } from '../../engine/configs/config-tables.ts';
-import { judgeConfig } from '../../engine/configs/judge-config.ts';
+import { validateConfigValue } from '../../engine/configs/validate-config-value.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import type { DescribedGroup, DescribedPartition, DescribedTopic } from './described-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
 
 type TopicSpec = ClusterSpec['topics'][number];
 
-interface TopicChoice {
+interface TopicImportOptions {
   readonly brokerCount: number;
   readonly note: (one: ImportNote) => void;
 }
@@ -17,7 +17,7 @@ interface TopicChoice {
 export function topicsFor(
   topics: readonly DescribedTopic[],
   groups: readonly DescribedGroup[],
-  { brokerCount, note }: TopicChoice,
+  { brokerCount, note }: TopicImportOptions,
 ): TopicSpec[] {
   const known = new Set(topics.map(({ topic }) => topic));
   const counts = new Map<string, number>();
@@ -25,7 +25,7 @@ export function topicsFor(
     if (!known.has(topic)) counts.set(topic, Math.max(partitionCount, counts.get(topic) ?? 1));
   for (const topic of counts.keys()) note({ type: 'placedByKafka', topic });
   return [
-    ...topics.map((topic) => described(topic, note)),
+    ...topics.map((topic) => toTopicSpec(topic, note)),
     ...[...counts].map(([topic, partitionCount]) => ({
       topic,
       partitionCount,
@@ -34,9 +34,9 @@ export function topicsFor(
   ];
 }
 
-function described({ topic, configs, partitions }: DescribedTopic, note: (one: ImportNote) => void): TopicSpec {
+function toTopicSpec({ topic, configs, partitions }: DescribedTopic, note: (one: ImportNote) => void): TopicSpec {
   const partitionCount = (partitions.at(-1)?.partition ?? 0) + 1;
-  const fewest = fewestReplicas(partitions);
+  const fewest = minReplicaCount(partitions);
   const rows = new Map(partitions.map((row) => [row.partition, row]));
   const assignment: Record<string, readonly number[]> = {};
   const added: number[] = [];
@@ -48,7 +48,7 @@ function described({ topic, configs, partitions }: DescribedTopic, note: (one: I
   if (added.length > 0) note({ type: 'partitionsAdded', topic, partitions: added });
   const kept = Object.entries(configs).filter(([name, value]) => {
     const definition = findConfig('topic', name);
-    const reason = definition === undefined ? null : judgeConfig(definition, value);
+    const reason = definition === undefined ? null : validateConfigValue(definition, value);
     const isTaken = definition !== undefined && reason === null;
     if (!isTaken) note({ type: 'configLeftOut', topic, name, reason });
     return isTaken;
@@ -63,7 +63,7 @@ function described({ topic, configs, partitions }: DescribedTopic, note: (one: I
 }
 
 /** Returns the smallest replica count, since a new topic needs the same count for every partition. */
-export function fewestReplicas(partitions: readonly DescribedPartition[]): number {
+export function minReplicaCount(partitions: readonly DescribedPartition[]): number {
   return Math.min(...partitions.map((row) => row.replicas.length));
 }
 

@@ -3,7 +3,7 @@ import { scenarioOfRun, scenarioText } from '../../scenario/links/exported-scena
 import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
-import { readGiven, readGivenText } from '../../app/files/read-given.ts';
+import { parseImport, readImportText } from '../../app/files/parse-import.ts';
 
 const RUN: SharedRun = {
   scenario: killTheLeader,
@@ -16,7 +16,7 @@ const RUN: SharedRun = {
   branch: null,
   look: {},
 };
-const read = (text: string): ReturnType<typeof readGiven> => readGiven(text, { withProducers: true });
+const read = (text: string): ReturnType<typeof parseImport> => parseImport(text, { withProducers: true });
 
 describe('importing text into the page', () => {
   test('accepts a scenario file, a full URL, a bare link and tool output', () => {
@@ -65,8 +65,8 @@ describe('importing text into the page', () => {
       size,
       arrayBuffer: () => Promise.resolve(bytes.buffer),
     });
-    expect(await readGivenText(file(new TextEncoder().encode('Topic: a')))).toBe('Topic: a');
-    expect(await readGivenText(file(Uint8Array.of(0x89, 0x50)))).toBeNull();
-    expect(await readGivenText(file(Uint8Array.of(65), 10_000_000))).toBeNull();
+    expect(await readImportText(file(new TextEncoder().encode('Topic: a')))).toBe('Topic: a');
+    expect(await readImportText(file(Uint8Array.of(0x89, 0x50)))).toBeNull();
+    expect(await readImportText(file(Uint8Array.of(65), 10_000_000))).toBeNull();
   });
 });

@@ -1,18 +1,18 @@
 import type { DescribedGroup, DescribedMember } from './described-cluster.ts';
-import { wholeNumber } from './read-topics.ts';
+import { parseNonNegativeInt } from './read-topics.ts';
 
 /**
  * The kind of `kafka-consumer-groups.sh --describe` table being parsed. The tool repeats the header for every group.
  */
 type Table = 'offsets' | 'members' | 'state';
 
-export interface GroupLines {
+export interface GroupOutputParser {
   /** Consumes a line. Returns true if it belongs to this tool's output. */
   take(line: string): boolean;
   groups(): readonly DescribedGroup[];
 }
 
-interface Seen {
+interface ParsedGroup {
   assignor: string | null;
   hasOffsets: boolean;
   isActive: boolean;
@@ -24,16 +24,20 @@ interface Seen {
  * Parses a table row, or returns false if the cells are not one. Tables have no end marker, so anything may follow
  * them.
  */
-type RowReader = (cells: readonly string[], seenOf: SeenOf) => boolean;
-type SeenOf = (group: string) => Seen;
+type RowReader = (cells: readonly string[], getGroup: GroupLookup) => boolean;
+type GroupLookup = (group: string) => ParsedGroup;
 
-const ROW_READERS: Readonly<Record<Table, RowReader>> = { offsets: takeOffsets, members: takeMember, state: takeState };
+const ROW_READERS: Readonly<Record<Table, RowReader>> = {
+  offsets: parseOffsetsRow,
+  members: parseMemberRow,
+  state: parseStateRow,
+};
 
 /** Creates a parser for the output of `kafka-consumer-groups.sh --describe`, including `--members` and `--state`. */
-export function newGroupLines(): GroupLines {
-  const seen = new Map<string, Seen>();
+export function createGroupOutputParser(): GroupOutputParser {
+  const seen = new Map<string, ParsedGroup>();
   let table: Table | null = null;
-  const seenOf = (group: string): Seen => {
+  const getGroup = (group: string): ParsedGroup => {
     const known = seen.get(group) ?? {
       assignor: null,
       hasOffsets: false,
@@ -53,8 +57,8 @@ export function newGroupLines(): GroupLines {
       }
       const [, group, standing] =
         /^(?:Warning: )?Consumer group '(.+)' (has no active members|is rebalancing)\.$/.exec(line.trim()) ?? [];
-      if (group === undefined) return table !== null && ROW_READERS[table](line.trim().split(/\s+/), seenOf);
-      seenOf(group).isActive = standing === 'is rebalancing';
+      if (group === undefined) return table !== null && ROW_READERS[table](line.trim().split(/\s+/), getGroup);
+      getGroup(group).isActive = standing === 'is rebalancing';
       return true;
     },
     groups: () =>
@@ -77,11 +81,11 @@ function tableOf(line: string): Table | null {
 }
 
 /** Parses a row of the offsets table. A member without partitions has no topic, and the client id may be blank. */
-function takeOffsets(cells: readonly string[], seenOf: SeenOf): boolean {
+function parseOffsetsRow(cells: readonly string[], getGroup: GroupLookup): boolean {
   const [name = '', topic = '', number = '', committed = '', , , consumerId = '-', , ...client] = cells;
   if (cells.length < 8 || !cells.slice(2, 6).every((cell) => /^-?\d*$/.test(cell))) return false;
-  const group = seenOf(name);
-  const partition = wholeNumber(number);
+  const group = getGroup(name);
+  const partition = parseNonNegativeInt(number);
   if (topic !== '-' && partition !== null)
     group.partitionCounts.set(topic, Math.max(partition + 1, group.partitionCounts.get(topic) ?? 0));
   if (committed !== '-') group.hasOffsets = true;
@@ -93,12 +97,12 @@ function takeOffsets(cells: readonly string[], seenOf: SeenOf): boolean {
  * Parses a row of the members table. The instance id and client id may be blank, so cells are located relative to the
  * host.
  */
-function takeMember(cells: readonly string[], seenOf: SeenOf): boolean {
+function parseMemberRow(cells: readonly string[], getGroup: GroupLookup): boolean {
   const [name = '', consumerId = '', third = ''] = cells;
   const host = [2, 3].find((i) => /\/[\w.:%[\]-]+$/.test(cells[i] ?? ''));
-  const count = cells.findLastIndex((cell) => wholeNumber(cell) !== null);
+  const count = cells.findLastIndex((cell) => parseNonNegativeInt(cell) !== null);
   if (host === undefined || count <= host) return false;
-  addMember(seenOf(name), {
+  addMember(getGroup(name), {
     consumerId,
     clientId: cells.slice(host + 1, count).join(' '),
     instanceId: host === 2 || third === '-' ? null : third,
@@ -107,17 +111,17 @@ function takeMember(cells: readonly string[], seenOf: SeenOf): boolean {
 }
 
 /** Parses a row of the state table. The strategy column is blank unless the group is stable. */
-function takeState(cells: readonly string[], seenOf: SeenOf): boolean {
+function parseStateRow(cells: readonly string[], getGroup: GroupLookup): boolean {
   const [name = '', , id = '', ...rest] = cells;
-  const memberCount = wholeNumber(rest.at(-1) ?? '');
+  const memberCount = parseNonNegativeInt(rest.at(-1) ?? '');
   if (!/^\(-?\d+\)$/.test(id) || memberCount === null) return false;
-  const group = seenOf(name);
+  const group = getGroup(name);
   group.isActive = memberCount > 0;
   if (rest.length === 3) group.assignor = rest[0] ?? null;
   return true;
 }
 
-function addMember(group: Seen, member: DescribedMember): void {
+function addMember(group: ParsedGroup, member: DescribedMember): void {
   const before = group.members.get(member.consumerId);
   group.members.set(member.consumerId, { ...member, instanceId: member.instanceId ?? before?.instanceId ?? null });
 }

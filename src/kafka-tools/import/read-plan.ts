@@ -1,6 +1,6 @@
 import { jsonProblem } from '../../scenario/format/json-problem.ts';
 import { integer, list, object, oneOf, optional, text, parseWith } from '../../scenario/format/schema.ts';
-import { DescriptionProblem, type Move } from './described-cluster.ts';
+import { DescriptionError, type Move } from './described-cluster.ts';
 
 const planParser = object({
   version: optional(oneOf(1)),
@@ -24,9 +24,9 @@ export function readPlan(source: string, line: number): readonly Move[] {
   const seen = new Set<string>();
   for (const { topic, partition, replicas } of moves) {
     const key = `${topic}-${partition}`;
-    if (seen.has(key)) throw new DescriptionProblem(line, `the plan has ${key} twice`);
+    if (seen.has(key)) throw new DescriptionError(line, `the plan has ${key} twice`);
     if (replicas.length === 0 || new Set(replicas).size < replicas.length)
-      throw new DescriptionProblem(line, `the replicas of ${key} are none, or one of them stands there twice`);
+      throw new DescriptionError(line, `the replicas of ${key} are none, or one of them stands there twice`);
     seen.add(key);
   }
   return moves;
@@ -36,12 +36,8 @@ export function readPlan(source: string, line: number): readonly Move[] {
 export function readMoves(source: string, line: number): readonly Move[] {
   const problem = jsonProblem(source);
   if (problem !== null)
-    throw new DescriptionProblem(
-      line + problem.line - 1,
-      `column ${problem.column}: this is no JSON: ${problem.reason}`,
-    );
+    throw new DescriptionError(line + problem.line - 1, `column ${problem.column}: this is no JSON: ${problem.reason}`);
   const parsed = parseWith(planParser, JSON.parse(source));
-  if (!parsed.ok)
-    throw new DescriptionProblem(line, `${parsed.path === '' ? 'the plan' : parsed.path} ${parsed.reason}`);
+  if (!parsed.ok) throw new DescriptionError(line, `${parsed.path === '' ? 'the plan' : parsed.path} ${parsed.reason}`);
   return parsed.value.partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas }));
 }

@@ -1,17 +1,17 @@
 import {
-  DescriptionProblem,
+  DescriptionError,
   type DescribedCluster,
   type DescribedPartition,
   type DescribedTopic,
   type Move,
 } from './described-cluster.ts';
-import { newGroupLines } from './read-groups.ts';
+import { createGroupOutputParser } from './read-groups.ts';
 import { readPlan } from './read-plan.ts';
-import { newTopicLines } from './read-topics.ts';
+import { createTopicOutputParser } from './read-topics.ts';
 
-export const MOST_DESCRIPTION_CHARS = 2_000_000;
+export const MAX_DESCRIPTION_CHARS = 2_000_000;
 
-export type ReadDescription =
+export type DescriptionResult =
   | { readonly ok: true; readonly cluster: DescribedCluster }
   | { readonly ok: false; readonly line: number; readonly reason: string };
 
@@ -20,29 +20,29 @@ export type ReadDescription =
  * `kafka-reassign-partitions.sh` plans, in any number and order and mixed with the command lines. A plan for described
  * topics becomes a reassignment. A plan on its own is treated as the current assignment.
  */
-export function readToolOutput(source: string): ReadDescription {
+export function readToolOutput(source: string): DescriptionResult {
   try {
-    if (source.length > MOST_DESCRIPTION_CHARS)
-      throw new DescriptionProblem(
+    if (source.length > MAX_DESCRIPTION_CHARS)
+      throw new DescriptionError(
         1,
-        `the text has ${source.length} characters, at most ${MOST_DESCRIPTION_CHARS} are allowed`,
+        `the text has ${source.length} characters, at most ${MAX_DESCRIPTION_CHARS} are allowed`,
       );
     const cluster = read(source);
     if (cluster.topics.length === 0 && cluster.groups.length === 0)
-      throw new DescriptionProblem(
+      throw new DescriptionError(
         1,
         'expected what kafka-topics.sh --describe or kafka-consumer-groups.sh --describe prints, or a plan of kafka-reassign-partitions.sh',
       );
     return { ok: true, cluster };
   } catch (error) {
-    if (error instanceof DescriptionProblem) return { ok: false, line: error.line, reason: error.message };
+    if (error instanceof DescriptionError) return { ok: false, line: error.line, reason: error.message };
     throw error;
   }
 }
 
 function read(source: string): DescribedCluster {
-  const topicLines = newTopicLines();
-  const groupLines = newGroupLines();
+  const topicLines = createTopicOutputParser();
+  const groupLines = createGroupOutputParser();
   const unread: { line: number; text: string }[] = [];
   const current: Move[] = [];
   const proposed: Move[] = [];

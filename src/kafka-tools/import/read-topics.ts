@@ -1,4 +1,4 @@
-import { DescriptionProblem, type DescribedPartition, type DescribedTopic } from './described-cluster.ts';
+import { DescriptionError, type DescribedPartition, type DescribedTopic } from './described-cluster.ts';
 
 /**
  * Matches the fields of `kafka-topics.sh --describe` in old and new versions. They are separated by tabs, or by spaces
@@ -7,13 +7,13 @@ import { DescriptionProblem, type DescribedPartition, type DescribedTopic } from
 const FIELD =
   /(?:^|\s)(Topic|TopicId|PartitionCount|ReplicationFactor|Configs|Partition|Leader|Replicas|Isr|Elr|LastKnownElr|Adding Replicas|Removing Replicas|Offline|MarkedForDeletion):[ \t]*/g;
 
-export interface TopicLines {
+export interface TopicOutputParser {
   /** Consumes a line. Returns true if it belongs to this tool's output. */
   take(line: string, number: number): boolean;
   topics(): readonly DescribedTopic[];
 }
 
-interface Seen {
+interface ParsedTopic {
   readonly configs: Readonly<Record<string, string>>;
   readonly partitions: Map<number, DescribedPartition>;
 }
@@ -22,33 +22,33 @@ interface Seen {
  * Creates a line-by-line parser for the output of `kafka-topics.sh --describe`. It throws an error with the line number
  * for invalid input.
  */
-export function newTopicLines(): TopicLines {
-  const seen = new Map<string, Seen>();
-  const seenOf = (topic: string): Seen => {
+export function createTopicOutputParser(): TopicOutputParser {
+  const seen = new Map<string, ParsedTopic>();
+  const getTopic = (topic: string): ParsedTopic => {
     const known = seen.get(topic) ?? { configs: {}, partitions: new Map() };
     seen.set(topic, known);
     return known;
   };
   // If a topic is described twice, the last description wins.
-  const beginTopic = (topic: string, configs: Seen['configs']): void =>
+  const beginTopic = (topic: string, configs: ParsedTopic['configs']): void =>
     void seen.set(topic, { configs, partitions: new Map() });
   let last = { topic: '', partition: -1, line: -1 };
   return {
     take: (line, number) => {
       if (!/^\s*Topic:/.test(line)) return false;
-      const fields = fieldsOf(line);
+      const fields = parseFields(line);
       const topic = fields.get('Topic') ?? '';
-      if (topic === '') throw new DescriptionProblem(number, 'expected the name of a topic after "Topic:"');
+      if (topic === '') throw new DescriptionError(number, 'expected the name of a topic after "Topic:"');
       const partition = fields.get('Partition');
-      if (partition === undefined) beginTopic(topic, configsOf(fields.get('Configs') ?? ''));
+      if (partition === undefined) beginTopic(topic, parseConfigs(fields.get('Configs') ?? ''));
       else {
-        const read = partitionOf(fields, number);
+        const read = parsePartition(fields, number);
         // Only an immediate repeat is an error. A later one comes from another report, such as
         // --under-replicated-partitions, which prints no topic line.
         if (last.topic === topic && last.partition === read.partition && last.line === number - 1)
-          throw new DescriptionProblem(number, `partition ${read.partition} of ${topic} is described twice`);
+          throw new DescriptionError(number, `partition ${read.partition} of ${topic} is described twice`);
         last = { topic, partition: read.partition, line: number };
-        seenOf(topic).partitions.set(read.partition, read);
+        getTopic(topic).partitions.set(read.partition, read);
       }
       return true;
     },
@@ -61,7 +61,7 @@ export function newTopicLines(): TopicLines {
   };
 }
 
-function fieldsOf(line: string): Map<string, string> {
+function parseFields(line: string): Map<string, string> {
   const marks = [...line.matchAll(FIELD)];
   return new Map(
     marks.map((mark, i) => {
@@ -71,25 +71,22 @@ function fieldsOf(line: string): Map<string, string> {
   );
 }
 
-function partitionOf(fields: ReadonlyMap<string, string>, line: number): DescribedPartition {
-  const partition = wholeNumber(fields.get('Partition') ?? '');
+function parsePartition(fields: ReadonlyMap<string, string>, line: number): DescribedPartition {
+  const partition = parseNonNegativeInt(fields.get('Partition') ?? '');
   if (partition === null)
-    throw new DescriptionProblem(
-      line,
-      `expected a partition's number, got "${shortened(fields.get('Partition') ?? '')}"`,
-    );
-  const replicas = idsOf(fields.get('Replicas'), 'Replicas', line);
+    throw new DescriptionError(line, `expected a partition's number, got "${truncate(fields.get('Partition') ?? '')}"`);
+  const replicas = parseBrokerIds(fields.get('Replicas'), 'Replicas', line);
   if (replicas.length === 0)
-    throw new DescriptionProblem(line, 'expected the replicas of the partition, as "Replicas: 1,2,3"');
+    throw new DescriptionError(line, 'expected the replicas of the partition, as "Replicas: 1,2,3"');
   const led = fields.get('Leader') ?? '';
-  const leader = led === 'none' || led === '-1' ? null : wholeNumber(led);
+  const leader = led === 'none' || led === '-1' ? null : parseNonNegativeInt(led);
   if (leader === null && led !== 'none' && led !== '-1')
-    throw new DescriptionProblem(line, `expected a broker's id or none after "Leader:", got "${shortened(led)}"`);
+    throw new DescriptionError(line, `expected a broker's id or none after "Leader:", got "${truncate(led)}"`);
   if (leader !== null && !replicas.includes(leader))
-    throw new DescriptionProblem(line, `the leader ${leader} is none of the replicas`);
-  const isr = idsOf(fields.get('Isr'), 'Isr', line);
+    throw new DescriptionError(line, `the leader ${leader} is none of the replicas`);
+  const isr = parseBrokerIds(fields.get('Isr'), 'Isr', line);
   const [adding = [], removing = []] = ['Adding Replicas', 'Removing Replicas'].map((field) =>
-    idsOf(fields.get(field) ?? '', field, line),
+    parseBrokerIds(fields.get(field) ?? '', field, line),
   );
   const before = replicas.filter((id) => id === leader || !adding.includes(id));
   if (adding.length + removing.length === 0 || before.length === 0) return { partition, replicas, leader, isr };
@@ -102,17 +99,17 @@ function partitionOf(fields: ReadonlyMap<string, string>, line: number): Describ
   };
 }
 
-function idsOf(text: string | undefined, field: string, line: number): number[] {
-  if (text === undefined) throw new DescriptionProblem(line, `expected "${field}:" in the line of a partition`);
+function parseBrokerIds(text: string | undefined, field: string, line: number): number[] {
+  if (text === undefined) throw new DescriptionError(line, `expected "${field}:" in the line of a partition`);
   if (text === '') return [];
-  const ids = text.split(',').map((one) => wholeNumber(one.trim()));
+  const ids = text.split(',').map((one) => parseNonNegativeInt(one.trim()));
   if (ids.some((id) => id === null) || new Set(ids).size < ids.length)
-    throw new DescriptionProblem(line, `expected brokers such as 1,2,3 after "${field}:", got "${shortened(text)}"`);
+    throw new DescriptionError(line, `expected brokers such as 1,2,3 after "${field}:", got "${truncate(text)}"`);
   return ids.filter((id) => id !== null);
 }
 
 /** Parses a config list. `a=1,b=x,y` has two configs, since a comma only separates them before the next name. */
-function configsOf(text: string): Readonly<Record<string, string>> {
+function parseConfigs(text: string): Readonly<Record<string, string>> {
   const entries = text.split(/,(?=[a-z][a-z0-9.]*=)/).flatMap((one): [string, string][] => {
     const equals = one.indexOf('=');
     return equals < 1 ? [] : [[one.slice(0, equals).trim(), one.slice(equals + 1).trim()]];
@@ -120,10 +117,10 @@ function configsOf(text: string): Readonly<Record<string, string>> {
   return Object.fromEntries(entries);
 }
 
-export function wholeNumber(text: string): number | null {
+export function parseNonNegativeInt(text: string): number | null {
   return /^\d{1,9}$/.test(text) ? Number(text) : null;
 }
 
-export function shortened(text: string): string {
+export function truncate(text: string): string {
   return text.length <= 40 ? text : `${text.slice(0, 37)}...`;
 }

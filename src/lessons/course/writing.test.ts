@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { seedsOf } from '../check-lesson.ts';
 import { CLASS_SEEDS } from '../lesson-link.ts';
-import { expressionsIn, fillIn } from '../../runtime/expressions/words.ts';
+import { expressionsIn, renderTemplate } from '../../runtime/expressions/template.ts';
 import { RECORDED_NAMES } from '../recorded/recorded.ts';
 import { textsOf } from '../texts.ts';
 import { ALL_LESSONS } from './course.ts';
 
-const MOST_WORDS = 30;
+const MAX_WORDS = 30;
 const sentencesOf = (text: string): readonly string[] =>
-  fillIn(text, 'en', () => 0).split(/(?<=[.?])\s+|(?<=”) (?=[A-Z])/);
+  renderTemplate(text, 'en', () => 0).split(/(?<=[.?])\s+|(?<=”) (?=[A-Z])/);
 
 test('every recorded timeline is used by a lesson', () => {
   const shown = ALL_LESSONS.flatMap(({ recorded, alsoRecorded }) => [recorded, alsoRecorded?.recorded]);
@@ -29,7 +29,7 @@ describe.each(ALL_LESSONS)('$id', (lesson) => {
 
   test('uses short sentences without exclamation marks', () => {
     const sentences = textsOf(lesson).flatMap(({ words }) => [words.en, words.ko].flatMap(sentencesOf));
-    expect(sentences.filter((one) => /[!！]/.test(one) || one.split(' ').length > MOST_WORDS)).toEqual([]);
+    expect(sentences.filter((one) => /[!！]/.test(one) || one.split(' ').length > MAX_WORDS)).toEqual([]);
   });
 
   test('mentions the ⋯ menu for buttons that phones show there', () => {

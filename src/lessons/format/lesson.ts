@@ -1,7 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { ClusterSpec, TimedCommand } from '../../engine/world/scenario.ts';
 import type { Speed } from '../../runtime/api/session.ts';
-import type { SharedLook } from '../../scenario/links/shared-run.ts';
+import type { SharedUiState } from '../../scenario/links/shared-run.ts';
 
 /**
  * A lesson in format 1: a situation on a running cluster, a prediction, a task and an explanation, all as data.
@@ -12,12 +12,12 @@ export interface Lesson {
   readonly format: 1;
   /** Lower-case letters, digits and single hyphens. Links contain the id, so it must not change. */
   readonly id: string;
-  readonly title: Words;
+  readonly title: LocalizedText;
   /** The question that this lesson answers. The lesson map can also be browsed by question. */
-  readonly question: Words;
+  readonly question: LocalizedText;
   readonly run: LessonRun;
   /** The initial UI state. */
-  readonly look?: SharedLook;
+  readonly look?: SharedUiState;
   /** One to three sentences that describe the cluster before it runs. */
   readonly situation: readonly Statement[];
   readonly prediction: Prediction;
@@ -29,9 +29,9 @@ export interface Lesson {
    */
   readonly explanation: readonly Statement[];
   /** The key takeaway in one sentence. */
-  readonly remember: Words;
+  readonly remember: LocalizedText;
   /** The relevant simplifications compared with a real cluster, if any. */
-  readonly simplified?: Words;
+  readonly simplified?: LocalizedText;
   /** The names of related sections, configs or KIPs in Kafka's documentation. */
   readonly documentation: readonly string[];
   /** The name of a timeline recorded from a real Kafka 3.9.1 cluster, shown for comparison. */
@@ -39,7 +39,7 @@ export interface Lesson {
   /** The action at which both timelines are aligned. Defaults to the first event of each. */
   readonly anchor?: Anchor;
   /** A second recorded timeline, for a lesson in two parts. */
-  readonly alsoRecorded?: { readonly title: Words; readonly recorded: string; readonly anchor: Anchor };
+  readonly alsoRecorded?: { readonly title: LocalizedText; readonly recorded: string; readonly anchor: Anchor };
 }
 
 /** Identifies the same action in a recorded timeline and in the learner's run. */
@@ -52,7 +52,7 @@ export interface Anchor {
   readonly sinceMs?: number;
 }
 
-export type Words = Readonly<Record<'en' | 'ko', string>>;
+export type LocalizedText = Readonly<Record<'en' | 'ko', string>>;
 
 export interface LessonRun {
   readonly seed: number;
@@ -66,7 +66,7 @@ export interface LessonRun {
 }
 
 /** One or two sentences of a lesson. */
-export interface Statement extends Words {
+export interface Statement extends LocalizedText {
   /** The condition under which the statement is true. It is required for statements that depend on the run. */
   readonly holds?: string;
   /** Replaces `holds` for a statement that is true of any run, such as one about Kafka in general. */
@@ -82,28 +82,28 @@ export interface Statement extends Words {
 export type Target = string;
 
 export interface Prediction {
-  readonly question: Words;
+  readonly question: LocalizedText;
   /** Usually three answers. Each wrong one is a common misconception. */
   readonly answers: readonly Answer[];
 }
 
-export interface Answer extends Words {
+export interface Answer extends LocalizedText {
   /** The condition that makes this answer correct once the goals are reached. Exactly one holds for the solution. */
   readonly holds: string;
   /** Two sentences of feedback that refer to the stage. */
   readonly reply: Statement;
 }
 
-export interface Task extends Words {
+export interface Task extends LocalizedText {
   /** One to four goals. Any way of reaching them counts, but doing nothing must not reach them. */
   readonly goals: readonly Goal[];
   /** Requires the goals to be reached in order. */
   readonly inOrder?: boolean;
   /** A gentle hint and a concrete one. A third hint performs the next move of the solution. */
-  readonly hints: readonly [Words, Words];
+  readonly hints: readonly [LocalizedText, LocalizedText];
 }
 
-export interface Goal extends Words {
+export interface Goal extends LocalizedText {
   /** The goal is reached once this expression has held. */
   readonly when: string;
 }
@@ -120,6 +120,6 @@ export interface Move {
 /** A sequence of related lessons. */
 export interface Chapter {
   readonly id: string;
-  readonly title: Words;
+  readonly title: LocalizedText;
   readonly lessons: readonly Lesson[];
 }

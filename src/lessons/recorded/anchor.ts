@@ -1,7 +1,7 @@
 import type { EventView } from '../../projection/view.ts';
 import { matches } from '../../scenario/claims/values.ts';
 import type { Lesson } from '../format/lesson.ts';
-import { patternIn } from '../../runtime/expressions/pattern.ts';
+import { parseEventPattern } from '../../runtime/expressions/pattern.ts';
 import { isRecorded, recordedEvents, type RecordedEvent } from './recorded.ts';
 
 /** Returns the lesson with its second timeline in place of the first, or null if it has none. */
@@ -15,13 +15,13 @@ export function withSecondRecording(lesson: Lesson): Lesson | null {
 /** Returns the action in the recording that defines time zero. */
 export function realAnchorOf({ recorded = '', anchor }: Lesson): RecordedEvent | undefined {
   return isRecorded(recorded)
-    ? recordedEvents(recorded).find(({ deed }) => anchor === undefined || deed === anchor.real)
+    ? recordedEvents(recorded).find(({ operatorAction }) => anchor === undefined || operatorAction === anchor.real)
     : undefined;
 }
 
 /** Returns the matching action in the lesson's run. */
 export function anchorIn(lesson: Lesson, events: readonly EventView[]): EventView | undefined {
-  const patterns = (lesson.anchor?.here ?? []).map(patternIn).filter((pattern) => typeof pattern !== 'string');
+  const patterns = (lesson.anchor?.here ?? []).map(parseEventPattern).filter((pattern) => typeof pattern !== 'string');
   return eventsShown(lesson, events).find((one) => patterns.some((pattern) => matches(one, pattern)));
 }
 

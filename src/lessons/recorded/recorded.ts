@@ -1,12 +1,12 @@
-import type { Words } from '../format/lesson.ts';
+import type { LocalizedText } from '../format/lesson.ts';
 import timelines from './timelines.json' with { type: 'json' };
 
 /** An event in a real cluster, timed from the first operator action. */
 export interface RecordedEvent {
   readonly seconds: number;
-  readonly words: Words;
+  readonly words: LocalizedText;
   /** The operator action as an anchor names it, or null if the event is a consequence. */
-  readonly deed: string | null;
+  readonly operatorAction: string | null;
 }
 
 export type RecordedName = keyof typeof timelines;
@@ -21,11 +21,11 @@ export function isRecorded(name: string): name is RecordedName {
 export function recordedEvents(name: RecordedName): readonly RecordedEvent[] {
   const lines: readonly Line[] = timelines[name];
   const created = lines.findIndex(({ event }) => event === 'createTopic');
-  const first = lines.findIndex((line, i) => i > created && DEEDS.has(line.event));
+  const first = lines.findIndex((line, i) => i > created && ACTIONS.has(line.event));
   const beganMs = lines[first]?.ms ?? 0;
   return lines.slice(first).flatMap((line) => {
-    const words = wordsOf(line);
-    return words === null ? [] : [{ seconds: (line.ms - beganMs) / 1000, words, deed: deedOf(line) }];
+    const words = describeLine(line);
+    return words === null ? [] : [{ seconds: (line.ms - beganMs) / 1000, words, operatorAction: actionOf(line) }];
   });
 }
 
@@ -35,16 +35,16 @@ interface Line {
   readonly [field: string]: unknown;
 }
 
-const DEEDS = new Set(['signal', 'start', 'createPartitions', 'alterPartitionReassignments', 'electLeaders']);
+const ACTIONS = new Set(['signal', 'start', 'createPartitions', 'alterPartitionReassignments', 'electLeaders']);
 
-function deedOf(line: Line): string | null {
-  if (!DEEDS.has(line.event)) return null;
+function actionOf(line: Line): string | null {
+  if (!ACTIONS.has(line.event)) return null;
   return [line['signal'] ?? line.event, line['target'] ?? line['type']]
     .filter((word) => typeof word === 'string')
     .join(' ');
 }
 
-const SIGNALS: Readonly<Record<string, (host: string) => Words>> = {
+const SIGNALS: Readonly<Record<string, (host: string) => LocalizedText>> = {
   KILL: (host) => ({ en: `kill -9 to ${host}`, ko: `${host}에 kill -9` }),
   TERM: (host) => ({ en: `${host} is told to stop`, ko: `${host}에 종료 요청` }),
   STOP: (host) => ({ en: `${host} is frozen`, ko: `${host} 일시 정지` }),
@@ -52,7 +52,7 @@ const SIGNALS: Readonly<Record<string, (host: string) => Words>> = {
 };
 
 /** Describes a recorded line, or returns null if it is irrelevant to learners. */
-function wordsOf(line: Line): Words | null {
+function describeLine(line: Line): LocalizedText | null {
   const text = (field: string): string => String(line[field]);
   switch (line.event) {
     case 'signal':
@@ -77,7 +77,10 @@ function wordsOf(line: Line): Words | null {
         ko: `“${text('value')}” 승인됨, 오프셋 ${text('offset')}`,
       };
     case 'refused':
-      return { en: `${refusedOf(line)} refused: ${text('error')}`, ko: `${refusedOf(line)} 거절됨: ${text('error')}` };
+      return {
+        en: `${rejectedSubject(line)} refused: ${text('error')}`,
+        ko: `${rejectedSubject(line)} 거절됨: ${text('error')}`,
+      };
     case 'read':
       return {
         en: `A consumer reads ${readValues(line['records'])}`,
@@ -86,25 +89,25 @@ function wordsOf(line: Line): Words | null {
     case 'znode-gone':
       return { en: `${text('path')} is gone`, ko: `${text('path')} 사라짐` };
     case 'znode':
-      return znodeWords(text('path'), line['data']);
+      return describeZnode(text('path'), line['data']);
     default:
       return null;
   }
 }
 
-const LONGEST_NAME = 24;
+const MAX_NAME_CHARS = 24;
 
 /** Names the rejected item: a record by its value, or a request by its admin client method. */
-function refusedOf(line: Line): string {
+function rejectedSubject(line: Line): string {
   if ('value' in line) return `“${String(line['value'])}”`;
   const request = ['createTopic', 'createPartitions', 'deleteTopic'].find((name) => name in line);
   if (request === undefined) return line.event;
   const asked = line[request];
   if (typeof asked !== 'string') return `${request} ${String(asked)}`;
-  return `${request} “${asked.length > LONGEST_NAME ? `${asked.slice(0, LONGEST_NAME)}…` : asked}”`;
+  return `${request} “${asked.length > MAX_NAME_CHARS ? `${asked.slice(0, MAX_NAME_CHARS)}…` : asked}”`;
 }
 
-function znodeWords(path: string, data: unknown): Words | null {
+function describeZnode(path: string, data: unknown): LocalizedText | null {
   if (path === '/brokers/ids') return { en: `Registered: ${listed(data)}`, ko: `등록된 브로커: ${listed(data)}` };
   if (typeof data !== 'object' || data === null) return null;
   if (path === '/controller' && 'brokerid' in data)

@@ -3,13 +3,13 @@ import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { DeliveryView } from './panel-view.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { deliveryOf, newDeliveries, noteDelivery } from './delivery.ts';
-import { newClientsMemory, rememberTrace } from './memory.ts';
+import { deliveryOf, newDeliveries, trackDelivery } from './delivery.ts';
+import { newClientsHistory, recordClientTrace } from './clients-history.ts';
 import { projectClients } from './project-clients.ts';
 
 /** Kills a consumer while it is processing, restarts it at once, and returns the delivery counts. */
 function afterACrash(commit: 'beforeProcessing' | 'afterProcessing'): DeliveryView | null {
-  const memory = newClientsMemory();
+  const memory = newClientsHistory();
   const config = {
     configs: { 'auto.offset.reset': 'earliest', 'session.timeout.ms': '6000', 'heartbeat.interval.ms': '2000' },
     topic: 'orders',
@@ -24,7 +24,7 @@ function afterACrash(commit: 'beforeProcessing' | 'afterProcessing'): DeliveryVi
   ];
   const player = newPlayer(
     { ...firstLook, commands },
-    { onTrace: (record) => rememberTrace(memory, record), unchecked: true },
+    { onTrace: (record) => recordClientTrace(memory, record), unchecked: true },
   );
   playUntil(player, 72_000);
   return projectClients(player.world, memory, { producer: null, group: 'readers', record: null }, null).view.delivery;
@@ -48,7 +48,7 @@ function afterHandover(
     works,
   });
   for (const event of [given('a'), ...byA, given('b'), ...byB])
-    noteDelivery(deliveries, { id: { atUs: 0, machine: 0, step: 0 }, host: 'c', event });
+    trackDelivery(deliveries, { id: { atUs: 0, machine: 0, step: 0 }, host: 'c', event });
   return deliveryOf(deliveries, 'g');
 }
 
@@ -98,7 +98,7 @@ describe('delivery counts of a group', () => {
   });
 
   test('counts no skips or repeats when taking over from a consumer with no processing time', () => {
-    const memory = newClientsMemory();
+    const memory = newClientsHistory();
     const config = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders', group: 'readers' };
     const commands = [
       { atMs: 22_000, command: { type: 'addConsumer', name: 'quick', config } as const },
@@ -109,7 +109,7 @@ describe('delivery counts of a group', () => {
     ];
     const player = newPlayer(
       { ...firstLook, commands },
-      { onTrace: (record) => rememberTrace(memory, record), unchecked: true },
+      { onTrace: (record) => recordClientTrace(memory, record), unchecked: true },
     );
     playUntil(player, 44_000);
     const delivery = (): DeliveryView | null =>

@@ -31,7 +31,7 @@ export function newDeliveries(): Deliveries {
   return { members: new Map(), byGroup: new Map() };
 }
 
-export function noteDelivery(deliveries: Deliveries, { event }: TraceRecord): void {
+export function trackDelivery(deliveries: Deliveries, { event }: TraceRecord): void {
   if (event.type === 'PartitionsAssigned') {
     const { client, group, works } = event;
     deliveries.members.set(client, { group, works });
@@ -42,13 +42,14 @@ export function noteDelivery(deliveries: Deliveries, { event }: TraceRecord): vo
     if (member === undefined) return;
     const partition = partitionOf(deliveries, member.group, `${event.topic}-${event.partition}`);
     if (event.type === 'RecordProcessed') {
-      noteDone(partition, { from: event.offset, to: event.offset + 1, count: 1 });
-      notePolled(partition, { end: partition.polled.end, left: partition.polled.left - 1 });
+      trackProcessed(partition, { from: event.offset, to: event.offset + 1, count: 1 });
+      trackPoll(partition, { end: partition.polled.end, left: partition.polled.left - 1 });
     } else {
       const { baseOffset, nextOffset: end, values } = event;
-      if (!member.works && values.length > 0) noteDone(partition, { from: baseOffset, to: end, count: values.length });
+      if (!member.works && values.length > 0)
+        trackProcessed(partition, { from: baseOffset, to: end, count: values.length });
       const before = baseOffset === partition.polled.end ? partition.polled.left : 0;
-      notePolled(partition, { end, left: member.works ? before + values.length : 0 });
+      trackPoll(partition, { end, left: member.works ? before + values.length : 0 });
     }
   }
 }
@@ -57,7 +58,7 @@ export function noteDelivery(deliveries: Deliveries, { event }: TraceRecord): vo
  * Records a poll. Once all its records are processed, the position also moves past trailing markers and aborted
  * records.
  */
-function notePolled(partition: PartitionDelivery, polled: PartitionDelivery['polled']): void {
+function trackPoll(partition: PartitionDelivery, polled: PartitionDelivery['polled']): void {
   partition.polled = polled;
   if (polled.left === 0 && partition.next !== null && !partition.isFresh)
     partition.next = Math.max(partition.next, polled.end);
@@ -81,7 +82,7 @@ function partitionOf({ byGroup }: Deliveries, group: string, key: string): Parti
 /**
  * Records `count` processed records in [from, to). The range may also contain control records and compacted offsets.
  */
-function noteDone(
+function trackProcessed(
   partition: PartitionDelivery,
   { from, to, count }: { readonly from: Offset; readonly to: Offset; readonly count: number },
 ): void {

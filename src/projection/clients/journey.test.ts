@@ -4,7 +4,7 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { transactions } from '../../scenario/built-in/transactions.ts';
 import type { JourneyView, RecordWatch } from './panel-view.ts';
-import { newClientsMemory, rememberPackets, rememberTrace } from './memory.ts';
+import { newClientsHistory, recordClientPackets, recordClientTrace } from './clients-history.ts';
 import { projectClients } from './project-clients.ts';
 
 interface Watched {
@@ -13,10 +13,10 @@ interface Watched {
 }
 
 function watched(scenario: Scenario = { ...firstLook, commands: [] }): Watched {
-  const memory = newClientsMemory();
+  const memory = newClientsHistory();
   const player = newPlayer(scenario, {
-    onTrace: (record) => rememberTrace(memory, record),
-    sink: { packets: (packets) => rememberPackets(memory, player.world, packets) },
+    onTrace: (record) => recordClientTrace(memory, record),
+    sink: { packets: (packets) => recordClientPackets(memory, player.world, packets) },
   });
   return {
     player,

@@ -9,19 +9,19 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { leaderOf, runningBrokers } from '../leaders.ts';
 import type { JourneyStep, JourneyView, RecordWatch } from './panel-view.ts';
-import type { ClientsMemory, SentBatch } from './memory.ts';
+import type { ClientsHistory, SentBatch } from './clients-history.ts';
 
 const US_PER_MS = 1000;
 
 /** Returns what has happened to one record so far. */
-export function journeyOf(memory: ClientsMemory, world: World, watch: RecordWatch): JourneyView {
+export function journeyOf(memory: ClientsHistory, world: World, watch: RecordWatch): JourneyView {
   return watch.kind === 'offset' ? journeyOfOffset(memory, world, watch) : journeyOfSent(memory, world, watch);
 }
 
 type OffsetWatch = Extract<RecordWatch, { kind: 'offset' }>;
 type SentWatch = Extract<RecordWatch, { kind: 'sent' }>;
 
-function journeyOfOffset(memory: ClientsMemory, world: World, { key, offset }: OffsetWatch): JourneyView {
+function journeyOfOffset(memory: ClientsHistory, world: World, { key, offset }: OffsetWatch): JourneyView {
   const transaction = transactionOf(world, { key, offset });
   const steps = stepsInLogs(memory, { key, offset, isAborted: transaction === 'aborted' });
   const appended = memory.steps.items.find(
@@ -32,17 +32,17 @@ function journeyOfOffset(memory: ClientsMemory, world: World, { key, offset }: O
   return {
     key,
     offset,
-    steps: inOrder([...batched(world, sent[0]), ...sent.map(sentStep), ...steps]),
+    steps: sortSteps([...batchedSteps(world, sent[0]), ...sent.map(sentStep), ...steps]),
     isForgotten: sent.length === 0,
     transaction,
   };
 }
 
 /** Returns the journey of a manually sent record, which may be queued, in flight or in a log. */
-function journeyOfSent(memory: ClientsMemory, world: World, watch: SentWatch): JourneyView {
+function journeyOfSent(memory: ClientsHistory, world: World, watch: SentWatch): JourneyView {
   const { client, value, atUs } = watch;
   const begun: JourneyStep = { type: 'handedOver', client, atUs };
-  const place = placeInLog(memory, watch);
+  const place = acknowledgedOffset(memory, watch);
   if (place !== null) {
     const journey = journeyOfOffset(memory, world, place);
     // The time of the send() call is more precise than the start of its batch.
@@ -66,7 +66,7 @@ function journeyOfSent(memory: ClientsMemory, world: World, watch: SentWatch): J
       transaction: null,
     };
   }
-  const held = heldBatch(world, watch);
+  const held = queuedBatch(world, watch);
   if (held === null) return { key: null, offset: null, steps: [begun], isForgotten: false, transaction: null };
   const { batch, index } = held;
   const key = `${batch.topic}-${batch.partition}`;
@@ -101,7 +101,7 @@ function journeyOfSent(memory: ClientsMemory, world: World, watch: SentWatch): J
 }
 
 /** Returns the record's partition and offset from its acknowledgment. */
-function placeInLog({ steps }: ClientsMemory, { client, value, atUs }: SentWatch): OffsetWatch | null {
+function acknowledgedOffset({ steps }: ClientsHistory, { client, value, atUs }: SentWatch): OffsetWatch | null {
   for (const { id, event } of steps.items) {
     if (event.type !== 'RecordsAcknowledged' || event.client !== client || id.atUs < atUs || event.baseOffset < 0)
       continue;
@@ -112,14 +112,14 @@ function placeInLog({ steps }: ClientsMemory, { client, value, atUs }: SentWatch
   return null;
 }
 
-function heldBatch(
+function queuedBatch(
   world: World,
   { client, value, atUs }: SentWatch,
 ): { readonly batch: ProducerBatch; readonly index: number; readonly isUnderWay: boolean } | null {
   const process = runnerOf(world, client)?.state.process.state;
   if (process?.kind !== 'producer') return null;
   const state: ProducerState = process.state;
-  const find = (batches: readonly ProducerBatch[], isUnderWay: boolean): ReturnType<typeof heldBatch> => {
+  const find = (batches: readonly ProducerBatch[], isUnderWay: boolean): ReturnType<typeof queuedBatch> => {
     for (const batch of batches) {
       const index = arrayToList(batch.records).findIndex(
         (one) =>
@@ -138,7 +138,7 @@ function heldBatch(
   );
 }
 
-function batched({ scenario }: World, first: SentBatch | undefined): JourneyStep[] {
+function batchedSteps({ scenario }: World, first: SentBatch | undefined): JourneyStep[] {
   if (first === undefined) return [];
   const { client, recordCount, baseTimestampMs, sentUs } = first;
   return [
@@ -155,12 +155,12 @@ function sentStep({ client, broker, recordCount, sentUs }: SentBatch, attempt: n
   return { type: 'sent', client, broker, recordCount, attempt, atUs: sentUs };
 }
 
-interface Place {
+interface RecordPosition {
   readonly key: string;
   readonly offset: Offset;
 }
 
-interface PlaceRead extends Place {
+interface ReadPosition extends RecordPosition {
   readonly isAborted: boolean;
 }
 
@@ -168,7 +168,7 @@ interface PlaceRead extends Place {
  * Returns the state of a record's transaction in the leader's log, or null if the record is committed or not
  * transactional.
  */
-function transactionOf(world: World, { key, offset }: Place): 'open' | 'aborted' | null {
+function transactionOf(world: World, { key, offset }: RecordPosition): 'open' | 'aborted' | null {
   const log = leaderOf(runningBrokers(world), key)?.log;
   const batch = log === undefined ? undefined : batchesBetween(log, offset, offset + 1)[0];
   if (log === undefined || batch === undefined || !isTransactional(batch)) return null;
@@ -185,10 +185,10 @@ function transactionOf(world: World, { key, offset }: Place): 'open' | 'aborted'
 /**
  * Returns the steps from the first append to the last read, with at most one of each type per broker, client or group.
  */
-function stepsInLogs({ steps }: ClientsMemory, place: PlaceRead): JourneyStep[] {
+function stepsInLogs({ steps }: ClientsHistory, place: ReadPosition): JourneyStep[] {
   const found = new Map<string, JourneyStep>();
-  for (const told of steps.items) {
-    const step = stepOf(told, place);
+  for (const traced of steps.items) {
+    const step = stepOf(traced, place);
     if (step === null) continue;
     const name = `${step.type} ${'broker' in step && step.type !== 'committed' ? step.broker : 'client' in step ? step.client : 'group' in step ? step.group : ''}`;
     if (!found.has(name)) found.set(name, step);
@@ -196,8 +196,8 @@ function stepsInLogs({ steps }: ClientsMemory, place: PlaceRead): JourneyStep[] 
   return [...found.values()];
 }
 
-function stepOf(told: TraceRecord, { key, offset, isAborted: aborted }: PlaceRead): JourneyStep | null {
-  const { event, host, id } = told;
+function stepOf(traced: TraceRecord, { key, offset, isAborted: aborted }: ReadPosition): JourneyStep | null {
+  const { event, host, id } = traced;
   const { atUs } = id;
   if (event.type === 'OffsetsCommitted') {
     const committed = event.offsets.find((one) => `${one.topic}-${one.partition}` === key && one.offset > offset);
@@ -208,7 +208,7 @@ function stepOf(told: TraceRecord, { key, offset, isAborted: aborted }: PlaceRea
   if (!('partition' in event) || !('topic' in event) || `${event.topic}-${event.partition}` !== key) return null;
   switch (event.type) {
     case 'RecordsAppended':
-      return isAt(told, { key, offset }) ? { type: 'appended', broker: host, role: event.role, atUs } : null;
+      return isAt(traced, { key, offset }) ? { type: 'appended', broker: host, role: event.role, atUs } : null;
     case 'HighWatermarkAdvanced':
       return event.role === 'leader' && event.previous <= offset && event.highWatermark > offset
         ? { type: 'committed', broker: host, highWatermark: event.highWatermark, atUs }
@@ -229,7 +229,7 @@ function stepOf(told: TraceRecord, { key, offset, isAborted: aborted }: PlaceRea
   }
 }
 
-function isAt({ event }: TraceRecord, { key, offset }: Place): boolean {
+function isAt({ event }: TraceRecord, { key, offset }: RecordPosition): boolean {
   return (
     event.type === 'RecordsAppended' &&
     `${event.topic}-${event.partition}` === key &&
@@ -252,7 +252,7 @@ const ORDER: readonly JourneyStep['type'][] = [
 ];
 
 /** Sorts steps by time, and simultaneous steps in causal order. */
-function inOrder(steps: readonly JourneyStep[]): readonly JourneyStep[] {
+function sortSteps(steps: readonly JourneyStep[]): readonly JourneyStep[] {
   const when = (step: JourneyStep): InstantUs => step.atUs;
   return steps.toSorted((a, b) => when(a) - when(b) || ORDER.indexOf(a.type) - ORDER.indexOf(b.type));
 }

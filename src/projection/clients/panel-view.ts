@@ -1,7 +1,7 @@
 import type { RebalanceReason } from '../../engine/broker/groups/trace.ts';
 import type { Workload } from '../../engine/client/producer/producer-state.ts';
 import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
-import type { ProducerInsideView } from '../producer/producer-view.ts';
+import type { ProducerInternalsView } from '../producer/producer-view.ts';
 import type { PartitionKey } from '../view.ts';
 
 /** The selection in an open Clients panel. */
@@ -18,7 +18,7 @@ export type RecordWatch =
 
 export interface ClientsView {
   /** Null if no producer is selected or it is not running. */
-  readonly producer: ProducerInsideView | null;
+  readonly producer: ProducerInternalsView | null;
   /** The selected producer's workload. */
   readonly workload: Workload | null;
   /** The selected group's latest rebalance. */

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { transactions } from '../../scenario/built-in/transactions.ts';
-import { askedRun } from '../../testing/asked-run.ts';
-import { newClientsMemory, rememberTrace } from './memory.ts';
-import { projectClients, type ClientsImage } from './project-clients.ts';
+import { createWhyRun } from '../../testing/why-run.ts';
+import { newClientsHistory, recordClientTrace } from './clients-history.ts';
+import { projectClients, type ClientsSnapshot } from './project-clients.ts';
 
 test('keeps the identity of unchanged parts between projections', () => {
-  const memory = newClientsMemory();
+  const memory = newClientsHistory();
   const reader = {
     type: 'addConsumer',
     name: 'consumer-2',
@@ -15,10 +15,10 @@ test('keeps the identity of unchanged parts between projections', () => {
   } as const;
   const player = newPlayer(
     { ...firstLook, commands: [{ atMs: 22_000, command: reader }] },
-    { onTrace: (record) => rememberTrace(memory, record) },
+    { onTrace: (record) => recordClientTrace(memory, record) },
   );
   const watch = { producer: 'producer-1', group: 'readers', record: null };
-  const look = (ms: number, before: ClientsImage | null): ClientsImage => {
+  const look = (ms: number, before: ClientsSnapshot | null): ClientsSnapshot => {
     playUntil(player, ms);
     return projectClients(player.world, memory, watch, before);
   };
@@ -32,14 +32,14 @@ test('keeps the identity of unchanged parts between projections', () => {
 });
 
 test('reports the same transaction state in the main view as in the Clients panel', () => {
-  const run = askedRun(transactions);
+  const run = createWhyRun(transactions);
   const seen = new Set<string | null>();
   for (let ms = 20_000; ms <= 46_000; ms += 1000) {
     run.playTo(ms);
     for (const { host, transactionState } of run.view().producers) {
       const { producer } = projectClients(
         run.world,
-        newClientsMemory(),
+        newClientsHistory(),
         { producer: host, group: null, record: null },
         null,
       ).view;

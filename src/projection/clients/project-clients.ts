@@ -1,25 +1,25 @@
 import type { World } from '../../engine/world/world-state.ts';
-import { projectProducer, type ProducerImage } from '../producer/project-producer.ts';
+import { projectProducer, type ProducerPanelSnapshot } from '../producer/project-producer.ts';
 import { share } from '../share.ts';
 import type { ClientsView, ClientsWatch } from './panel-view.ts';
 import { deliveryOf } from './delivery.ts';
 import { journeyOf } from './journey.ts';
-import type { ClientsMemory } from './memory.ts';
+import type { ClientsHistory } from './clients-history.ts';
 import { rebalanceOf } from './rebalance.ts';
 
 /** The last projected view and the state that it was computed from. */
-export interface ClientsImage {
+export interface ClientsSnapshot {
   readonly view: ClientsView;
-  readonly producer: ProducerImage | null;
+  readonly producer: ProducerPanelSnapshot | null;
 }
 
 /** Projects the Clients panel. The view keeps its identity if nothing in it changed. */
 export function projectClients(
   world: World,
-  memory: ClientsMemory,
+  memory: ClientsHistory,
   watch: ClientsWatch,
-  before: ClientsImage | null,
-): ClientsImage {
+  before: ClientsSnapshot | null,
+): ClientsSnapshot {
   const producer = watch.producer === null ? null : projectProducer(world, watch.producer, before?.producer ?? null);
   const view: ClientsView = {
     producer: producer?.view ?? null,

@@ -2,7 +2,7 @@ import { mapEntries, mapGet, mapValues } from '../../engine/kernel/persistent-ma
 import { NEW_APPLICATION } from '../../engine/client/consumer/state/application-state.ts';
 import type { ConsumerSettings } from '../../engine/client/consumer/state/consumer-settings.ts';
 import {
-  NOT_TOLD,
+  UNKNOWN_OFFSET,
   type ConsumedPartition,
   type ConsumerConfig,
   type ConsumerState,
@@ -11,10 +11,10 @@ import { coordinatorId } from '../../engine/client/consumer/state/coordinator-lo
 import type { ProducerState } from '../../engine/client/producer/producer-state.ts';
 import type { BrokerId } from '../../engine/kernel/units.ts';
 import { programOf, type Runner } from '../../engine/machine/runner.ts';
-import { isGone } from '../../engine/world/client-machines.ts';
+import { isRemoved } from '../../engine/world/client-machines.ts';
 import type {
   ApplicationView,
-  BelievedLeader,
+  CachedLeader,
   CompressionView,
   ConsumerView,
   MemberView,
@@ -27,13 +27,13 @@ import type { ProcessView } from '../view.ts';
 export function producerOf(runner: Runner, process: ProcessView, killed: readonly BrokerId[] = []): ProducerView[] {
   const { spec } = runner.environment;
   const program = programOf(runner);
-  if (program.kind !== 'producer' || isGone(runner)) return [];
+  if (program.kind !== 'producer' || isRemoved(runner)) return [];
   const { config } = program;
   const state = runner.state.process.state?.kind === 'producer' ? runner.state.process.state.state : null;
   const settings = state?.settings;
   const manager = state?.transactionManager ?? null;
   const queued = state === null ? [] : mapValues(state.queues).flat();
-  const leaders: BelievedLeader[] =
+  const leaders: CachedLeader[] =
     state === null
       ? []
       : mapValues(state.metadata.topics).flatMap((topic) =>
@@ -72,14 +72,14 @@ export function producerOf(runner: Runner, process: ProcessView, killed: readonl
  */
 function hasRecordsFor(
   { queues, requests, grid, config }: ProducerState,
-  leaders: readonly BelievedLeader[],
+  leaders: readonly CachedLeader[],
   id: BrokerId,
 ): boolean {
   if (mapValues(requests).some(({ nodeId }) => nodeId === id)) return true;
-  const goesOn = grid !== null && config.workload.recordsPerSecond > 0 && config.workload.keyCount > 0;
+  const stackDirection = grid !== null && config.workload.recordsPerSecond > 0 && config.workload.keyCount > 0;
   return leaders.some(({ key, leader }) => {
     const queue = leader === id ? mapGet(queues, key) : undefined;
-    return queue !== undefined && (goesOn || queue.length > 0);
+    return queue !== undefined && (stackDirection || queue.length > 0);
   });
 }
 
@@ -93,7 +93,7 @@ function compressionOf(state: ProducerState | null): CompressionView | null {
 export function consumerOf(runner: Runner, process: ProcessView): ConsumerView[] {
   const { spec } = runner.environment;
   const program = programOf(runner);
-  if (program.kind !== 'consumer' || isGone(runner)) return [];
+  if (program.kind !== 'consumer' || isRemoved(runner)) return [];
   const state = runner.state.process.state?.kind === 'consumer' ? runner.state.process.state.state : null;
   const parts = state === null ? [] : mapEntries(state.partitions);
   return [
@@ -154,7 +154,7 @@ function positionOf(state: ConsumerState, key: string, part: ConsumedPartition):
     committed,
     lag: lagOf(state.settings, part),
     isPaused: paused,
-    highWatermark: position === null || highWatermark === NOT_TOLD ? null : highWatermark,
+    highWatermark: position === null || highWatermark === UNKNOWN_OFFSET ? null : highWatermark,
     leader: mapGet(state.metadata.topics, topic)?.partitions[partition]?.leader ?? -1,
   };
 }
@@ -174,5 +174,5 @@ export function lagOf(
 ): number | null {
   const end = isolation === 'read_committed' ? lastStableOffset : highWatermark;
   // After an offset reset, the position can be past the last fetched end offset.
-  return position === null || end === NOT_TOLD ? null : Math.max(0, end - position);
+  return position === null || end === UNKNOWN_OFFSET ? null : Math.max(0, end - position);
 }

@@ -3,7 +3,7 @@ import type { Command } from '../../engine/world/command.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { RebalanceView } from './panel-view.ts';
-import { newClientsMemory, rememberTrace } from './memory.ts';
+import { newClientsHistory, recordClientTrace } from './clients-history.ts';
 import { projectClients } from './project-clients.ts';
 
 function addReader(name: string): Command {
@@ -16,13 +16,13 @@ function addReader(name: string): Command {
 
 describe('the latest rebalance of a group', () => {
   test("reports the triggering member, the join order and each member's partitions before and after", () => {
-    const memory = newClientsMemory();
+    const memory = newClientsHistory();
     const commands = [
       { atMs: 23_000, command: addReader('consumer-2') },
       { atMs: 45_000, command: addReader('consumer-3') },
       { atMs: 70_000, command: { type: 'killProcess', machine: 'consumer-2' } as const },
     ];
-    const player = newPlayer({ ...firstLook, commands }, { onTrace: (record) => rememberTrace(memory, record) });
+    const player = newPlayer({ ...firstLook, commands }, { onTrace: (record) => recordClientTrace(memory, record) });
     const lookAt = (ms: number): RebalanceView | null => {
       playUntil(player, ms);
       return projectClients(player.world, memory, { producer: null, group: 'readers', record: null }, null).view

@@ -1,12 +1,12 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { RebalanceMember, RebalanceView } from './panel-view.ts';
-import type { ClientsMemory } from './memory.ts';
+import type { ClientsHistory } from './clients-history.ts';
 
-type Told<Type extends TraceRecord['event']['type']> = Extract<TraceRecord['event'], { type: Type }>;
+type EventOfType<Type extends TraceRecord['event']['type']> = Extract<TraceRecord['event'], { type: Type }>;
 
 /** Returns a group's latest rebalance, or null if the retained history has none. */
-export function rebalanceOf({ groups }: ClientsMemory, groupId: string): RebalanceView | null {
+export function rebalanceOf({ groups }: ClientsHistory, groupId: string): RebalanceView | null {
   const own = groups.items.filter(
     ({ event }) => ('groupId' in event && event.groupId === groupId) || ('group' in event && event.group === groupId),
   );
@@ -33,19 +33,19 @@ export function rebalanceOf({ groups }: ClientsMemory, groupId: string): Rebalan
 type Partitions = ReadonlyMap<string, readonly string[]>;
 
 function assignmentOf(record: TraceRecord | undefined): Partitions {
-  const event = record?.event as Told<'GroupAssigned'> | undefined;
+  const event = record?.event as EventOfType<'GroupAssigned'> | undefined;
   return new Map((event?.assignment ?? []).map((member) => [member.clientId, member.partitions]));
 }
 
 /** Returns when a member sent a JoinGroup that was already pending when the rebalance started, or that triggered it. */
-function alreadyJoining(earlier: readonly TraceRecord[], client: string): InstantUs | null {
+function pendingJoinUs(earlier: readonly TraceRecord[], client: string): InstantUs | null {
   const latest = earlier.findLast(
     ({ event }) => (event.type === 'GroupJoining' || event.type === 'GenerationJoined') && event.client === client,
   );
   return latest?.event.type === 'GroupJoining' ? latest.id.atUs : null;
 }
 
-interface Around {
+interface AssignmentChange {
   readonly before: Partitions;
   readonly after: Partitions | null;
 }
@@ -54,7 +54,7 @@ interface Around {
 function membersOf(
   earlier: readonly TraceRecord[],
   later: readonly TraceRecord[],
-  { before, after }: Around,
+  { before, after }: AssignmentChange,
 ): RebalanceMember[] {
   const names = new Set([...before.keys(), ...(after?.keys() ?? [])]);
   for (const { event } of later)
@@ -68,7 +68,7 @@ function membersOf(
     );
     return {
       client,
-      joiningUs: when('GroupJoining') ?? alreadyJoining(earlier, client),
+      joiningUs: when('GroupJoining') ?? pendingJoinUs(earlier, client),
       joinedUs: when('GenerationJoined'),
       assignedUs: when('PartitionsAssigned'),
       isLeader: later.some(

@@ -7,11 +7,11 @@ export interface Ring<T> {
   readonly items: T[];
 }
 
-export function newRing<T>(kept: number): Ring<T> {
-  return { kept, items: [] };
+export function newRing<T>(capacity: number): Ring<T> {
+  return { kept: capacity, items: [] };
 }
 
-export function remember<T>({ kept, items }: Ring<T>, item: T): void {
+export function pushToRing<T>({ kept: capacity, items }: Ring<T>, item: T): void {
   items.push(item);
-  if (items.length >= kept * 1.25) items.splice(0, items.length - kept);
+  if (items.length >= capacity * 1.25) items.splice(0, items.length - capacity);
 }

@@ -14,7 +14,7 @@ test('without any ZooKeeper server topics and their tanks stay in view, records 
   });
   const viewAt = (atMs: number) => {
     playUntil(player, atMs);
-    return projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
+    return projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
   };
   const before = viewAt(23_900);
   const after = viewAt(30_000);

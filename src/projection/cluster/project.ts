@@ -1,22 +1,22 @@
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
-import type { Ghosts } from '../../engine/invariants/invariant.ts';
+import type { CheckerState } from '../../engine/invariants/invariant.ts';
 import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
 import type { MachineState } from '../../engine/machine/contract.ts';
 import type { ProcessState } from '../../engine/machine/process-kinds.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
-import { oldBehaviours, resolveFeatures } from '../../engine/protocol/features.ts';
+import { legacySwitches, resolveFeatures } from '../../engine/protocol/features.ts';
 import type { KafkaServerState } from '../../engine/process/kafka-server-state.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { configsOf } from '../configs.ts';
 import { consumerOf, producerOf } from '../clients/project-machines.ts';
 import { groupsOf } from '../groups/project-groups.ts';
 import { linksOf } from '../links.ts';
-import { partitionsByKey, replicaOn } from '../look-up.ts';
+import { partitionsByKey, replicaOn } from '../lookup.ts';
 import { lossesOf } from '../losses.ts';
 import { messagesOf } from '../messages.ts';
-import { minIsrInForce, minIsrOf } from '../min-isr.ts';
-import { remember } from '../remember.ts';
+import { effectiveMinIsr, minIsrOf } from '../min-isr.ts';
+import { memoize } from '../memoize.ts';
 import { diskOf, divergence, replicasOfFiles, replicasOfRunning } from '../replica-rows.ts';
 import type {
   AdminView,
@@ -35,7 +35,7 @@ import { clusterImage, serversOf } from '../../engine/world/cluster-image.ts';
 
 export interface ProjectionInput {
   readonly world: World;
-  readonly ghosts: Pick<Ghosts, 'breaches' | 'losses' | 'forfeits'>;
+  readonly checkerState: Pick<CheckerState, 'violations' | 'losses' | 'permittedLosses'>;
   readonly events: readonly EventView[];
 }
 
@@ -52,7 +52,7 @@ export function projectView(input: ProjectionInput): View {
   );
   const configs = configsOf(world, image);
   const killed = killedOf(world.scenario, brokers);
-  const lost = [...input.ghosts.losses, ...input.ghosts.forfeits];
+  const lost = [...input.checkerState.losses, ...input.checkerState.permittedLosses];
   return {
     nowUs: world.nowUs,
     run: runOf(world, { topics, partitions, configs }),
@@ -68,9 +68,9 @@ export function projectView(input: ProjectionInput): View {
     links: linksOf(world),
     ...messagesOf(world),
     events: input.events,
-    invariants: invariantsOf(input.ghosts),
+    invariants: invariantsOf(input.checkerState),
     lostRecordCount: lost.reduce((sum, loss) => sum + loss.recordCount, 0),
-    hasLostToOldBug: input.ghosts.losses.some(
+    hasLostToOldBug: input.checkerState.losses.some(
       ({ kind, recordCount }) => kind === 'truncation by an older rule' && recordCount > 0,
     ),
     losses: lossesOf(lost, input.events),
@@ -79,19 +79,19 @@ export function projectView(input: ProjectionInput): View {
 }
 
 /** The ids of killed brokers. The array keeps its identity until a broker is killed or started. */
-const killedOf = remember((_scenario: World['scenario'], brokers: readonly BrokerView[]) =>
+const killedOf = memoize((_scenario: World['scenario'], brokers: readonly BrokerView[]) =>
   brokers.filter(({ process }) => process === 'killed').map(({ brokerId }) => brokerId),
 );
 
 /** A machine's rows are recomputed only if its state has changed since the last frame. */
-const brokerRows = remember(
+const brokerRows = memoize(
   (runner: Runner, _state: MachineState, partitions: readonly PartitionView[], codecs: Codecs) =>
     brokerOf(runner, partitions, codecs),
 );
-const producerRows = remember((runner: Runner, _state: MachineState, killed: readonly number[]) =>
+const producerRows = memoize((runner: Runner, _state: MachineState, killed: readonly number[]) =>
   producerOf(runner, processOf(runner), killed),
 );
-const consumerRows = remember((runner: Runner, _state: MachineState) => consumerOf(runner, processOf(runner)));
+const consumerRows = memoize((runner: Runner, _state: MachineState) => consumerOf(runner, processOf(runner)));
 
 function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'configs'>): RunView {
   const { scenario } = world;
@@ -100,7 +100,7 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
   const partition = cluster.partitions.find(({ topic }) => topic === first?.topic);
   const minIsr =
     partition === undefined
-      ? minIsrInForce(first?.configs, cluster.configs.brokers[0]?.sources)
+      ? effectiveMinIsr(first?.configs, cluster.configs.brokers[0]?.sources)
       : minIsrOf(cluster, partition);
   return {
     scenario: scenario.name,
@@ -108,7 +108,7 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
     facts: `acks=${acks}, min.insync.replicas=${minIsr}`,
     mode: 'zookeeper',
     timing: scenario.cluster.timing,
-    features: oldBehaviours(resolveFeatures(scenario.cluster.features ?? {})),
+    features: legacySwitches(resolveFeatures(scenario.cluster.features ?? {})),
     seed: world.seed,
     servers: serversOf(world),
     text: scenario.text ?? { en: '', ko: '' },
@@ -223,16 +223,16 @@ function markDivergence(brokers: readonly BrokerView[], partitions: readonly Par
   });
 }
 
-const divergenceOf = remember(divergence);
+const divergenceOf = memoize(divergence);
 
 function adminOf(runner: Runner): AdminView[] {
   const { spec } = runner.environment;
   return spec.process.kind === 'admin' ? [{ host: spec.host, name: spec.host, process: processOf(runner) }] : [];
 }
 
-function invariantsOf(ghosts: Pick<Ghosts, 'breaches'>): InvariantView[] {
+function invariantsOf(checkerState: Pick<CheckerState, 'violations'>): InvariantView[] {
   return INVARIANT_IDS.map((id) => {
-    const breach = ghosts.breaches.find((one) => one.invariant === id);
+    const breach = checkerState.violations.find((one) => one.invariant === id);
     return { id, holds: breach === undefined, detail: breach?.detail ?? '', brokenAtUs: breach?.at.atUs ?? null };
   });
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { acks1LosesData } from '../../scenario/built-in/acks1-loses-data.ts';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
-import { askedRun } from '../../testing/asked-run.ts';
+import { createWhyRun } from '../../testing/why-run.ts';
 import { differencesOf, hostsThatDiffer } from './differences.ts';
 
 const here = fixtureView('failover', 0);
@@ -34,10 +34,12 @@ describe('differences between two branches', () => {
   });
 
   test('include an acks=1 loss in one branch, but not a loss in both', () => {
-    const [lossy, calm] = [askedRun(acks1LosesData), askedRun({ ...acks1LosesData, commands: [] })].map((run) => {
-      run.playTo(47_000);
-      return run.view();
-    });
+    const [lossy, calm] = [createWhyRun(acks1LosesData), createWhyRun({ ...acks1LosesData, commands: [] })].map(
+      (run) => {
+        run.playTo(47_000);
+        return run.view();
+      },
+    );
     if (lossy === undefined || calm === undefined) throw new Error('two views expected');
     expect(differencesOf(lossy, calm)).toContainEqual({
       type: 'lost',

@@ -11,7 +11,7 @@ export type Difference =
       readonly there: ProcessView | null;
     }
   | { readonly type: 'controller'; readonly here: BrokerId | null; readonly there: BrokerId | null }
-  | { readonly type: 'leader'; readonly key: PartitionKey; readonly here: Led; readonly there: Led }
+  | { readonly type: 'leader'; readonly key: PartitionKey; readonly here: Leadership; readonly there: Leadership }
   | {
       readonly type: 'isr';
       readonly key: PartitionKey;
@@ -27,7 +27,7 @@ export type Difference =
       readonly where: 'here' | 'there';
     };
 
-export interface Led {
+export interface Leadership {
   /** -1 or null if there is no leader. */
   readonly leader: BrokerId | null;
   readonly leaderEpoch: LeaderEpoch;
@@ -36,10 +36,10 @@ export interface Led {
 /** Returns the differences between two branches at the same simulated time, most important first. */
 export function differencesOf(here: View, there: View): Difference[] {
   return [
-    ...processes(here, there),
-    ...lost(here, there),
-    ...controllers(here, there),
-    ...here.partitions.flatMap((part) => ofPartition(part, here, there)),
+    ...processDifferences(here, there),
+    ...lossDifferences(here, there),
+    ...controllerDifferences(here, there),
+    ...here.partitions.flatMap((part) => partitionDifferences(part, here, there)),
   ];
 }
 
@@ -56,7 +56,7 @@ export function hostsThatDiffer(differences: readonly Difference[]): ReadonlySet
   return hosts;
 }
 
-function processes(here: View, there: View): Difference[] {
+function processDifferences(here: View, there: View): Difference[] {
   const machines = (view: View): readonly { readonly host: string; readonly process: ProcessView }[] => [
     ...view.brokers,
     ...view.quorum.servers,
@@ -71,7 +71,7 @@ function processes(here: View, there: View): Difference[] {
   });
 }
 
-function lost({ losses: here }: View, { losses: there }: View): Difference[] {
+function lossDifferences({ losses: here }: View, { losses: there }: View): Difference[] {
   const only = (own: readonly LossView[], other: readonly LossView[], where: 'here' | 'there'): Difference[] =>
     own
       .filter(
@@ -84,13 +84,13 @@ function lost({ losses: here }: View, { losses: there }: View): Difference[] {
   return [...only(here, there, 'here'), ...only(there, here, 'there')];
 }
 
-function controllers({ metadata: here }: View, { metadata: there }: View): Difference[] {
+function controllerDifferences({ metadata: here }: View, { metadata: there }: View): Difference[] {
   return here.controller === there.controller
     ? []
     : [{ type: 'controller', here: here.controller, there: there.controller }];
 }
 
-function ofPartition(part: PartitionView, here: View, there: View): Difference[] {
+function partitionDifferences(part: PartitionView, here: View, there: View): Difference[] {
   const other = there.partitions.find((one) => one.key === part.key);
   if (other === undefined || part.topic.startsWith('__')) return [];
   const { key } = part;
@@ -98,12 +98,12 @@ function ofPartition(part: PartitionView, here: View, there: View): Difference[]
   if (part.leader !== other.leader) found.push({ type: 'leader', key, here: part, there: other });
   if (part.isr.slice().sort(ascending).join() !== other.isr.slice().sort(ascending).join())
     found.push({ type: 'isr', key, here: part.isr, there: other.isr });
-  const [own, others] = [committed(here, part), committed(there, other)];
+  const [own, others] = [highWatermarkOf(here, part), highWatermarkOf(there, other)];
   if (own !== others) found.push({ type: 'highWatermark', key, here: own, there: others });
   return found;
 }
 
-function committed(view: View, { key, leader }: PartitionView): Offset {
+function highWatermarkOf(view: View, { key, leader }: PartitionView): Offset {
   const replicas = view.brokers.flatMap((broker) =>
     broker.replicas.filter((one) => one.key === key).map((replica) => ({ id: broker.brokerId, replica })),
   );

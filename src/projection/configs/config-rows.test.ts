@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { BrokerConfigSources } from '../../engine/configs/broker-sources.ts';
 import type { ConfigsView, TopicView } from '../view.ts';
 import {
-  alterationOf,
+  alterConfigCommand,
   choicesOf,
   configRows,
   configSubjects,
@@ -69,13 +69,13 @@ describe('config rows', () => {
   });
 
   test('alters a config on the selected subject, and allows removing it only where it was set', () => {
-    expect(alterationOf(BROKER, 'log.retention.ms', null)).toEqual({
+    expect(alterConfigCommand(BROKER, 'log.retention.ms', null)).toEqual({
       type: 'alterConfig',
       broker: 1,
       remove: ['log.retention.ms'],
     });
-    expect(alterationOf(CLUSTER, 'a', 'b')).toEqual({ type: 'alterConfig', broker: 'default', set: { a: 'b' } });
-    expect(alterationOf(TOPIC, 'a', 'b')).toEqual({ type: 'alterConfig', topic: 'orders', set: { a: 'b' } });
+    expect(alterConfigCommand(CLUSTER, 'a', 'b')).toEqual({ type: 'alterConfig', broker: 'default', set: { a: 'b' } });
+    expect(alterConfigCommand(TOPIC, 'a', 'b')).toEqual({ type: 'alterConfig', topic: 'orders', set: { a: 'b' } });
     expect(isSetHere(row(BROKER, 'log.retention.ms'), BROKER)).toBe(true);
     expect(isSetHere(row(BROKER, 'log.segment.bytes'), BROKER)).toBe(false);
     expect(isSetHere(row(TOPIC, 'segment.bytes'), TOPIC)).toBe(false);

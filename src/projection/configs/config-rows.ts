@@ -10,7 +10,7 @@ import {
   describeTopicConfigs,
   type DescribedConfig,
 } from '../../engine/configs/describe-configs.ts';
-import { isObeyed, topicConfigOf } from '../../engine/configs/obeyed-configs.ts';
+import { isSupportedConfig, topicConfigOf } from '../../engine/configs/supported-configs.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { ConfigsView, View } from '../view.ts';
 
@@ -82,7 +82,9 @@ function brokerRows(sources: BrokerConfigSources, timing: ConfigTexts): readonly
   const rows = told.map((config) => rowOf(config, 'broker', timing));
   const untold = CONFIG_TABLES.broker.filter(
     (def) =>
-      def.update === 'dynamic-only' && isObeyed('broker', def.name) && !told.some((config) => config.name === def.name),
+      def.update === 'dynamic-only' &&
+      isSupportedConfig('broker', def.name) &&
+      !told.some((config) => config.name === def.name),
   );
   const throttles = untold.map((def): ConfigRow => ({
     ...definitionOf('broker', def.name, def),
@@ -91,11 +93,14 @@ function brokerRows(sources: BrokerConfigSources, timing: ConfigTexts): readonly
     from: null,
     changeable: true,
   }));
-  return [...rows.map((row) => (row.value === null ? { ...row, from: standInOf(row, rows) } : row)), ...throttles];
+  return [
+    ...rows.map((row) => (row.value === null ? { ...row, from: effectiveSynonym(row, rows) } : row)),
+    ...throttles,
+  ];
 }
 
 /** Returns the synonym that applies to an unset config, such as `log.retention.hours` for `log.retention.ms`. */
-function standInOf({ name }: ConfigRow, rows: readonly ConfigRow[]): string | null {
+function effectiveSynonym({ name }: ConfigRow, rows: readonly ConfigRow[]): string | null {
   return (
     brokerConfigSynonyms(name).find((synonym) => rows.some((row) => row.name === synonym && row.value !== null)) ?? null
   );
@@ -148,7 +153,7 @@ function definitionOf(
     kafkaDefault: def?.defaultText ?? null,
     valid: def?.valid ?? null,
     type: def?.type ?? 'UNKNOWN',
-    obeyed: isObeyed(owner, name),
+    obeyed: isSupportedConfig(owner, name),
     topicConfig: owner === 'broker' ? topicConfigOf(name) : null,
   };
 }
@@ -172,7 +177,7 @@ function clientRows({ clients, timing }: ConfigsView, name: string): readonly Co
 }
 
 /** Returns the command that sets a config, or removes it if `value` is null. Client configs cannot be altered. */
-export function alterationOf(subject: ConfigSubject, name: string, value: string | null): Command {
+export function alterConfigCommand(subject: ConfigSubject, name: string, value: string | null): Command {
   const entity =
     subject.kind === 'topic'
       ? { topic: subject.topic }

@@ -1,16 +1,16 @@
 import {
-  PARTITION_CHART,
-  REPLICA_CHART,
+  PARTITION_TRANSITIONS,
+  REPLICA_TRANSITIONS,
   type PartitionState,
   type ReplicaState,
-} from '../../engine/control-plane/zookeeper/controller/charts.ts';
+} from '../../engine/control-plane/zookeeper/controller/transitions.ts';
 import type { ControllerEvent } from '../../engine/control-plane/zookeeper/controller/state.ts';
 import type { BrokerId, ControllerEpoch, HostName } from '../../engine/kernel/units.ts';
 
 /** The engine's statecharts, re-exported for the components that draw them. */
-export { PARTITION_CHART, REPLICA_CHART };
+export { PARTITION_TRANSITIONS, REPLICA_TRANSITIONS };
 export type { PartitionState, ReplicaState };
-export type { Chart } from '../../engine/kernel/chart.ts';
+export type { TransitionTable } from '../../engine/kernel/transition-table.ts';
 
 /**
  * The brokers that consider themselves the controller, by broker id. There is normally one, and two while a deposed
@@ -36,7 +36,7 @@ export interface ControllerView {
   readonly channels: readonly ChannelView[];
 }
 
-export const GREATEST_LISTED = 8;
+export const MAX_LISTED = 8;
 
 export interface EventRow {
   readonly type: ControllerEvent['type'];
@@ -49,13 +49,13 @@ export interface CurrentEventView extends EventRow {
   readonly steps: readonly string[];
   readonly stepCount: number;
   /** The pending ZooKeeper call, or null if there is none. */
-  readonly awaits: AwaitedAnswers | null;
+  readonly awaits: AwaitedResponses | null;
 }
 
-export interface AwaitedAnswers {
+export interface AwaitedResponses {
   /** The next operation without a response, such as `getData /brokers/topics/orders`. */
   readonly operation: string;
-  readonly answeredCount: number;
+  readonly responseCount: number;
   readonly askedCount: number;
   /** If false, the call is resent when the session reconnects. */
   readonly isConnected: boolean;

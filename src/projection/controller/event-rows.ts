@@ -4,10 +4,10 @@ import type { Task } from '../../engine/control-plane/zookeeper/controller/steps
 import type { EventRow } from './controller-view.ts';
 
 export function eventRow(event: ControllerEvent): EventRow {
-  return { type: event.type, about: aboutOf(event) };
+  return { type: event.type, about: eventSubject(event) };
 }
 
-function aboutOf(event: ControllerEvent): string {
+function eventSubject(event: ControllerEvent): string {
   switch (event.type) {
     case 'PartitionModifications':
     case 'TopicUncleanLeaderElectionEnable':
@@ -42,7 +42,7 @@ export function stepText(task: Task): string {
     case 'partitionsOnline':
       return `${partitions(task.keys)} → OnlinePartition (${task.strategy})`;
     case 'replicasTo':
-      return `${many(task.replicas.length, 'replica')} → ${task.state}`;
+      return `${pluralize(task.replicas.length, 'replica')} → ${task.state}`;
     case 'hostedTo':
       return `replicas of ${task.brokers.join(', ')} → ${task.state}`;
     case 'takeOffline':
@@ -71,9 +71,9 @@ export function stepText(task: Task): string {
 }
 
 function partitions(keys: readonly string[]): string {
-  return keys.length === 1 ? (keys[0] ?? '') : many(keys.length, 'partition');
+  return keys.length === 1 ? (keys[0] ?? '') : pluralize(keys.length, 'partition');
 }
 
-function many(count: number, one: string): string {
+function pluralize(count: number, one: string): string {
   return `${count} ${one}${count === 1 ? '' : 's'}`;
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { give, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
-import { projectControllers, type ControllersImage } from './project-controllers.ts';
-import { PARTITION_CHART, REPLICA_CHART } from './controller-view.ts';
+import { projectControllers, type ControllersSnapshot } from './project-controllers.ts';
+import { PARTITION_TRANSITIONS, REPLICA_TRANSITIONS } from './controller-view.ts';
 
 describe('the controller view', () => {
   test('shows the current event, the queue and the requests in flight, with incremental counts equal to a full recount', () => {
@@ -13,7 +13,7 @@ describe('the controller view', () => {
         { atMs: 25_000, command: { type: 'killProcess', machine: 'b3' } },
       ],
     });
-    let image: ControllersImage | null = null;
+    let image: ControllersSnapshot | null = null;
     const awaited = new Set<string>();
     const sent = new Set<string>();
     let longest = 0;
@@ -46,8 +46,8 @@ describe('the controller view', () => {
         { brokerId: 3, state: 'OfflineReplica' },
       ],
     });
-    expect(Object.keys(image?.view[0]?.partitionCounts ?? {})).toEqual(Object.keys(PARTITION_CHART.states));
-    expect(Object.keys(image?.view[0]?.replicaCounts ?? {})).toEqual(Object.keys(REPLICA_CHART.states));
+    expect(Object.keys(image?.view[0]?.partitionCounts ?? {})).toEqual(Object.keys(PARTITION_TRANSITIONS.states));
+    expect(Object.keys(image?.view[0]?.replicaCounts ?? {})).toEqual(Object.keys(REPLICA_TRANSITIONS.states));
     const again = projectControllers(player.world, 'orders-0', image);
     expect(again.view).toBe(image?.view);
   });

@@ -1,4 +1,4 @@
-import type { PartitionState, ReplicaState } from '../../engine/control-plane/zookeeper/controller/charts.ts';
+import type { PartitionState, ReplicaState } from '../../engine/control-plane/zookeeper/controller/transitions.ts';
 import {
   replicaKey,
   type ActiveController,
@@ -12,8 +12,8 @@ import type { KafkaServerState } from '../../engine/process/kafka-server-state.t
 import type { World } from '../../engine/world/world-state.ts';
 import { share } from '../share.ts';
 import {
-  GREATEST_LISTED,
-  type AwaitedAnswers,
+  MAX_LISTED,
+  type AwaitedResponses,
   type ChannelRequestRow,
   type ChannelView,
   type ControllersView,
@@ -23,7 +23,7 @@ import { eventRow, stepText } from './event-rows.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 
 /** The last projected view and the states that its counts were computed from. */
-export interface ControllersImage {
+export interface ControllersSnapshot {
   readonly view: ControllersView;
   readonly counted: ReadonlyMap<string, CountedStates>;
 }
@@ -41,8 +41,8 @@ interface CountedStates {
 export function projectControllers(
   world: World,
   focus: string | null,
-  before: ControllersImage | null,
-): ControllersImage {
+  before: ControllersSnapshot | null,
+): ControllersSnapshot {
   const counted = new Map<string, CountedStates>();
   const views: ControllerView[] = [];
   let elected: number | null | undefined;
@@ -114,11 +114,11 @@ function queueOf(server: KafkaServerState): Pick<ControllerView, 'current' | 'qu
         ? null
         : {
             ...eventRow(current.event),
-            steps: current.tasks.slice(0, GREATEST_LISTED).map(stepText),
+            steps: current.tasks.slice(0, MAX_LISTED).map(stepText),
             stepCount: current.tasks.length,
             awaits: awaitedOf(server, current),
           },
-    queue: queue.slice(0, GREATEST_LISTED).map(eventRow),
+    queue: queue.slice(0, MAX_LISTED).map(eventRow),
     queuedCount: queue.length,
   };
 }
@@ -127,12 +127,12 @@ function queueOf(server: KafkaServerState): Pick<ControllerView, 'current' | 'qu
 function awaitedOf(
   { session }: KafkaServerState,
   { awaiting }: NonNullable<ControllerState['current']>,
-): AwaitedAnswers | null {
+): AwaitedResponses | null {
   const pending = awaiting === null ? undefined : session.calls.find(({ call }) => call.tag === awaiting.tag);
   if (pending === undefined) return null;
   const { operations } = pending.call;
-  const answeredCount = pending.results.length;
-  const next = operations[answeredCount];
+  const responseCount = pending.results.length;
+  const next = operations[responseCount];
   const path =
     next === undefined
       ? ''
@@ -144,7 +144,7 @@ function awaitedOf(
         : next.path;
   return {
     operation: `${next?.op ?? ''} ${path}`,
-    answeredCount,
+    responseCount,
     askedCount: operations.length,
     isConnected: session.status === 'connected',
   };
@@ -166,7 +166,7 @@ function channelOf({ brokerId, queue, sending }: BrokerChannel): ChannelView {
   return {
     brokerId,
     sending: sending && head !== undefined ? requestRow(head) : null,
-    waiting: waiting.slice(0, GREATEST_LISTED).map(requestRow),
+    waiting: waiting.slice(0, MAX_LISTED).map(requestRow),
     waitingCount: waiting.length,
   };
 }

@@ -71,24 +71,24 @@ export function readFilesOf(world: World, host: HostName, prefix: string): reado
 }
 
 function partOf(cache: FileTree, status: FileStatus, from: number): FilePart {
-  const whole = readFile(cache, status.path) ?? new Uint8Array();
-  return { path: status.path, version: status.version, ...cutPart(status.path, whole, from) };
+  const content = readFile(cache, status.path) ?? new Uint8Array();
+  return { path: status.path, version: status.version, ...cutPart(status.path, content, from) };
 }
 
 /** Returns a copy of the part that contains position `from`, or of the last part if `from` is past the end. */
 export function cutPart(
   path: string,
-  whole: Uint8Array,
+  content: Uint8Array,
   from: number,
 ): Pick<FilePart, 'from' | 'bytes' | 'previous' | 'next'> {
-  const starts = startsOfParts(path, whole);
+  const starts = startsOfParts(path, content);
   let at = 0;
   while (at + 1 < starts.length && (starts[at + 1] ?? 0) <= from) at += 1;
   const start = starts[at] ?? 0;
   const next = starts[at + 1] ?? null;
   return {
     from: start,
-    bytes: whole.slice(start, next ?? whole.length),
+    bytes: content.slice(start, next ?? content.length),
     previous: at === 0 ? null : (starts[at - 1] ?? null),
     next,
   };
@@ -98,19 +98,19 @@ export function cutPart(
  * Returns where the parts start. Each must be decodable on its own, so it starts at a batch or an index entry. Files
  * with an overall checksum or count are not split.
  */
-function startsOfParts(path: string, whole: Uint8Array): number[] {
+function startsOfParts(path: string, content: Uint8Array): number[] {
   const kind = fileKindOf(path);
   switch (kind) {
     case 'log':
-      return batchParts(whole);
+      return batchParts(content);
     case 'index':
     case 'timeindex':
     case 'txnindex':
-      return alignedParts(whole.length, ENTRY_BYTES[kind]);
+      return alignedParts(content.length, ENTRY_BYTES[kind]);
     case 'unknown':
-      return alignedParts(whole.length, 1);
+      return alignedParts(content.length, 1);
     default:
-      return whole.length <= MOST_WHOLE_BYTES ? [0] : alignedParts(whole.length, 1);
+      return content.length <= MAX_UNSPLIT_BYTES ? [0] : alignedParts(content.length, 1);
   }
 }
 
@@ -118,7 +118,7 @@ function startsOfParts(path: string, whole: Uint8Array): number[] {
  * The size above which even unsplittable files are split. Brokers never write such files, but a user can drop one on
  * the page.
  */
-const MOST_WHOLE_BYTES = 4 * 1024 * 1024;
+const MAX_UNSPLIT_BYTES = 4 * 1024 * 1024;
 const ENTRY_BYTES = { index: 8, timeindex: 12, txnindex: 34 } as const;
 
 function alignedParts(sizeBytes: number, entryBytes: number): number[] {
@@ -129,19 +129,19 @@ function alignedParts(sizeBytes: number, entryBytes: number): number[] {
 }
 
 /** Splits a log at batch boundaries. Bytes after an invalid batch are split by size. */
-function batchParts(whole: Uint8Array): number[] {
+function batchParts(content: Uint8Array): number[] {
   const starts = [0];
   let position = 0;
   let partStart = 0;
-  while (position < whole.length) {
-    const batch = batchBytesAt(whole, position);
-    const end = batch === null ? Math.min(whole.length, partStart + PART_BYTES) : position + batch.length;
+  while (position < content.length) {
+    const batch = batchBytesAt(content, position);
+    const end = batch === null ? Math.min(content.length, partStart + PART_BYTES) : position + batch.length;
     if (batch !== null && position > partStart && end - partStart > PART_BYTES) {
       starts.push(position);
       partStart = position;
     }
     position = end;
-    if (batch === null && position < whole.length) {
+    if (batch === null && position < content.length) {
       starts.push(position);
       partStart = position;
     }

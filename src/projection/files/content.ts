@@ -8,13 +8,13 @@ export type Content =
 
 const SHOWN_CHARACTERS = 200;
 const SHOWN_BYTES = 64;
-const GREATEST_BYTES_PER_CHARACTER = 4;
+const MAX_BYTES_PER_CHARACTER = 4;
 const NULL: Content = { is: 'null' };
 
 export function contentOf(bytes: Uint8Array | null): Content {
   if (bytes === null) return NULL;
   const sizeBytes = bytes.length;
-  const text = utf8Decode(bytes.subarray(0, SHOWN_CHARACTERS * GREATEST_BYTES_PER_CHARACTER));
+  const text = utf8Decode(bytes.subarray(0, SHOWN_CHARACTERS * MAX_BYTES_PER_CHARACTER));
   if (!Array.from(text).some(isUnprintable)) {
     const isCut = text.length > SHOWN_CHARACTERS;
     return { is: 'text', shown: isCut ? text.slice(0, SHOWN_CHARACTERS) : text, sizeBytes, isCut };
@@ -29,13 +29,13 @@ function isUnprintable(character: string): boolean {
   return code === 0xfffd || code === 0x7f || (code < 0x20 && code !== 9 && code !== 10 && code !== 13);
 }
 
-const LAST_TIME_MS = 8_640_000_000_000_000n;
+const MAX_DATE_MS = 8_640_000_000_000_000n;
 
 /**
  * Formats a timestamp as `1700000000000 (2023-11-14 22:13:20.000 UTC)`. Values outside the date range, such as -1, are
  * shown as plain numbers.
  */
 export function timeText({ epochMs }: Time): string {
-  if (epochMs < 0n || epochMs > LAST_TIME_MS) return String(epochMs);
+  if (epochMs < 0n || epochMs > MAX_DATE_MS) return String(epochMs);
   return `${epochMs} (${new Date(Number(epochMs)).toISOString().replace('T', ' ').replace('Z', ' UTC')})`;
 }

@@ -153,7 +153,7 @@ export type FieldId = keyof FieldValues;
 export interface ReasonValues {
   readonly tooFewForBatch: { readonly leftBytes: number };
   readonly batchTooShort: { readonly batchLength: number };
-  readonly batchCut: { readonly saidBytes: number; readonly leftBytes: number };
+  readonly batchCut: { readonly declaredBytes: number; readonly leftBytes: number };
   readonly otherMagic: { readonly magic: number };
   readonly wrongCrc: Checksum;
   readonly behindWrongCrc: null;

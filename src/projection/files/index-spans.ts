@@ -1,4 +1,4 @@
-import { brokenSpan, FieldReader, span, type Decoded, type FileProblem, type FileSpan } from './span.ts';
+import { brokenSpan, FieldReader, span, type Decoded, type FileDecodeError, type FileSpan } from './span.ts';
 
 interface Row {
   readonly span: FileSpan;
@@ -68,7 +68,7 @@ export function txnIndexSpans(bytes: Uint8Array, origin: number): Decoded {
 
 function tableSpans({ bytes, origin, entryBytes, isPreallocated, readRow }: Table): Decoded {
   const spans: FileSpan[] = [];
-  let problem: FileProblem | null = null;
+  let problem: FileDecodeError | null = null;
   let before: bigint | null = null;
   let at = 0;
   const wholeBytes = bytes.length - (bytes.length % entryBytes);
@@ -94,15 +94,15 @@ function tableSpans({ bytes, origin, entryBytes, isPreallocated, readRow }: Tabl
   }
   if (at < bytes.length) {
     const reason = { reason: 'partOfEntry', values: { entryBytes, leftBytes: bytes.length - at } } as const;
-    const kafkaSays = `found ${bytes.length} bytes which is neither positive nor a multiple of ${entryBytes}`;
-    problem ??= corrupt(reason, origin + at, kafkaSays);
+    const kafkaMessage = `found ${bytes.length} bytes which is neither positive nor a multiple of ${entryBytes}`;
+    problem ??= corrupt(reason, origin + at, kafkaMessage);
     spans.push(brokenSpan({ from: origin + at, to: origin + bytes.length }, reason));
   }
   return { spans, problem };
 }
 
-function corrupt(reason: FileProblem['reason'], at: number, kafkaSays: string | null = null): FileProblem {
-  return { error: 'CorruptIndexException', reason, at, kafkaSays };
+function corrupt(reason: FileDecodeError['reason'], at: number, kafkaMessage: string | null = null): FileDecodeError {
+  return { error: 'CorruptIndexException', reason, at, kafkaMessage };
 }
 
 /** Returns the position after the last nonzero byte. */

@@ -11,22 +11,22 @@ import {
 } from '../../engine/protocol/record-batch.ts';
 import type { Attributes, Reason } from './fields.ts';
 import { recordSpans } from './record-spans.ts';
-import { brokenSpan, FieldReader, span, type Decoded, type FileProblem, type FileSpan } from './span.ts';
+import { brokenSpan, FieldReader, span, type Decoded, type FileDecodeError, type FileSpan } from './span.ts';
 
 const CODEC_NAMES = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
-const SMALLEST_BATCH_BYTES = BATCH_OVERHEAD_BYTES;
+const MIN_BATCH_BYTES = BATCH_OVERHEAD_BYTES;
 /** The decompression limit. No valid batch is larger. */
-const MOST_DECOMPRESSED_BYTES = 64 * 1024 * 1024;
+const MAX_DECOMPRESSED_BYTES = 64 * 1024 * 1024;
 const MAGIC_AT = 16;
 const CRC_FROM = 21;
 
 /** Decodes a `.log` file, or a part that starts at a batch boundary. `origin` is the part's position in the file. */
 export function logSpans(bytes: Uint8Array, origin: number, codecs: Codecs): Decoded {
   const spans: FileSpan[] = [];
-  let problem: FileProblem | null = null;
+  let problem: FileDecodeError | null = null;
   let at = 0;
   while (at < bytes.length) {
-    const whole = wholeBatch(bytes, at);
+    const whole = readBatchSize(bytes, at);
     if (!whole.ok) {
       problem ??= corrupt(whole.reason, origin + at);
       spans.push(brokenSpan({ from: origin + at, to: origin + bytes.length }, whole.reason));
@@ -40,24 +40,25 @@ export function logSpans(bytes: Uint8Array, origin: number, codecs: Codecs): Dec
   return { spans, problem };
 }
 
-function corrupt(reason: Reason, at: number): FileProblem {
-  const kafkaSays =
+function corrupt(reason: Reason, at: number): FileDecodeError {
+  const kafkaMessage =
     reason.reason === 'wrongCrc'
       ? `Record is corrupt (stored crc = ${reason.values.stored}, computed crc = ${reason.values.computed})`
       : null;
-  return { error: 'CORRUPT_MESSAGE', reason, at, kafkaSays };
+  return { error: 'CORRUPT_MESSAGE', reason, at, kafkaMessage };
 }
 
-type WholeBatch = { readonly ok: true; readonly sizeBytes: number } | { readonly ok: false; readonly reason: Reason };
+type BatchSizeResult =
+  { readonly ok: true; readonly sizeBytes: number } | { readonly ok: false; readonly reason: Reason };
 
-function wholeBatch(bytes: Uint8Array, at: number): WholeBatch {
+function readBatchSize(bytes: Uint8Array, at: number): BatchSizeResult {
   const leftBytes = bytes.length - at;
   if (leftBytes < LOG_OVERHEAD_BYTES) return { ok: false, reason: { reason: 'tooFewForBatch', values: { leftBytes } } };
   const sizeBytes = batchSizeBytes(bytes.subarray(at, at + LOG_OVERHEAD_BYTES));
-  if (sizeBytes < SMALLEST_BATCH_BYTES)
+  if (sizeBytes < MIN_BATCH_BYTES)
     return { ok: false, reason: { reason: 'batchTooShort', values: { batchLength: sizeBytes - LOG_OVERHEAD_BYTES } } };
   if (sizeBytes > leftBytes)
-    return { ok: false, reason: { reason: 'batchCut', values: { saidBytes: sizeBytes, leftBytes } } };
+    return { ok: false, reason: { reason: 'batchCut', values: { declaredBytes: sizeBytes, leftBytes } } };
   const magic = bytes[at + MAGIC_AT] ?? 0;
   return magic === 2 ? { ok: true, sizeBytes } : { ok: false, reason: { reason: 'otherMagic', values: { magic } } };
 }
@@ -66,7 +67,7 @@ function batchSpan(
   batch: Uint8Array,
   origin: number,
   codecs: Codecs,
-): { readonly span: FileSpan; readonly problem: FileProblem | null } {
+): { readonly span: FileSpan; readonly problem: FileDecodeError | null } {
   const crc = { stored: storedCrc(batch), computed: crc32c(batch, CRC_FROM) >>> 0 };
   const isSound = crc.stored === crc.computed;
   const header = headerFields(batch, origin, crc);
@@ -141,7 +142,7 @@ function contentSpans(batch: Uint8Array, origin: number, codecs: Codecs): Decode
     return read.ok ? { spans: read.spans, problem: null } : broken(read.reason);
   }
   if (batch.length === BATCH_OVERHEAD_BYTES) return { spans: [], problem: null };
-  const opened = codecs.decompress(codec, batch.subarray(BATCH_OVERHEAD_BYTES), MOST_DECOMPRESSED_BYTES);
+  const opened = codecs.decompress(codec, batch.subarray(BATCH_OVERHEAD_BYTES), MAX_DECOMPRESSED_BYTES);
   if (opened === null) return broken({ reason: 'notDecompressed', values: { codec } });
   const read = recordSpans(batch, { bytes: opened, at: 0 }, { place });
   if (!read.ok) return broken(read.reason);

@@ -3,7 +3,7 @@ import { isControlBatch, recordCount } from '../../engine/protocol/record-batch.
 import { readVarint, readVarlong, type Cursor } from '../../engine/protocol/varint.ts';
 import { contentOf } from './content.ts';
 import type { FieldId, FieldValues, Reason, RecordText } from './fields.ts';
-import { span, type FileSpan, type Place } from './span.ts';
+import { span, type FileSpan, type ByteRange } from './span.ts';
 
 const CONTROL_TYPES = [
   'ABORT',
@@ -21,19 +21,19 @@ const MARKER_BYTES = 6;
  * How to position record spans: relative to `origin` in the file, or all at the range of the compressed data that they
  * came from.
  */
-export type RecordsPlace = { readonly origin: number } | { readonly place: Place };
+export type RecordsPosition = { readonly origin: number } | { readonly place: ByteRange };
 
 export type RecordSpans =
   { readonly ok: true; readonly spans: readonly FileSpan[] } | { readonly ok: false; readonly reason: Reason };
 
 /** Decodes a batch's records from `cursor` to the end of its bytes. */
-export function recordSpans(batch: Uint8Array, cursor: Cursor, where: RecordsPlace): RecordSpans {
-  const reader = new RecordReader(cursor, where, factsOf(batch));
+export function recordSpans(batch: Uint8Array, cursor: Cursor, where: RecordsPosition): RecordSpans {
+  const reader = new RecordReader(cursor, where, batchInfoOf(batch));
   const spans: FileSpan[] = [];
   try {
     for (let i = 0; i < recordCount(batch); i++) spans.push(reader.record());
   } catch (error) {
-    if (error instanceof BrokenRecord) return { ok: false, reason: error.reason };
+    if (error instanceof CorruptRecordError) return { ok: false, reason: error.reason };
     if (error instanceof DecodeError) return { ok: false, reason: { reason: 'endlessNumber', values: null } };
     throw error;
   }
@@ -44,7 +44,7 @@ export function recordSpans(batch: Uint8Array, cursor: Cursor, where: RecordsPla
 }
 
 /** Used only for control flow within this file. */
-class BrokenRecord extends Error {
+class CorruptRecordError extends Error {
   readonly reason: Reason;
 
   constructor(reason: Reason) {
@@ -53,14 +53,14 @@ class BrokenRecord extends Error {
   }
 }
 
-interface BatchFacts {
+interface BatchInfo {
   readonly baseOffset: bigint;
   readonly baseTimestamp: bigint;
   readonly appendTime: bigint | null;
   readonly isControl: boolean;
 }
 
-function factsOf(batch: Uint8Array): BatchFacts {
+function batchInfoOf(batch: Uint8Array): BatchInfo {
   const view = new DataView(batch.buffer, batch.byteOffset, batch.byteLength);
   const isAppendTime = (view.getInt16(21) & 0x08) !== 0;
   return {
@@ -73,12 +73,12 @@ function factsOf(batch: Uint8Array): BatchFacts {
 
 class RecordReader {
   private readonly cursor: Cursor;
-  private readonly where: RecordsPlace;
-  private readonly facts: BatchFacts;
+  private readonly where: RecordsPosition;
+  private readonly facts: BatchInfo;
   /** The spans of the current record. */
   private parts: FileSpan[] = [];
 
-  constructor(cursor: Cursor, where: RecordsPlace, facts: BatchFacts) {
+  constructor(cursor: Cursor, where: RecordsPosition, facts: BatchInfo) {
     this.cursor = cursor;
     this.where = where;
     this.facts = facts;
@@ -91,7 +91,7 @@ class RecordReader {
     const sizeBytes = readVarint(cursor);
     const end = cursor.at + sizeBytes;
     if (sizeBytes < 0 || end > cursor.bytes.length)
-      throw new BrokenRecord({ reason: 'recordSize', values: { sizeBytes, at: start } });
+      throw new CorruptRecordError({ reason: 'recordSize', values: { sizeBytes, at: start } });
     this.put(start, 'recordLength', sizeBytes);
     const attributesAt = cursor.at;
     cursor.at += 1;
@@ -108,7 +108,7 @@ class RecordReader {
     this.put(offsetAt, 'offsetDelta', { delta, offset });
     const text = facts.isControl ? this.controlContent() : this.content();
     this.headers();
-    if (cursor.at !== end) throw new BrokenRecord({ reason: 'recordSize', values: { sizeBytes, at: start } });
+    if (cursor.at !== end) throw new CorruptRecordError({ reason: 'recordSize', values: { sizeBytes, at: start } });
     return span(this.placeOf(start), 'record', { offset, text }, this.parts);
   }
 
@@ -142,11 +142,11 @@ class RecordReader {
     const countAt = cursor.at;
     const count = readVarint(cursor);
     if (count < 0 || count > cursor.bytes.length - cursor.at)
-      throw new BrokenRecord({ reason: 'headerCount', values: { count } });
+      throw new CorruptRecordError({ reason: 'headerCount', values: { count } });
     this.put(countAt, 'headersCount', count);
     for (let i = 0; i < count; i++) {
       if (this.bytes('headerKeyLength', 'headerKey') === null)
-        throw new BrokenRecord({ reason: 'headerWithoutKey', values: null });
+        throw new CorruptRecordError({ reason: 'headerWithoutKey', values: null });
       this.bytes('headerValueLength', 'headerValue');
     }
   }
@@ -162,7 +162,7 @@ class RecordReader {
     this.put(at, lengthField, sizeBytes);
     if (sizeBytes === -1) return null;
     if (sizeBytes < 0 || cursor.at + sizeBytes > cursor.bytes.length) {
-      throw new BrokenRecord({ reason: 'fieldSize', values: { field: lengthField, sizeBytes, at } });
+      throw new CorruptRecordError({ reason: 'fieldSize', values: { field: lengthField, sizeBytes, at } });
     }
     const contentAt = cursor.at;
     cursor.at += sizeBytes;
@@ -175,7 +175,7 @@ class RecordReader {
     this.parts.push(span(this.placeOf(from, to), field, value));
   }
 
-  private placeOf(from: number, to = this.cursor.at): Place {
+  private placeOf(from: number, to = this.cursor.at): ByteRange {
     return 'place' in this.where ? this.where.place : { from: this.where.origin + from, to: this.where.origin + to };
   }
 }

@@ -1,6 +1,6 @@
 import { crc32c } from '../../engine/protocol/crc32c.ts';
 import type { Reason } from './fields.ts';
-import { brokenSpan, FieldReader, span, type Decoded, type FileProblem, type FileSpan } from './span.ts';
+import { brokenSpan, FieldReader, span, type Decoded, type FileDecodeError, type FileSpan } from './span.ts';
 
 const HEADER_BYTES = 10;
 const ENTRY_BYTES = 46;
@@ -17,7 +17,7 @@ export function snapshotSpans(bytes: Uint8Array, origin: number): Decoded {
   const version = read.field('snapshotVersion', read.int16());
   const crc = read.field('snapshotCrc', { stored: read.uint32(), computed: crc32c(bytes, CRC_FROM) >>> 0 });
   const count = read.field('producerCount', read.int32());
-  const reason = problemOf({ version, crc, count, sizeBytes: bytes.length });
+  const reason = validateHeader({ version, crc, count, sizeBytes: bytes.length });
   if (reason !== null)
     return {
       spans: [...read.spans, ...brokenRest(bytes, origin, HEADER_BYTES, reason)],
@@ -34,7 +34,7 @@ interface Header {
   readonly sizeBytes: number;
 }
 
-function problemOf({ version, crc, count, sizeBytes }: Header): Reason | null {
+function validateHeader({ version, crc, count, sizeBytes }: Header): Reason | null {
   if (version !== VERSION) return { reason: 'snapshotVersion', values: { version } };
   if (crc.stored !== crc.computed) return { reason: 'wrongCrc', values: crc };
   return count * ENTRY_BYTES === sizeBytes - HEADER_BYTES
@@ -42,11 +42,11 @@ function problemOf({ version, crc, count, sizeBytes }: Header): Reason | null {
     : { reason: 'snapshotCount', values: { count, sizeBytes } };
 }
 
-function corrupt(reason: Reason, at: number): FileProblem {
-  return { error: 'CorruptSnapshotException', reason, at, kafkaSays: sentenceOf(reason) };
+function corrupt(reason: Reason, at: number): FileDecodeError {
+  return { error: 'CorruptSnapshotException', reason, at, kafkaMessage: kafkaMessageOf(reason) };
 }
 
-function sentenceOf(reason: Reason): string | null {
+function kafkaMessageOf(reason: Reason): string | null {
   if (reason.reason === 'snapshotVersion') return `Snapshot contained an unknown file version ${reason.values.version}`;
   if (reason.reason !== 'wrongCrc') return null;
   return `Snapshot is corrupt (CRC is no longer valid). Stored crc: ${reason.values.stored}. Computed crc: ${reason.values.computed}`;

@@ -1,11 +1,11 @@
 import { FIELDS, type FieldId, type FieldValues, type Reason, type SpanKind } from './fields.ts';
 
 /** A field id paired with a value of the matching type. */
-export type Told<F extends FieldId = FieldId> = {
+export type FieldWithValue<F extends FieldId = FieldId> = {
   readonly [K in F]: { readonly field: K; readonly value: FieldValues[K] };
 }[F];
 
-export interface Place {
+export interface ByteRange {
   readonly from: number;
   readonly to: number;
 }
@@ -13,8 +13,8 @@ export interface Place {
 /**
  * A decoded byte range [from, to). Siblings are contiguous and do not overlap, and children lie within their parent.
  */
-export type FileSpan = Place &
-  Told & {
+export type FileSpan = ByteRange &
+  FieldWithValue & {
     readonly kind: SpanKind;
     readonly children: readonly FileSpan[];
     /** Set if the children were decompressed. Each then has the same range as this span. */
@@ -22,18 +22,18 @@ export type FileSpan = Place &
   };
 
 /** A decoding error, with Kafka's error name and the byte position where it starts. */
-export interface FileProblem {
+export interface FileDecodeError {
   readonly error: string;
   readonly reason: Reason;
   readonly at: number;
   /** The exact message that Kafka logs for this error, or null if it has none. */
-  readonly kafkaSays: string | null;
+  readonly kafkaMessage: string | null;
 }
 
 export interface Decoded {
   readonly spans: readonly FileSpan[];
   /** The first error. The rest of the file is decoded as far as possible. */
-  readonly problem: FileProblem | null;
+  readonly problem: FileDecodeError | null;
 }
 
 export interface DecodedFile extends Decoded {
@@ -56,7 +56,7 @@ export type FileKind =
 const NO_CHILDREN: readonly FileSpan[] = [];
 
 export function span<F extends FieldId>(
-  place: Place,
+  place: ByteRange,
   field: F,
   value: FieldValues[F],
   children = NO_CHILDREN,
@@ -65,7 +65,7 @@ export function span<F extends FieldId>(
   return { from: place.from, to: place.to, field, value, kind: FIELDS[field].kind, children } as unknown as FileSpan;
 }
 
-export function brokenSpan(place: Place, reason: Reason): FileSpan {
+export function brokenSpan(place: ByteRange, reason: Reason): FileSpan {
   return span(place, 'broken', reason);
 }
 

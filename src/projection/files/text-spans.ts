@@ -1,6 +1,6 @@
 import { utf8Decode } from '../../engine/kernel/bytes.ts';
 import { decodeEpochCheckpoint, decodeOffsetCheckpoint } from '../../engine/log/checkpoint-files.ts';
-import { span, type Decoded, type FileProblem, type FileSpan, type Place } from './span.ts';
+import { span, type Decoded, type FileDecodeError, type FileSpan, type ByteRange } from './span.ts';
 
 /** The field that each `*-offset-checkpoint` file stores per partition. */
 const CHECKPOINTS = {
@@ -16,10 +16,10 @@ export function isOffsetCheckpoint(name: string): name is OffsetCheckpointName {
   return Object.hasOwn(CHECKPOINTS, name);
 }
 
-type Naming = (place: Place, text: string, index: number) => FileSpan;
+type LineDecoder = (place: ByteRange, text: string, index: number) => FileSpan;
 
 /** Returns one span per line, including its newline. */
-function lineSpans(bytes: Uint8Array, origin: number, name: Naming): FileSpan[] {
+function lineSpans(bytes: Uint8Array, origin: number, name: LineDecoder): FileSpan[] {
   const spans: FileSpan[] = [];
   let from = 0;
   while (from < bytes.length) {
@@ -44,7 +44,7 @@ export function offsetCheckpointSpans(
       ? heading(place, text, index)
       : span(place, CHECKPOINTS[file.name], { partition: `${topic}-${partition}`, offset });
   });
-  return { spans, problem: problemOf(decodeOffsetCheckpoint(utf8Decode(bytes), file.path), origin) };
+  return { spans, problem: decodeErrorOf(decodeOffsetCheckpoint(utf8Decode(bytes), file.path), origin) };
 }
 
 /** Decodes `leader-epoch-checkpoint`: a version, a count, then lines of epoch and start offset. */
@@ -53,20 +53,20 @@ export function epochCheckpointSpans(bytes: Uint8Array, origin: number, path: st
     const [epoch = '', startOffset = ''] = text.split(' ');
     return index < 2 ? heading(place, text, index) : span(place, 'epochEntry', { epoch, startOffset });
   });
-  return { spans, problem: problemOf(decodeEpochCheckpoint(utf8Decode(bytes), path), origin) };
+  return { spans, problem: decodeErrorOf(decodeEpochCheckpoint(utf8Decode(bytes), path), origin) };
 }
 
-function heading(place: Place, text: string, index: number): FileSpan {
+function heading(place: ByteRange, text: string, index: number): FileSpan {
   return span(place, index === 0 ? 'checkpointVersion' : 'checkpointCount', text);
 }
 
-function problemOf(
+function decodeErrorOf(
   read: { readonly ok: true } | { readonly ok: false; readonly message: string },
   at: number,
-): FileProblem | null {
+): FileDecodeError | null {
   return read.ok
     ? null
-    : { error: 'IOException', reason: { reason: 'checkpoint', values: null }, at, kafkaSays: read.message };
+    : { error: 'IOException', reason: { reason: 'checkpoint', values: null }, at, kafkaMessage: read.message };
 }
 
 const PROPERTIES = {

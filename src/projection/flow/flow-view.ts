@@ -15,7 +15,7 @@ export interface FlowWatch {
    * If true, each ZooKeeper server has its own column. Otherwise the ensemble has one column and its internal messages
    * are hidden.
    */
-  readonly serversApart: boolean;
+  readonly separatesServers: boolean;
   /** The end of the displayed range, or null to follow the current time. */
   readonly untilUs: InstantUs | null;
   /** The duration that fits on one screen. */
@@ -30,21 +30,21 @@ export interface FlowWatch {
 export const ENSEMBLE = 'zookeeper';
 
 /** A time range of the diagram. Ranges are ordered and contiguous, and the last one extends to the current time. */
-export interface FlowStretch {
+export interface TimeRange {
   readonly fromUs: InstantUs;
   readonly toUs: InstantUs;
   /** The message counts of a collapsed range, largest first, or null if the range is expanded. */
-  readonly folded: readonly FoldedCount[] | null;
+  readonly folded: readonly CollapsedCount[] | null;
 }
 
 /** A message count in a collapsed range. Lost messages count both in their category and under `lost`. */
-export interface FoldedCount {
+export interface CollapsedCount {
   readonly what: FlowGroup | 'lost';
   readonly count: number;
 }
 
 /** The delivery status of a message at the displayed time. */
-export type Fate =
+export type DeliveryStatus =
   | 'underWay'
   | 'taken'
   /** The message was not delivered, because the process or the connection had ended. */
@@ -62,14 +62,14 @@ export interface FlowMessage {
   readonly sentUs: InstantUs;
   /** The expected arrival time. For a held message it equals `sentUs`. */
   readonly arrivesUs: InstantUs;
-  readonly fate: Fate;
-  readonly said: Said;
+  readonly fate: DeliveryStatus;
+  readonly said: MessageSummary;
   /** The label priority. When two labels overlap, the higher weight wins. */
   readonly weight: number;
 }
 
 /** A language-independent summary of a message, for the focused partition. */
-export type Said =
+export type MessageSummary =
   | { readonly type: 'produce'; readonly recordCount: number }
   | { readonly type: 'acknowledged'; readonly offset: Offset }
   /** An error response, with Kafka's error name. */
@@ -88,7 +88,7 @@ export type Said =
   | { readonly type: 'zooKeeper'; readonly text: string };
 
 /** An interval in which a broker considers itself the leader of the focused partition. */
-export interface FlowReign {
+export interface FlowLeadership {
   readonly host: HostName;
   readonly leaderEpoch: LeaderEpoch;
   readonly fromUs: InstantUs;
@@ -117,7 +117,7 @@ export interface FlowDowntime {
 }
 
 /** An event shown as a label beside its column. */
-export interface FlowMark {
+export interface FlowMarker {
   readonly key: string;
   readonly column: string;
   readonly atUs: InstantUs;
@@ -127,14 +127,14 @@ export interface FlowMark {
 
 export interface FlowView {
   readonly focus: PartitionKey | null;
-  readonly stretches: readonly FlowStretch[];
+  readonly stretches: readonly TimeRange[];
   /** The messages in expanded ranges, ordered by send time. */
   readonly messages: readonly FlowMessage[];
   /** The number of messages in expanded ranges that were omitted because of the limit. */
   readonly unseenCount: number;
-  readonly reigns: readonly FlowReign[];
+  readonly leaderships: readonly FlowLeadership[];
   readonly waits: readonly FlowWait[];
-  readonly marks: readonly FlowMark[];
+  readonly marks: readonly FlowMarker[];
   readonly downtimes: readonly FlowDowntime[];
   /** Whether the run has history before the first range. */
   readonly hasEarlier: boolean;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
-import { playedFlow } from '../../testing/played-flow.ts';
+import { playReplayableRun } from '../../testing/replayable-run.ts';
 import { ENSEMBLE, FLOW_GROUPS, type FlowMessage, type FlowView, type FlowWatch } from './flow-view.ts';
 import { FlowProjector } from './project-flow.ts';
 import { FlowRecording } from './recording.ts';
@@ -13,7 +13,7 @@ const WATCH: FlowWatch = {
   focus: 'orders-0',
   hidden: [],
   groups: FLOW_GROUPS.filter((group) => group !== 'pulse'),
-  serversApart: false,
+  separatesServers: false,
   untilUs: null,
   screenUs: 2 * SECOND_US,
   screens: 2,
@@ -22,7 +22,7 @@ const WATCH: FlowWatch = {
 
 function recorded(scenario: Scenario, fromS: number, toS: number): FlowRecording {
   const recording = new FlowRecording(
-    playedFlow(scenario, { keptMs: fromS * 1000, untilMs: toS * 1000 }),
+    playReplayableRun(scenario, { keptMs: fromS * 1000, untilMs: toS * 1000 }),
     fromS * SECOND_US,
   );
   recording.extend(toS * SECOND_US);
@@ -98,7 +98,7 @@ describe('the message flow of a leader failover', () => {
   });
 
   test('shows the old leader until it is killed and the new one from when it is notified', () => {
-    const [old, next] = view.reigns;
+    const [old, next] = view.leaderships;
     expect(old).toMatchObject({ host: 'b1', leaderEpoch: 0, toUs: 26 * SECOND_US, staleFromUs: null });
     expect(next).toMatchObject({ host: 'b2', leaderEpoch: 1, toUs: null });
   });
@@ -126,7 +126,7 @@ describe('the message flow of a leader failover', () => {
     expect(less.messages.length).toBeGreaterThan(0);
     for (const { from, to, kind } of less.messages)
       expect([from === 'b3' || to === 'b3', kind]).toEqual([false, 'produce']);
-    const apart = projector.project({ ...WATCH, serversApart: true }, 36 * SECOND_US);
+    const apart = projector.project({ ...WATCH, separatesServers: true }, 36 * SECOND_US);
     expect(apart.messages.some(({ from, to }) => from.startsWith('zk') && to.startsWith('zk'))).toBe(true);
   });
 });

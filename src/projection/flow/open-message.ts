@@ -6,16 +6,16 @@ import type { World } from '../../engine/world/world-state.ts';
 import { messageOf } from '../messages.ts';
 import type { MessageView } from '../view.ts';
 import type { WhyStep } from '../why/why-view.ts';
-import type { Fate } from './flow-view.ts';
-import { fateOf } from './project-flow.ts';
+import type { DeliveryStatus } from './flow-view.ts';
+import { deliveryStatusOf } from './project-flow.ts';
 import type { SentMessage } from './recording.ts';
 import { kafkaSpans } from './bytes/kafka-spans.ts';
-import { zooKeeperBytes, type SpelledMessage } from './bytes/zookeeper-bytes.ts';
+import { zooKeeperBytes, type AnnotatedBytes } from './bytes/zookeeper-bytes.ts';
 
 /** The details shown in the message inspector. */
-export interface OpenedMessage extends SpelledMessage {
+export interface OpenedMessage extends AnnotatedBytes {
   readonly message: MessageView;
-  readonly fate: Fate;
+  readonly fate: DeliveryStatus;
   /** The API version, or null for ZooKeeper messages, which are not versioned. */
   readonly version: number | null;
   /** Kafka's correlation id or ZooKeeper's xid. A response has the same one as its request. */
@@ -27,7 +27,7 @@ export interface OpenedMessage extends SpelledMessage {
 }
 
 /** Encodes a message as its sender would, and labels every byte. */
-export function spellMessage(message: WireMessage, codecs: Codecs): SpelledMessage {
+export function encodeWithSpans(message: WireMessage, codecs: Codecs): AnnotatedBytes {
   if (message.kind !== 'request' && message.kind !== 'response') return zooKeeperBytes(message);
   const bytes = encodeFrame(message);
   return { bytes, spans: kafkaSpans(bytes, message, codecs) };
@@ -49,10 +49,10 @@ export function openMessage(
     toSocket: 0,
     port: 0,
   } as const;
-  const fate = fateOf(sent, nowUs);
+  const fate = deliveryStatusOf(sent, nowUs);
   const isKafka = message.kind === 'request' || message.kind === 'response';
   return {
-    ...spellMessage(message, world.codecs),
+    ...encodeWithSpans(message, world.codecs),
     message: { ...messageOf(world, packet, message, fate === 'held'), id: sent.id },
     fate,
     version: isKafka ? message.version : null,

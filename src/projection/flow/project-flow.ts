@@ -4,26 +4,26 @@ import { kindBetween } from '../messages.ts';
 import type { MessageKind, PartitionKey } from '../view.ts';
 import {
   ENSEMBLE,
-  type Fate,
+  type DeliveryStatus,
   type FlowGroup,
-  type FlowMark,
+  type FlowMarker,
   type FlowMessage,
-  type FlowStretch,
+  type TimeRange,
   type FlowView,
   type FlowWait,
   type FlowWatch,
-  type FoldedCount,
+  type CollapsedCount,
 } from './flow-view.ts';
-import { partitionOf } from './marks.ts';
+import { partitionOf } from './markers.ts';
 import type { FlowRecording, SentMessage } from './recording.ts';
-import { sayingOf, type Saying } from './said.ts';
-import { stretchesOf, type Span } from './stretches.ts';
+import { summarizeMessage, type ClassifiedMessage } from './message-summary.ts';
+import { splitTimeRanges, type Span } from './time-ranges.ts';
 import { rolesOf } from '../../engine/machine/runner.ts';
 
 /** More messages than a screen can show. Any beyond this limit are only counted. */
-export const MOST_MESSAGES = 260;
+export const MAX_MESSAGES = 260;
 /** Messages with a lower weight do not keep a time range expanded. */
-const LEAST_TRAFFIC_WEIGHT = 4;
+const MIN_TRAFFIC_WEIGHT = 4;
 /**
  * How far back events are searched, per screen. Two screens cover the session timeout of a failed broker in both timing
  * profiles.
@@ -40,9 +40,9 @@ export function flowFromUs(
   return Math.max(0, Math.floor((nowUs - screens * Math.max(EVENTS_US, 2 * screenUs)) / stepUs) * stepUs);
 }
 
-interface Shown {
+interface ShownMessage {
   readonly sent: SentMessage;
-  readonly saying: Saying;
+  readonly classified: ClassifiedMessage;
   readonly from: string;
   readonly to: string;
 }
@@ -51,7 +51,7 @@ interface Shown {
 export class FlowProjector {
   readonly recording: FlowRecording;
   readonly focus: PartitionKey | null;
-  private readonly sayings = new Map<SentMessage, Saying | null>();
+  private readonly classifiedMessages = new Map<SentMessage, ClassifiedMessage | null>();
 
   constructor(recording: FlowRecording, focus: PartitionKey | null) {
     this.recording = recording;
@@ -61,13 +61,13 @@ export class FlowProjector {
   project(watch: FlowWatch, nowUs: InstantUs): FlowView {
     const fromUs = Math.max(this.recording.fromUs, flowFromUs(watch, nowUs));
     const all = this.shown(watch, fromUs, nowUs);
-    const drawn = all.filter(({ saying }) => watch.groups.includes(saying.group));
+    const drawn = all.filter(({ classified }) => watch.groups.includes(classified.group));
     const marks = this.marks(watch, fromUs, nowUs);
     const { screenUs, screens, unfolded } = watch;
-    const spans = stretchesOf({
+    const spans = splitTimeRanges({
       events: marks.map((mark) => mark.atUs),
       traffic: drawn
-        .filter(({ saying }) => saying.weight >= LEAST_TRAFFIC_WEIGHT)
+        .filter(({ classified }) => classified.weight >= MIN_TRAFFIC_WEIGHT)
         .map(({ sent }) => spanOf(sent, screenUs, nowUs)),
       fromUs,
       nowUs,
@@ -79,20 +79,20 @@ export class FlowProjector {
     const inSight = drawn.filter(({ sent }) =>
       open.some((span) => isWithin(span, sent.sentUs) || isWithin(span, arrivalOf(sent))),
     );
-    const messages = weightiest(inSight).map((shown) => this.message(shown, nowUs));
+    const messages = mostImportant(inSight).map((shown) => this.message(shown, nowUs));
     return {
       focus: this.focus,
-      stretches: spans.map((span): FlowStretch => ({
+      stretches: spans.map((span): TimeRange => ({
         fromUs: span.fromUs,
         toUs: span.toUs,
         folded: span.isOpen ? null : countsOf(all, span),
       })),
       messages,
       unseenCount: inSight.length - messages.length,
-      reigns:
+      leaderships:
         this.focus === null
           ? []
-          : this.recording.reigns
+          : this.recording.leaderships
               .of(this.focus, nowUs)
               .filter(({ host, toUs }) => !watch.hidden.includes(host) && (toUs ?? nowUs) > fromUs),
       waits: this.waits(drawn, open, nowUs),
@@ -105,24 +105,24 @@ export class FlowProjector {
   }
 
   /** Returns the messages that concern the focused partition and pass between two visible columns. */
-  private shown(watch: FlowWatch, fromUs: InstantUs, nowUs: InstantUs): readonly Shown[] {
-    const shown: Shown[] = [];
+  private shown(watch: FlowWatch, fromUs: InstantUs, nowUs: InstantUs): readonly ShownMessage[] {
+    const shown: ShownMessage[] = [];
     for (const sent of this.recording.sent) {
       if (sent.sentUs >= nowUs || (arrivalOf(sent) < fromUs && sent.sentUs < fromUs)) continue;
       const [from, to] = [this.columnOf(sent.from, watch), this.columnOf(sent.to, watch)];
       if (from === null || to === null || from === to) continue;
-      const saying = this.sayingOf(sent);
-      if (saying !== null) shown.push({ sent, saying, from, to });
+      const classified = this.sayingOf(sent);
+      if (classified !== null) shown.push({ sent, classified, from, to });
     }
     return shown;
   }
 
-  private sayingOf(sent: SentMessage): Saying | null {
-    const known = this.sayings.get(sent);
+  private sayingOf(sent: SentMessage): ClassifiedMessage | null {
+    const known = this.classifiedMessages.get(sent);
     if (known !== undefined) return known;
-    const saying = sayingOf(this.recording, sent, this.focus);
-    this.sayings.set(sent, saying);
-    return saying;
+    const classified = summarizeMessage(this.recording, sent, this.focus);
+    this.classifiedMessages.set(sent, classified);
+    return classified;
   }
 
   private columnOf(rank: MachineRank, watch: FlowWatch): string | null {
@@ -130,42 +130,42 @@ export class FlowProjector {
     return columnOfHost(host, rolesOf(this.recording.world.surroundings, rank).includes('zookeeper'), watch);
   }
 
-  private message({ sent, saying, from, to }: Shown, nowUs: InstantUs): FlowMessage {
-    const fate = fateOf(sent, nowUs);
+  private message({ sent, classified, from, to }: ShownMessage, nowUs: InstantUs): FlowMessage {
+    const fate = deliveryStatusOf(sent, nowUs);
     return {
       id: sent.id,
-      kind: this.kindOf(sent, saying),
+      kind: this.kindOf(sent, classified),
       from,
       to,
       sentUs: sent.sentUs,
       arrivesUs: fate === 'held' ? sent.sentUs : arrivalOf(sent),
       fate,
-      said: saying.said,
-      weight: fate === 'lost' || fate === 'held' ? saying.weight + 2 : saying.weight,
+      said: classified.said,
+      weight: fate === 'lost' || fate === 'held' ? classified.weight + 2 : classified.weight,
     };
   }
 
-  private kindOf(sent: SentMessage, { said, group }: Saying): MessageKind {
+  private kindOf(sent: SentMessage, { said, group }: ClassifiedMessage): MessageKind {
     if (said.type === 'records') return 'data';
     if (group !== 'pulse') return group;
     if (sent.message.kind !== 'request' && sent.message.kind !== 'response') return 'zk';
     return kindBetween(this.recording.world, sent);
   }
 
-  private waits(drawn: readonly Shown[], open: readonly Span[], nowUs: InstantUs): readonly FlowWait[] {
+  private waits(drawn: readonly ShownMessage[], open: readonly Span[], nowUs: InstantUs): readonly FlowWait[] {
     const waits: FlowWait[] = [];
-    for (const { sent, saying, to } of drawn) {
+    for (const { sent, classified, to } of drawn) {
       const wait = waitOf(this.recording, sent, nowUs);
       if (wait === null || !open.some((span) => wait.fromUs < span.toUs && (wait.toUs ?? nowUs) > span.fromUs))
         continue;
-      waits.push({ id: sent.id, host: to, kind: this.kindOf(sent, saying), ...wait });
+      waits.push({ id: sent.id, host: to, kind: this.kindOf(sent, classified), ...wait });
     }
     return waits;
   }
 
-  private marks(watch: FlowWatch, fromUs: InstantUs, nowUs: InstantUs): readonly FlowMark[] {
+  private marks(watch: FlowWatch, fromUs: InstantUs, nowUs: InstantUs): readonly FlowMarker[] {
     const { surroundings } = this.recording.world;
-    return this.recording.marks.flatMap((record): FlowMark[] => {
+    return this.recording.marks.flatMap((record): FlowMarker[] => {
       const { id, host, event } = record;
       if (id.atUs < fromUs || id.atUs >= nowUs || !isAboutFocus(record, this.focus)) return [];
       const column = columnOfHost(host, rolesOf(surroundings, id.machine).includes('zookeeper'), watch);
@@ -176,8 +176,8 @@ export class FlowProjector {
   }
 }
 
-function columnOfHost(host: HostName, isServer: boolean, { hidden, serversApart }: FlowWatch): string | null {
-  const column = isServer && !serversApart ? ENSEMBLE : host;
+function columnOfHost(host: HostName, isServer: boolean, { hidden, separatesServers }: FlowWatch): string | null {
+  const column = isServer && !separatesServers ? ENSEMBLE : host;
   return hidden.includes(column) ? null : column;
 }
 
@@ -192,7 +192,7 @@ function arrivalOf({ sentUs, arrivesUs }: SentMessage): InstantUs {
 }
 
 /** Returns the delivery status of a message as of `nowUs`. */
-export function fateOf({ heldUntilUs, lostUs, arrivesUs }: SentMessage, nowUs: InstantUs): Fate {
+export function deliveryStatusOf({ heldUntilUs, lostUs, arrivesUs }: SentMessage, nowUs: InstantUs): DeliveryStatus {
   if (lostUs !== null && lostUs < nowUs) return 'lost';
   if (heldUntilUs !== null && heldUntilUs >= nowUs) return 'held';
   return arrivesUs < nowUs ? 'taken' : 'underWay';
@@ -208,7 +208,7 @@ function isWithin({ fromUs, toUs }: Span, atUs: InstantUs): boolean {
 }
 
 /** Requests that can wait in a purgatory (DelayedProduce, DelayedFetch, DelayedJoin and others). */
-const PARKED: ReadonlySet<string> = new Set([
+const PURGATORY_APIS: ReadonlySet<string> = new Set([
   'Produce',
   'Fetch',
   'JoinGroup',
@@ -226,7 +226,8 @@ function waitOf(
   nowUs: InstantUs,
 ): { readonly fromUs: InstantUs; readonly toUs: InstantUs | null } | null {
   const { message, takenStep, answer, arrivesUs, to } = sent;
-  if (message.kind !== 'request' || !PARKED.has(message.api) || takenStep === null || arrivesUs >= nowUs) return null;
+  if (message.kind !== 'request' || !PURGATORY_APIS.has(message.api) || takenStep === null || arrivesUs >= nowUs)
+    return null;
   if (message.api === 'Produce' && message.body.acks === 0) return null;
   if (answer !== null) {
     if (answer.sentStep === takenStep) return null;
@@ -238,20 +239,20 @@ function waitOf(
 }
 
 /** Returns up to `MAX_MESSAGES` messages with the highest weights, in chronological order. */
-function weightiest(shown: readonly Shown[]): readonly Shown[] {
-  const inTime = (a: Shown, b: Shown): number => a.sent.sentUs - b.sent.sentUs || a.sent.id - b.sent.id;
-  if (shown.length <= MOST_MESSAGES) return shown.slice().sort(inTime);
-  const byWeight = shown.slice().sort((a, b) => b.saying.weight - a.saying.weight || inTime(b, a));
-  return byWeight.slice(0, MOST_MESSAGES).sort(inTime);
+function mostImportant(shown: readonly ShownMessage[]): readonly ShownMessage[] {
+  const inTime = (a: ShownMessage, b: ShownMessage): number => a.sent.sentUs - b.sent.sentUs || a.sent.id - b.sent.id;
+  if (shown.length <= MAX_MESSAGES) return shown.slice().sort(inTime);
+  const byWeight = shown.slice().sort((a, b) => b.classified.weight - a.classified.weight || inTime(b, a));
+  return byWeight.slice(0, MAX_MESSAGES).sort(inTime);
 }
 
 /** Counts the messages of a collapsed range by category. */
-function countsOf(shown: readonly Shown[], { fromUs, toUs }: Span): readonly FoldedCount[] {
+function countsOf(shown: readonly ShownMessage[], { fromUs, toUs }: Span): readonly CollapsedCount[] {
   const counts = new Map<FlowGroup | 'lost', number>();
   const add = (what: FlowGroup | 'lost'): void => void counts.set(what, (counts.get(what) ?? 0) + 1);
-  for (const { sent, saying } of shown) {
+  for (const { sent, classified } of shown) {
     if (sent.sentUs < fromUs || sent.sentUs >= toUs) continue;
-    add(saying.group);
+    add(classified.group);
     if (sent.lostUs !== null && sent.lostUs < toUs) add('lost');
   }
   return [...counts]

@@ -8,12 +8,12 @@ import type { WireMessage } from '../../engine/protocol/wire.ts';
 import type { WorldSink } from '../../engine/world/world.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { messageId } from '../messages.ts';
-import { newToldOnce } from '../narration/told-once.ts';
-import { isToldInFlow } from './marks.ts';
-import { Reigns } from './reigns.ts';
+import { newEventDeduplicator } from '../narration/event-deduplicator.ts';
+import { hasFlowMarker } from './markers.ts';
+import { LeadershipTracker } from './leadership.ts';
 
 /** Replays past parts of a run. */
-export interface RunAgain {
+export interface RunReplayer {
   /** Returns a private copy of the world at that time. */
   worldAt(atUs: InstantUs): World;
   /** Advances such a copy, applying the run's recorded commands. */
@@ -56,22 +56,22 @@ export class FlowRecording {
   readonly marks: TraceRecord[] = [];
   /** The intervals in which processes were down. A process that stops abandons its pending requests. */
   readonly downtimes: { readonly host: HostName; readonly fromUs: InstantUs; toUs: InstantUs }[] = [];
-  readonly reigns: Reigns;
+  readonly leaderships: LeadershipTracker;
   readonly world: World;
   /** Incremented on every change that may affect the diagram. */
   version = 0;
-  private readonly again: RunAgain;
+  private readonly again: RunReplayer;
   private readonly known = new Map<number, SentMessage>();
   private readonly open = new Map<string, SentMessage>();
   private readonly held = new Map<WireMessage, SentMessage>();
-  private readonly told = newToldOnce();
+  private readonly told = newEventDeduplicator();
   private readonly sink: WorldSink;
 
-  constructor(again: RunAgain, fromUs: InstantUs) {
+  constructor(again: RunReplayer, fromUs: InstantUs) {
     this.fromUs = fromUs;
     this.again = again;
     this.world = again.worldAt(fromUs);
-    this.reigns = new Reigns(this.world);
+    this.leaderships = new LeadershipTracker(this.world);
     for (const { environment, state } of this.world.runners)
       if (!ALIVE.has(state.process.status))
         this.downtimes.push({ host: environment.spec.host, fromUs: -Infinity, toUs: Infinity });
@@ -134,7 +134,7 @@ export class FlowRecording {
     };
     this.sent.push(entry);
     this.known.set(entry.id, entry);
-    const question = questionKey(packet, message);
+    const question = correlationKey(packet, message);
     if (question?.asks === true) this.open.set(question.key, entry);
     else if (question !== null) {
       entry.request = this.open.get(question.key) ?? null;
@@ -158,9 +158,9 @@ export class FlowRecording {
 
   private tells(record: TraceRecord): void {
     const { event } = record;
-    this.reigns.tell(record);
+    this.leaderships.tell(record);
     this.lives(record);
-    if (!isToldInFlow(record) || !this.told.isNews(event)) return;
+    if (!hasFlowMarker(record) || !this.told.isFirstReport(event)) return;
     this.marks.push(record);
     this.version += 1;
   }
@@ -210,7 +210,7 @@ function sessionOf(broker: Runner | undefined, sessionId: number): readonly Fetc
 }
 
 /** Returns the key that pairs a response with its request: the client's socket and the correlation id or xid. */
-function questionKey(packet: Packet, message: WireMessage): { readonly key: string; readonly asks: boolean } | null {
+function correlationKey(packet: Packet, message: WireMessage): { readonly key: string; readonly asks: boolean } | null {
   const own = (asks: boolean, number: number | string): { readonly key: string; readonly asks: boolean } => ({
     key: asks
       ? `${packet.from} ${packet.fromSocket} ${packet.to} ${number}`

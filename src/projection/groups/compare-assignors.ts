@@ -4,7 +4,7 @@ import type { GroupView } from '../groups-view.ts';
 import type { TopicView } from '../view.ts';
 
 /** How an assignor would distribute a group's partitions, and how many it would move when membership changes. */
-export interface AssignorOutlook {
+export interface AssignorPreview {
   readonly name: AssignorName;
   /** The class name for `partition.assignment.strategy`. */
   readonly strategy: string;
@@ -30,7 +30,7 @@ const NEWCOMER = 'zz-newcomer';
  * Runs each assignor on the group as it is, with one member added, and with its first member removed. Every member is
  * assumed to subscribe to all of the group's topics.
  */
-export function compareAssignors(group: GroupView, topics: readonly TopicView[]): readonly AssignorOutlook[] {
+export function compareAssignors(group: GroupView, topics: readonly TopicView[]): readonly AssignorPreview[] {
   const names = [...new Set(group.offsets.map((offset) => offset.topic))];
   const counts = new Map(
     topics.filter((row) => names.includes(row.topic)).map((row) => [row.topic, row.partitionCount]),
@@ -58,15 +58,15 @@ export function compareAssignors(group: GroupView, topics: readonly TopicView[])
       name,
       strategy: STRATEGIES[name],
       spread: memberIds.map((id) => now.get(id)?.length ?? 0).toSorted((a, b) => b - a),
-      movedByJoin: moved(now, joined),
-      movedByLeave: others.length === 0 ? null : moved(now, settle(others, now)) - (now.get(firstId)?.length ?? 0),
+      movedByJoin: countMoved(now, joined),
+      movedByLeave: others.length === 0 ? null : countMoved(now, settle(others, now)) - (now.get(firstId)?.length ?? 0),
       isCooperative: protocols.includes('COOPERATIVE'),
     };
   });
 }
 
 /** Counts the partitions whose owner changed. */
-function moved(before: Assignment, after: Assignment): number {
+function countMoved(before: Assignment, after: Assignment): number {
   const owners = new Map<string, string>();
   for (const [id, partitions] of before)
     for (const { topic, partition } of partitions) owners.set(`${topic}-${partition}`, id);

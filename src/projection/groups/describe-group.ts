@@ -1,6 +1,6 @@
 import type { PartitionId } from '../../engine/kernel/units.ts';
 import { javaHashCode } from '../../engine/protocol/murmur2.ts';
-import { hashOrderBy } from '../../engine/protocol/znode-texts.ts';
+import { hashOrderBy } from '../../engine/protocol/znode-json.ts';
 import type { GroupMemberView, GroupOffsetView, GroupView } from '../groups-view.ts';
 
 /** The reports of `kafka-consumer-groups --describe`. The default is offsets. */
@@ -57,7 +57,16 @@ function offsetLines(group: GroupView): readonly string[] {
     'HOST',
     'CLIENT-ID',
   ];
-  const widths = [widest(rows, 0), widest(rows, 1), 10, 15, 15, 15, widest(rows, 6), widest(rows, 7)];
+  const widths = [
+    columnWidth(rows, 0),
+    columnWidth(rows, 1),
+    10,
+    15,
+    15,
+    15,
+    columnWidth(rows, 6),
+    columnWidth(rows, 7),
+  ];
   return ['', ...[head, ...rows].map((row) => columns(row, widths))];
 }
 
@@ -128,7 +137,7 @@ function memberLines(group: GroupView): readonly string[] {
   ];
   const widths = head
     .slice(0, -1)
-    .map((name, i) => (name === '#PARTITIONS' ? 15 : widest(rows, i, name === 'GROUP-INSTANCE-ID' ? 17 : 15)));
+    .map((name, i) => (name === '#PARTITIONS' ? 15 : columnWidth(rows, i, name === 'GROUP-INSTANCE-ID' ? 17 : 15)));
   return ['', ...[head, ...rows].map((row) => columns(row, widths))];
 }
 
@@ -166,8 +175,8 @@ function stateLines(group: GroupView, address: string): readonly string[] {
   return ['', ...[head, row].map((each) => columns(each, widths))];
 }
 
-function widest(rows: readonly (readonly string[])[], column: number, least = 15): number {
-  return rows.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), least);
+function columnWidth(rows: readonly (readonly string[])[], column: number, minWidth = 15): number {
+  return rows.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), minWidth);
 }
 
 /** Pads each column except the last. */

@@ -19,7 +19,7 @@ import type { GroupMemberView, GroupOffsetView, GroupView } from '../groups-view
  * The groups in one `__consumer_offsets` partition. Consumer protocol groups store their offsets in a classic group
  * with the same id.
  */
-interface KeptGroups {
+interface StoredGroups {
   readonly classic: readonly Group[];
   readonly modern: readonly ConsumerGroup[];
 }
@@ -31,7 +31,7 @@ interface KeptGroups {
 export function groupsOf(world: World): readonly GroupView[] {
   const brokers = runningBrokers(world);
   const views: GroupView[] = [];
-  for (const [partition, holders] of keptPartitions(brokers)) {
+  for (const [partition, holders] of offsetsPartitionHosts(brokers)) {
     const coordinator = coordinatorOf(holders, partition);
     const { classic, modern } =
       coordinator === null ? groupsInLogs(holders, partition, world) : groupsOfCoordinator(coordinator, partition);
@@ -46,7 +46,7 @@ export function groupsOf(world: World): readonly GroupView[] {
   return views.sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
 }
 
-function groupsOfCoordinator({ groupCoordinator }: BrokerState, partition: PartitionId): KeptGroups {
+function groupsOfCoordinator({ groupCoordinator }: BrokerState, partition: PartitionId): StoredGroups {
   const isOwn = (group: { readonly partition: PartitionId }): boolean => group.partition === partition;
   return {
     classic: mapValues(groupCoordinator.groups).filter(isOwn),
@@ -55,7 +55,7 @@ function groupsOfCoordinator({ groupCoordinator }: BrokerState, partition: Parti
 }
 
 /** Maps each `__consumer_offsets` partition to the brokers that host it. */
-function keptPartitions(brokers: readonly BrokerState[]): ReadonlyMap<PartitionId, readonly BrokerState[]> {
+function offsetsPartitionHosts(brokers: readonly BrokerState[]): ReadonlyMap<PartitionId, readonly BrokerState[]> {
   const holders = new Map<PartitionId, BrokerState[]>();
   for (const broker of brokers) {
     const known = mapGet(broker.metadata.topics, GROUP_METADATA_TOPIC);
@@ -81,36 +81,36 @@ function coordinatorOf(holders: readonly BrokerState[], partition: PartitionId):
 }
 
 /** Caches parsed groups by log state, so that an unchanged log is read only once. */
-const READ = new WeakMap<LogState, KeptGroups>();
-const NONE: KeptGroups = { classic: [], modern: [] };
+const GROUPS_BY_LOG = new WeakMap<LogState, StoredGroups>();
+const NONE: StoredGroups = { classic: [], modern: [] };
 
-function groupsInLogs(holders: readonly BrokerState[], partition: PartitionId, world: World): KeptGroups {
+function groupsInLogs(holders: readonly BrokerState[], partition: PartitionId, world: World): StoredGroups {
   let fullest: LogState | null = null;
   for (const broker of holders) {
     const log = mapGet(broker.partitions, `${GROUP_METADATA_TOPIC}-${partition}`)?.log;
-    if (log !== undefined && (fullest === null || isFuller(log, fullest))) fullest = log;
+    if (log !== undefined && (fullest === null || isMoreUpToDate(log, fullest))) fullest = log;
   }
   if (fullest === null) return NONE;
-  const known = READ.get(fullest);
+  const known = GROUPS_BY_LOG.get(fullest);
   if (known !== undefined) return known;
   const batches = batchesBetween(fullest, fullest.logStartOffset, fullest.logEndOffset);
   const at = { partition, nowMs: 0, codecs: world.codecs };
   const groups = { classic: readGroups(batches, at), modern: readConsumerGroups(batches, at) };
-  READ.set(fullest, groups);
+  GROUPS_BY_LOG.set(fullest, groups);
   return groups;
 }
 
-function isFuller(log: LogState, other: LogState): boolean {
+function isMoreUpToDate(log: LogState, other: LogState): boolean {
   const [epoch, otherEpoch] = [latestLeaderEpoch(log), latestLeaderEpoch(other)];
   return epoch === otherEpoch ? log.logEndOffset > other.logEndOffset : epoch > otherEpoch;
 }
 
-interface ViewPlace {
+interface ViewContext {
   readonly coordinator: BrokerId | null;
   readonly brokers: readonly BrokerState[];
 }
 
-function classicView(group: Group, { coordinator, brokers }: ViewPlace): GroupView {
+function classicView(group: Group, { coordinator, brokers }: ViewContext): GroupView {
   const { groupId, partition, state, generationId, protocolName } = group;
   const members = membersOf(group).map((member): GroupMemberView => {
     const { memberId, clientId, clientHost, groupInstanceId, join, sync } = member;
@@ -130,7 +130,7 @@ function classicView(group: Group, { coordinator, brokers }: ViewPlace): GroupVi
   return { groupId, coordinator, partition, protocol: 'classic', state, generationId, protocolName, members, ...read };
 }
 
-function modernView(group: ConsumerGroup, offsets: Group['offsets'], { coordinator, brokers }: ViewPlace): GroupView {
+function modernView(group: ConsumerGroup, offsets: Group['offsets'], { coordinator, brokers }: ViewContext): GroupView {
   const { groupId, partition, groupEpoch } = group;
   const members = mapValues(group.members).map((member): GroupMemberView => {
     const { memberId, clientId, clientHost, instanceId, assigned } = member;

@@ -10,15 +10,15 @@ const US_PER_MS = 1000;
  * The limit on tracked requests. Requests whose connection closed never get a response, so the map is cleared at this
  * size.
  */
-const GREATEST_OPEN = 20_000;
+const MAX_PENDING_REQUESTS = 20_000;
 
-const ofApi = joinedNames((counter, api) => `${counter}.${api}`);
+const apiCounterName = joinedNames((counter, api) => `${counter}.${api}`);
 
 /** Requests that are awaiting a response, keyed by client, socket and correlation id. */
-export type OpenRequests = Map<string, { readonly sentUs: number; readonly arrivesUs: number }>;
+export type PendingRequests = Map<string, { readonly sentUs: number; readonly arrivesUs: number }>;
 
 /** Counts a request or response when it is sent, for both the client and the broker. */
-export function countPacket(tally: Tally, open: OpenRequests, world: World, packet: Packet): void {
+export function countPacket(tally: Tally, open: PendingRequests, world: World, packet: Packet): void {
   const { message, from, to } = packet;
   if (message === null || from === to) return;
   if (message.kind === 'request') countRequest(tally, open, world, { packet, frame: message });
@@ -27,24 +27,24 @@ export function countPacket(tally: Tally, open: OpenRequests, world: World, pack
 
 function countRequest(
   tally: Tally,
-  open: OpenRequests,
+  open: PendingRequests,
   world: World,
   { packet, frame }: { readonly packet: Packet; readonly frame: RequestFrame },
 ): void {
   const { hosts, roles } = world.surroundings;
   const sender = countsOf(tally, hosts[packet.from] ?? '');
-  if (open.size >= GREATEST_OPEN) open.clear();
+  if (open.size >= MAX_PENDING_REQUESTS) open.clear();
   open.set(`${packet.from} ${packet.fromSocket} ${frame.correlationId}`, {
     sentUs: packet.sentUs,
     arrivesUs: packet.arrivesUs,
   });
   count(
     countsOf(tally, hosts[packet.to] ?? ''),
-    ofApi('requests', requestName(frame.api, roles[packet.from]?.includes('broker') === true)),
+    apiCounterName('requests', requestName(frame.api, roles[packet.from]?.includes('broker') === true)),
   );
   if (roles[packet.from]?.includes('client') !== true) return;
   count(sender, 'requests');
-  count(sender, ofApi('requests', frame.api));
+  count(sender, apiCounterName('requests', frame.api));
   count(sender, 'bytesSent', frame.sizeBytes);
   if (frame.api !== 'Produce') return;
   for (const topic of frame.body.topicData) {
@@ -62,7 +62,7 @@ function countBatch(sender: Counts, { batch, sentMs }: { readonly batch: Uint8Ar
 
 function countResponse(
   tally: Tally,
-  open: OpenRequests,
+  open: PendingRequests,
   world: World,
   { packet, frame }: { readonly packet: Packet; readonly frame: ResponseFrame },
 ): void {
@@ -75,11 +75,11 @@ function countResponse(
   const toBroker = roles[packet.to]?.includes('broker') === true;
   const name = requestName(frame.api, toBroker);
   if (asked !== undefined) {
-    count(broker, ofApi('answers', name));
-    count(broker, ofApi('totalMs', name), (packet.sentUs - asked.arrivesUs) / US_PER_MS);
+    count(broker, apiCounterName('answers', name));
+    count(broker, apiCounterName('totalMs', name), (packet.sentUs - asked.arrivesUs) / US_PER_MS);
     if (!toBroker) {
-      count(client, ofApi('answers', frame.api));
-      count(client, ofApi('latencyMs', frame.api), (packet.arrivesUs - asked.sentUs) / US_PER_MS);
+      count(client, apiCounterName('answers', frame.api));
+      count(client, apiCounterName('latencyMs', frame.api), (packet.arrivesUs - asked.sentUs) / US_PER_MS);
     }
   }
   if (frame.api !== 'Fetch') return;

@@ -2,13 +2,13 @@ import { assert } from '../../engine/kernel/assert.ts';
 import { PackedList } from '../packed-list.ts';
 
 /** The number of retained samples, a little over one simulated hour. */
-export const KEPT_SAMPLES = 7400;
+export const MAX_SAMPLES = 7400;
 /** Old samples are dropped in groups of this size. */
-const DROPPED_AT_ONCE = 200;
+const DROP_BATCH_SAMPLES = 200;
 /** The samples per compressed block, four simulated minutes. */
 const BLOCK_SAMPLES = 480;
 /** The limit on series to compress per call. A large cluster has thousands, whose blocks all fill at the same time. */
-const PACKED_AT_ONCE = 16;
+const MAX_SERIES_PER_PACK = 16;
 
 /** Null marks a sample with no value. */
 type Series = PackedList<number | null>;
@@ -48,7 +48,7 @@ export function addSample(
     assert(values.length === at, 'one value of a series in a sample');
     values.push(Number.isFinite(value) ? value : null);
   });
-  if (history.timesUs.length >= KEPT_SAMPLES + DROPPED_AT_ONCE) dropOldest(history);
+  if (history.timesUs.length >= MAX_SAMPLES + DROP_BATCH_SAMPLES) dropOldest(history);
 }
 
 /** Returns a series' values for the `timesUs` indexes [from, to), with NaN where it has none. */
@@ -64,14 +64,14 @@ export function valuesOf(
 /** Compresses the older samples of a few series. */
 export function packHistory({ series }: MetricsHistory): void {
   let packed = 0;
-  for (const values of series.values()) if (values.pack() && ++packed === PACKED_AT_ONCE) return;
+  for (const values of series.values()) if (values.pack() && ++packed === MAX_SERIES_PER_PACK) return;
 }
 
 function dropOldest(history: MetricsHistory): void {
-  history.first += DROPPED_AT_ONCE;
-  history.timesUs.splice(0, DROPPED_AT_ONCE);
+  history.first += DROP_BATCH_SAMPLES;
+  history.timesUs.splice(0, DROP_BATCH_SAMPLES);
   for (const [name, values] of history.series) {
-    values.drop(DROPPED_AT_ONCE);
+    values.drop(DROP_BATCH_SAMPLES);
     if (values.length === 0) history.series.delete(name);
   }
 }

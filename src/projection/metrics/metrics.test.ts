@@ -4,7 +4,7 @@ import { newPlayer, playUntil, type Player } from '../../runtime/in-process/play
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { countTrace } from './count-traces.ts';
-import { KEPT_SAMPLES, addSample, newHistory, packHistory } from './history.ts';
+import { MAX_SAMPLES, addSample, newHistory, packHistory } from './history.ts';
 import { METRICS, offsetSeries, partitionMetrics, positionSeries, seriesOf } from './jmx.ts';
 import { metricsSince } from './metrics-since.ts';
 import { applyMetrics, type MetricsView } from './metrics-view.ts';
@@ -162,18 +162,18 @@ describe('metrics', () => {
       view = applyMetrics(view, delta);
       known = delta.from + delta.timesUs.length;
     };
-    for (let i = 0; i < KEPT_SAMPLES * 2; i++) {
+    for (let i = 0; i < MAX_SAMPLES * 2; i++) {
       addSample(history, i, (write) => (i < 100 || i % 7 === 0 ? write('a', i) : undefined));
       packHistory(history);
       if (i % 13 === 0) look();
     }
     look();
-    expect(history.timesUs.length).toBeLessThan(KEPT_SAMPLES * 1.5);
+    expect(history.timesUs.length).toBeLessThan(MAX_SAMPLES * 1.5);
     const anew = metricsSince(history, ['a', 'b'], 0);
     expect(view).toEqual({ first: anew?.first, timesUs: history.timesUs.slice(-1200), series: anew?.series });
     expect(anew?.series['b']?.every((value) => Number.isNaN(value))).toBe(true);
-    const past = metricsSince(history, ['a'], 0, KEPT_SAMPLES);
-    expect(past?.timesUs[past.timesUs.length - 1]).toBe(KEPT_SAMPLES);
+    const past = metricsSince(history, ['a'], 0, MAX_SAMPLES);
+    expect(past?.timesUs[past.timesUs.length - 1]).toBe(MAX_SAMPLES);
     expect(past?.series['a']).toHaveLength(past?.timesUs.length ?? 0);
   });
 });

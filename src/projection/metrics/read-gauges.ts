@@ -1,4 +1,4 @@
-import type { GroupState } from '../../engine/broker/groups/charts.ts';
+import type { GroupState } from '../../engine/broker/groups/transitions.ts';
 import type { Group } from '../../engine/broker/groups/group.ts';
 import { isUnderMinIsr, type Partition } from '../../engine/broker/partition/partition.ts';
 import type { ConsumerState } from '../../engine/client/consumer/state/consumer-state.ts';

@@ -1,12 +1,12 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { countPacket, type OpenRequests } from './count-packets.ts';
+import { countPacket, type PendingRequests } from './count-packets.ts';
 import { countTrace } from './count-traces.ts';
 import { addSample, newHistory, sampleCount, type MetricsHistory } from './history.ts';
 import { METRICS, seriesOf, type Metric } from './jmx.ts';
 import { readGauges, type Write } from './read-gauges.ts';
-import { countsOf, moveWindow, risen, WINDOW_SAMPLES, type Counts, type Tally } from './tally.ts';
+import { countsOf, advanceWindow, windowIncrease, WINDOW_SAMPLES, type Counts, type Tally } from './tally.ts';
 
 /** The simulated time between samples. */
 export const SAMPLE_US = 500_000;
@@ -27,7 +27,7 @@ export interface MetricsRecorder {
 /** Creates a recorder, optionally continuing an existing history. */
 export function newMetricsRecorder(history: MetricsHistory = newHistory()): MetricsRecorder {
   const tally: Tally = new Map();
-  const open: OpenRequests = new Map();
+  const open: PendingRequests = new Map();
   return {
     history,
     traced: (record) => countTrace(tally, record),
@@ -40,9 +40,9 @@ export function newMetricsRecorder(history: MetricsHistory = newHistory()): Metr
         readGauges(world, write);
         writeCounted(world, tally, { sample, write });
       });
-      moveWindow(tally, sample);
+      advanceWindow(tally, sample);
     },
-    pass: (atUs) => moveWindow(tally, Math.round(atUs / SAMPLE_US) - 1),
+    pass: (atUs) => advanceWindow(tally, Math.round(atUs / SAMPLE_US) - 1),
   };
 }
 
@@ -69,10 +69,10 @@ function countedValue(counts: Counts, { from }: Metric, sample: number): number 
     case 'gauge':
       return null;
     case 'rate':
-      return risen(counts, from.counter, sample) / WINDOW_S;
+      return windowIncrease(counts, from.counter, sample) / WINDOW_S;
     case 'average': {
-      const times = risen(counts, from.counter, sample);
-      return times === 0 ? null : risen(counts, from.sum, sample) / times;
+      const times = windowIncrease(counts, from.counter, sample);
+      return times === 0 ? null : windowIncrease(counts, from.sum, sample) / times;
     }
   }
 }

@@ -29,13 +29,13 @@ export function count(counts: Counts, name: string, by = 1): void {
 }
 
 /** Returns a counter's increase over the window that ends at this sample. */
-export function risen(counts: Counts, name: string, sample: number): number {
+export function windowIncrease(counts: Counts, name: string, sample: number): number {
   const known = counts.get(name);
   return known === undefined ? 0 : known.total - (known.past[sample % WINDOW_SAMPLES] ?? 0);
 }
 
 /** Advances the window at the end of a sample. */
-export function moveWindow(tally: Tally, sample: number): void {
+export function advanceWindow(tally: Tally, sample: number): void {
   for (const counts of tally.values())
     for (const known of counts.values()) known.past[sample % WINDOW_SAMPLES] = known.total;
 }

@@ -1,5 +1,5 @@
 import { say } from './sentence.ts';
-import { offsetRange, partitionName, type Templates } from './words.ts';
+import { offsetRange, partitionName, type Templates } from './format.ts';
 
 const READ_REPLICA_REASONS = {
   expired: ' and asks it anew for a closer replica',

@@ -1,5 +1,5 @@
-import { malhae } from './particles.ts';
-import { offsetRange, partitionName, type Templates } from './words.ts';
+import { koreanSentence } from './particles.ts';
+import { offsetRange, partitionName, type Templates } from './format.ts';
 
 const READ_REPLICA_REASONS = {
   expired: '더 가까운 복제본을 다시 물어봅니다',
@@ -10,13 +10,13 @@ const READ_REPLICA_REASONS = {
 /** Korean templates for consumer events. */
 export const consumersInKorean = {
   RecordsConsumed: (event) =>
-    malhae`${event.client}(이)가 ${partitionName(event)}의 ${offsetRange(event.baseOffset, event.nextOffset)}(을)를 읽었습니다.`,
+    koreanSentence`${event.client}(이)가 ${partitionName(event)}의 ${offsetRange(event.baseOffset, event.nextOffset)}(을)를 읽었습니다.`,
   ReadReplicaChanged: (event) =>
     event.reason === 'closest'
-      ? malhae`${event.client}(은)는 이제 ${partitionName(event)}(을)를 같은 랙에 있는 브로커 ${event.replica}에서 읽습니다.`
-      : malhae`${event.client}(이)가 ${partitionName(event)}의 리더로 돌아갑니다(${READ_REPLICA_REASONS[event.reason]}).`,
+      ? koreanSentence`${event.client}(은)는 이제 ${partitionName(event)}(을)를 같은 랙에 있는 브로커 ${event.replica}에서 읽습니다.`
+      : koreanSentence`${event.client}(이)가 ${partitionName(event)}의 리더로 돌아갑니다(${READ_REPLICA_REASONS[event.reason]}).`,
   PositionReset: (event) =>
-    malhae`${event.client}(이)가 ${partitionName(event)}(을)를 ${event.offset}부터 읽습니다(${event.reason}).`,
+    koreanSentence`${event.client}(이)가 ${partitionName(event)}(을)를 ${event.offset}부터 읽습니다(${event.reason}).`,
   FetchFailed: (event) =>
-    malhae`${event.client}(이)가 ${partitionName(event)}(을)를 가져오지 못했습니다: ${event.error}.`,
+    koreanSentence`${event.client}(이)가 ${partitionName(event)}(을)를 가져오지 못했습니다: ${event.error}.`,
 } satisfies Partial<Templates>;

@@ -1,6 +1,6 @@
 import type { CoordinatorTrace } from '../../engine/broker/contract/coordinator-trace.ts';
 import { say } from './sentence.ts';
-import { partitionName, type Templates } from './words.ts';
+import { partitionName, type Templates } from './format.ts';
 
 function coordinates(topic: string): string {
   return topic === '__transaction_state' ? 'the transactional ids' : 'the groups';

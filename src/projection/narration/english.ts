@@ -6,16 +6,16 @@ import { coordinatorsInEnglish } from './coordinators-english.ts';
 import { groupsInEnglish } from './groups-english.ts';
 import { say, span, type Span } from './sentence.ts';
 import {
-  GREATEST_NAMED,
+  MAX_NAMED_ITEMS,
   byteSize,
   idList,
   isrChange,
-  many,
+  pluralize,
   offsetRange,
   partitionName,
   registeredBroker,
   type Templates,
-} from './words.ts';
+} from './format.ts';
 import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 function Machine(servers: Servers, host: string): string {
@@ -44,7 +44,7 @@ function brokers(ids: readonly number[]): string {
 
 /** Formats hosts as `zk1, broker 2 and producer-1`, or as `7 machines` if there are many. */
 function peers(servers: Servers, hosts: readonly string[]): string {
-  if (hosts.length > GREATEST_NAMED) return `${hosts.length} machines`;
+  if (hosts.length > MAX_NAMED_ITEMS) return `${hosts.length} machines`;
   const names = hosts.map((host) => (quorumIdOf(servers, host) === null ? machine(servers, host) : host));
   return `${names.slice(0, -1).join(', ')} and ${names[names.length - 1] ?? ''}`;
 }
@@ -90,7 +90,7 @@ export const english = (servers: Servers): Templates => ({
   ProcessPaused: (_, host) =>
     say`${Machine(servers, host)} ${span('out', 'stands still')} (SIGSTOP). Its sockets stay open and fill up.`,
   ProcessResumed: (event, host) =>
-    say`${Machine(servers, host)} goes on (SIGCONT); ${event.waitingInputs === 0 ? 'nothing waits for it' : `${many(event.waitingInputs, 'message')} waited`}.`,
+    say`${Machine(servers, host)} goes on (SIGCONT); ${event.waitingInputs === 0 ? 'nothing waits for it' : `${pluralize(event.waitingInputs, 'message')} waited`}.`,
   PoweredOff: (event, host) =>
     event.lostBytes === 0
       ? say`${Machine(servers, host)} ${span('out', 'lost power')}. All it had written was on its disk.`
@@ -130,7 +130,7 @@ export const english = (servers: Servers): Templates => ({
   BrokerStarting: (event) =>
     event.logCount === 0
       ? say`Broker ${event.brokerId} begins with no logs.`
-      : say`Broker ${event.brokerId} loads ${many(event.logCount, 'log')}; ${event.cleanShutdownFound ? 'it had been shut down in order' : 'it had not been shut down in order, so it recovers them'}.`,
+      : say`Broker ${event.brokerId} loads ${pluralize(event.logCount, 'log')}; ${event.cleanShutdownFound ? 'it had been shut down in order' : 'it had not been shut down in order, so it recovers them'}.`,
   BrokerRegistered: (event) =>
     say`Broker ${event.brokerId} is registered in ZooKeeper, broker epoch ${event.brokerEpoch}.`,
   ZooKeeperSessionLost: (event) =>
@@ -160,13 +160,13 @@ export const english = (servers: Servers): Templates => ({
   RecordsAppended: (event) =>
     say`Broker ${event.brokerId} appends ${offsetRange(event.baseOffset, event.logEndOffset)} to ${partitionName(event)}.`,
   SegmentsDeleted: (event) =>
-    say`Broker ${event.brokerId} deletes ${many(event.baseOffsets.length, 'segment')} of ${partitionName(event)}, ${DELETION_REASONS[event.reason]}: its log starts at ${event.logStartOffset} now.`,
+    say`Broker ${event.brokerId} deletes ${pluralize(event.baseOffsets.length, 'segment')} of ${partitionName(event)}, ${DELETION_REASONS[event.reason]}: its log starts at ${event.logStartOffset} now.`,
   LogStartOffsetIncremented: (event) =>
     say`On broker ${event.brokerId} the log of ${partitionName(event)} starts at ${event.logStartOffset} now, ${event.reason === 'clientRecordDeletion' ? 'as a client asked' : 'as its leader’s does'}.`,
   LogCleaningStarted: (event) =>
     say`The cleaner of broker ${event.brokerId} goes through ${partitionName(event)}; offsets ${event.firstDirtyOffset} to ${event.firstUncleanableOffset - 1} are new to it.`,
   LogCleaned: (event) =>
-    say`The cleaner of broker ${event.brokerId} keeps ${event.kept} of ${many(event.records, 'record')} of ${partitionName(event)}, the newest of each key${event.tombstones === 0 ? '' : `, ${many(event.tombstones, 'tombstone')} among them`}: ${byteSize(event.bytesBefore)} in ${many(event.segments.length, 'segment')} become ${byteSize(event.bytesAfter)} in ${event.cleanedSegments.length}.`,
+    say`The cleaner of broker ${event.brokerId} keeps ${event.kept} of ${pluralize(event.records, 'record')} of ${partitionName(event)}, the newest of each key${event.tombstones === 0 ? '' : `, ${pluralize(event.tombstones, 'tombstone')} among them`}: ${byteSize(event.bytesBefore)} in ${pluralize(event.segments.length, 'segment')} become ${byteSize(event.bytesAfter)} in ${event.cleanedSegments.length}.`,
   LogUncleanable: (event) =>
     say`The cleaner of broker ${event.brokerId} finds a batch of ${partitionName(event)} that ${span('out', 'cannot be read')} and leaves the log alone until the broker starts again.`,
   LogCleaningAborted: (event) =>
@@ -224,11 +224,11 @@ export const english = (servers: Servers): Templates => ({
     return say`The ISR of ${partitionName(event)} goes from ${idList(event.previousIsr, 'empty')} to ${span('isr', idList(event.isr, 'empty'))}.`;
   },
   TopicCreated: (event) =>
-    say`Topic ${span('strong', event.topic)} exists, with ${many(event.partitionCount, 'partition')}.`,
+    say`Topic ${span('strong', event.topic)} exists, with ${pluralize(event.partitionCount, 'partition')}.`,
   LeaderEpochRaised: (event) =>
     say`${partitionName(event)} is in ${epoch(event.leaderEpoch)} now, led by ${event.leader < 0 ? 'nobody' : leader(event.leader)} as before: so all its replicas hear who they are, ${idList(event.replicas, 'none')}.`,
   PartitionsAdded: (event) =>
-    say`Topic ${span('strong', event.topic)} has ${many(event.partitionCount, 'partition')} more.`,
+    say`Topic ${span('strong', event.topic)} has ${pluralize(event.partitionCount, 'partition')} more.`,
   TopicDeletionQueued: (event) =>
     say`Topic ${span('strong', event.topic)} is to be ${span('out', 'deleted')}: the controller begins when all its replicas can be reached.`,
   TopicDeletionHalted: (event) =>

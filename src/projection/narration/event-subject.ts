@@ -1,4 +1,4 @@
-import type { EventView, ToldEvent } from '../view.ts';
+import type { EventView, DisplayEvent } from '../view.ts';
 
 /** The categories by which events can be filtered. */
 export const EVENT_SUBJECTS = [
@@ -14,7 +14,7 @@ export const EVENT_SUBJECTS = [
 ] as const;
 export type EventSubject = (typeof EVENT_SUBJECTS)[number];
 
-const SUBJECTS: Readonly<Record<ToldEvent['type'], EventSubject>> = {
+const SUBJECTS: Readonly<Record<DisplayEvent['type'], EventSubject>> = {
   SiteReloaded: 'machines',
   ProcessStarting: 'machines',
   ProcessStarted: 'machines',

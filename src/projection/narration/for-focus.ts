@@ -1,8 +1,8 @@
 import type { EventView } from '../view.ts';
 import { narrate } from './narrate.ts';
-import { malhae } from './particles.ts';
+import { koreanSentence } from './particles.ts';
 import { say, span, type Language, type Sentence } from './sentence.ts';
-import { isrChange } from './words.ts';
+import { isrChange } from './format.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** A partition whose leader just went down. No trace event reports this, because the cluster has not noticed yet. */
@@ -13,43 +13,43 @@ export interface LostLeader {
 }
 
 /** Narrates a broker's kill or power loss, for a user who is focused on a partition that it led. */
-export function narrateLoss(
+export function narrateLeaderLoss(
   servers: Servers,
   language: Language,
-  told: EventView,
+  entry: EventView,
   { key, producer }: LostLeader,
 ): Sentence {
   const isEnglish = language === 'en';
   const lost = isEnglish
     ? say`${key} has ${span('out', 'lost its leader')}.`
-    : malhae`${key}(이)가 ${span('out', '리더를 잃었습니다')}.`;
+    : koreanSentence`${key}(이)가 ${span('out', '리더를 잃었습니다')}.`;
   // The power loss sentence must report the lost bytes, which leaves no space for the producer.
-  if (told.event.type !== 'ProcessKilled') return [...narrate(servers, language, told), ...say` `, ...lost];
-  const id = brokerIdOf(servers, told.host) ?? '';
+  if (entry.event.type !== 'ProcessKilled') return [...narrate(servers, language, entry), ...say` `, ...lost];
+  const id = brokerIdOf(servers, entry.host) ?? '';
   const killed = isEnglish
     ? say`Broker ${id} was ${span('out', 'killed')} (SIGKILL): `
-    : malhae`브로커 ${id}(이)가 ${span('out', '강제 종료')}되어(SIGKILL) `;
+    : koreanSentence`브로커 ${id}(이)가 ${span('out', '강제 종료')}되어(SIGKILL) `;
   if (producer === null) return [...killed, ...lost];
   return [
     ...killed,
     ...lost,
     ...(isEnglish
       ? say` ${producer} cannot reach it and keeps trying.`
-      : malhae` ${producer}(은)는 연결이 안 되어 재시도합니다.`),
+      : koreanSentence` ${producer}(은)는 연결이 안 되어 재시도합니다.`),
   ];
 }
 
-const MOST_NAMED = 2;
+const MAX_NAMED = 2;
 
 /**
  * Returns a sentence to append to an ISR change, listing other partitions whose ISR the same brokers left or joined.
  */
-export function likewise(language: Language, { event }: EventView, keys: readonly string[]): Sentence {
+export function narrateSimilarIsrChanges(language: Language, { event }: EventView, keys: readonly string[]): Sentence {
   if (keys.length === 0 || event.type !== 'IsrChanged') return [];
   const { removed, added } = isrChange(event);
   const isEnglish = language === 'en';
   const names =
-    keys.length <= MOST_NAMED
+    keys.length <= MAX_NAMED
       ? keys.join(', ')
       : isEnglish
         ? `${keys.length} more partitions`

@@ -1,6 +1,6 @@
 import type { AssignedMember, GroupTrace } from '../../engine/broker/groups/trace.ts';
 import { say, span } from './sentence.ts';
-import { GREATEST_NAMED, many, type CommittedOffset, type Templates } from './words.ts';
+import { MAX_NAMED_ITEMS, pluralize, type CommittedOffset, type Templates } from './format.ts';
 
 const REBALANCE_REASONS = {
   memberJoined: 'has joined',
@@ -16,12 +16,12 @@ const REBALANCE_REASONS = {
 
 /** Formats offsets as `orders-0 at 12, orders-1 at 9`. */
 export function offsetsInEnglish(offsets: readonly CommittedOffset[]): string {
-  if (offsets.length > GREATEST_NAMED) return `offsets of ${many(offsets.length, 'partition')}`;
+  if (offsets.length > MAX_NAMED_ITEMS) return `offsets of ${pluralize(offsets.length, 'partition')}`;
   return offsets.map(({ topic, partition, offset }) => `${topic}-${partition} at ${offset}`).join(', ');
 }
 
 function assignedTo({ clientId, partitions }: AssignedMember): string {
-  return `${clientId} ${partitions.length === 0 ? 'none' : partitions.length > GREATEST_NAMED ? many(partitions.length, 'partition') : partitions.join(', ')}`;
+  return `${clientId} ${partitions.length === 0 ? 'none' : partitions.length > MAX_NAMED_ITEMS ? pluralize(partitions.length, 'partition') : partitions.join(', ')}`;
 }
 
 /** English templates for group coordinator events. */
@@ -43,18 +43,18 @@ export const groupsInEnglish = {
     return say`Group ${event.groupId} goes on without ${span('out', member)}, which did not ask for its assignment in time.`;
   },
   GroupGenerationStarted: (event) =>
-    say`Generation ${event.generationId} of group ${event.groupId} begins with ${many(event.members.length, 'member')}; ${event.leaderClientId} assigns by ${event.protocolName}.`,
+    say`Generation ${event.generationId} of group ${event.groupId} begins with ${pluralize(event.members.length, 'member')}; ${event.leaderClientId} assigns by ${event.protocolName}.`,
   GroupAssigned: (event) =>
-    event.assignment.length > GREATEST_NAMED
-      ? say`Group ${event.groupId} is ${span('isr', 'stable')}: ${many(event.assignment.length, 'member')} have their partitions.`
+    event.assignment.length > MAX_NAMED_ITEMS
+      ? say`Group ${event.groupId} is ${span('isr', 'stable')}: ${pluralize(event.assignment.length, 'member')} have their partitions.`
       : say`Group ${event.groupId} is ${span('isr', 'stable')}: ${event.assignment.map(assignedTo).join('; ')}.`,
   GroupLoaded: (event) =>
-    say`Broker ${event.brokerId} takes over group ${event.groupId} as the log has it: generation ${event.generationId}, ${many(event.memberCount, 'member')}, offsets of ${many(Object.keys(event.offsets).length, 'partition')}.`,
+    say`Broker ${event.brokerId} takes over group ${event.groupId} as the log has it: generation ${event.generationId}, ${pluralize(event.memberCount, 'member')}, offsets of ${pluralize(Object.keys(event.offsets).length, 'partition')}.`,
   ConsumerGroupCreated: (event) =>
     say`Group ${event.groupId} uses the ${span('control', 'next generation protocol')} (KIP-848): its coordinator assigns. Kafka 3.9 has it in KRaft clusters only; this run allows it with ZooKeeper.`,
   GroupTargetAssigned: (event) =>
-    event.assignment.length > GREATEST_NAMED
-      ? say`Group ${event.groupId} is assigned anew in epoch ${event.groupEpoch}, by ${event.assignor}, to ${many(event.assignment.length, 'member')}. Nobody has to stop.`
+    event.assignment.length > MAX_NAMED_ITEMS
+      ? say`Group ${event.groupId} is assigned anew in epoch ${event.groupEpoch}, by ${event.assignor}, to ${pluralize(event.assignment.length, 'member')}. Nobody has to stop.`
       : say`Group ${event.groupId} is assigned anew in epoch ${event.groupEpoch}, by ${event.assignor}: ${event.assignment.map(assignedTo).join('; ')}. Nobody has to stop.`,
   GroupMemberReconciled: (event) => {
     if (event.state === 'UNREVOKED_PARTITIONS')
@@ -62,8 +62,8 @@ export const groupsInEnglish = {
     const has =
       event.partitions.length === 0
         ? 'nothing'
-        : event.partitions.length > GREATEST_NAMED
-          ? many(event.partitions.length, 'partition')
+        : event.partitions.length > MAX_NAMED_ITEMS
+          ? pluralize(event.partitions.length, 'partition')
           : event.partitions.join(', ');
     return event.state === 'STABLE'
       ? say`${event.clientId} has come to epoch ${event.memberEpoch} of group ${event.groupId}, with ${has}.`
@@ -73,5 +73,5 @@ export const groupsInEnglish = {
   GroupDeleted: (event) => say`Group ${event.groupId} is gone.`,
   OffsetsCommitted: (event) => say`Group ${event.groupId} commits ${offsetsInEnglish(event.offsets)}.`,
   OffsetsRemoved: (event) =>
-    say`Offsets of group ${event.groupId} for ${event.partitions.length > GREATEST_NAMED ? many(event.partitions.length, 'partition') : event.partitions.join(', ')} ${event.reason === 'expired' ? 'are too old and go' : event.reason === 'deleted' ? 'are deleted' : 'go with their topic'}.`,
+    say`Offsets of group ${event.groupId} for ${event.partitions.length > MAX_NAMED_ITEMS ? pluralize(event.partitions.length, 'partition') : event.partitions.join(', ')} ${event.reason === 'expired' ? 'are too old and go' : event.reason === 'deleted' ? 'are deleted' : 'go with their topic'}.`,
 } satisfies Pick<Templates, GroupTrace['type']>;

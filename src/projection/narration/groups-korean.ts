@@ -1,7 +1,7 @@
 import type { AssignedMember, GroupTrace } from '../../engine/broker/groups/trace.ts';
-import { malhae } from './particles.ts';
+import { koreanSentence } from './particles.ts';
 import { span } from './sentence.ts';
-import { GREATEST_NAMED, type CommittedOffset, type Templates } from './words.ts';
+import { MAX_NAMED_ITEMS, type CommittedOffset, type Templates } from './format.ts';
 
 const REBALANCE_REASONS = {
   memberJoined: '새로 들어왔습니다',
@@ -17,63 +17,63 @@ const REBALANCE_REASONS = {
 
 /** Formats offsets as `orders-0 12, orders-1 9`. */
 export function offsetsInKorean(offsets: readonly CommittedOffset[]): string {
-  if (offsets.length > GREATEST_NAMED) return `파티션 ${offsets.length}개`;
+  if (offsets.length > MAX_NAMED_ITEMS) return `파티션 ${offsets.length}개`;
   return offsets.map(({ topic, partition, offset }) => `${topic}-${partition} ${offset}`).join(', ');
 }
 
 function assignedTo({ clientId, partitions }: AssignedMember): string {
-  return `${clientId}: ${partitions.length === 0 ? '없음' : partitions.length > GREATEST_NAMED ? `파티션 ${partitions.length}개` : partitions.join(', ')}`;
+  return `${clientId}: ${partitions.length === 0 ? '없음' : partitions.length > MAX_NAMED_ITEMS ? `파티션 ${partitions.length}개` : partitions.join(', ')}`;
 }
 
 /** Korean templates for group coordinator events. */
 export const groupsInKorean = {
   GroupRebalanceStarted: (event) =>
     event.reason === 'overCapacity'
-      ? malhae`그룹 ${event.groupId}의 ${span('control', '리밸런스')}를 시작합니다. 멤버가 group.max.size보다 많습니다.`
-      : malhae`그룹 ${event.groupId}의 ${span('control', '리밸런스')}를 시작합니다. ${event.clientId}(이)가 ${REBALANCE_REASONS[event.reason]}.`,
-  GroupMemberAdded: (event) => malhae`${event.clientId}(이)가 그룹 ${event.groupId}에 들어옵니다.`,
+      ? koreanSentence`그룹 ${event.groupId}의 ${span('control', '리밸런스')}를 시작합니다. 멤버가 group.max.size보다 많습니다.`
+      : koreanSentence`그룹 ${event.groupId}의 ${span('control', '리밸런스')}를 시작합니다. ${event.clientId}(이)가 ${REBALANCE_REASONS[event.reason]}.`,
+  GroupMemberAdded: (event) => koreanSentence`${event.clientId}(이)가 그룹 ${event.groupId}에 들어옵니다.`,
   GroupMemberRemoved: (event) => {
     const member = event.clientId;
     if (event.reason === 'revocationExpired')
-      return malhae`파티션을 제때 내놓지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
-    if (event.reason === 'left') return malhae`${member}(이)가 그룹 ${event.groupId}에서 나갑니다.`;
+      return koreanSentence`파티션을 제때 내놓지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
+    if (event.reason === 'left') return koreanSentence`${member}(이)가 그룹 ${event.groupId}에서 나갑니다.`;
     if (event.reason === 'sessionExpired')
-      return malhae`세션 타임아웃 동안 소식이 없어 그룹 ${event.groupId}에서 ${span('out', member)}(을)를 뺍니다.`;
+      return koreanSentence`세션 타임아웃 동안 소식이 없어 그룹 ${event.groupId}에서 ${span('out', member)}(을)를 뺍니다.`;
     if (event.reason === 'joinExpired')
-      return malhae`제때 다시 들어오지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
-    return malhae`제때 할당을 받아 가지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
+      return koreanSentence`제때 다시 들어오지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
+    return koreanSentence`제때 할당을 받아 가지 않은 ${span('out', member)}(을)를 그룹 ${event.groupId}에서 뺍니다.`;
   },
   GroupGenerationStarted: (event) =>
-    malhae`그룹 ${event.groupId}의 ${event.generationId}세대가 멤버 ${event.members.length}명으로 시작됩니다. ${event.leaderClientId}(이)가 ${event.protocolName} 방식으로 할당합니다.`,
+    koreanSentence`그룹 ${event.groupId}의 ${event.generationId}세대가 멤버 ${event.members.length}명으로 시작됩니다. ${event.leaderClientId}(이)가 ${event.protocolName} 방식으로 할당합니다.`,
   GroupAssigned: (event) =>
-    event.assignment.length > GREATEST_NAMED
-      ? malhae`그룹 ${event.groupId}(이)가 ${span('isr', '안정 상태')}입니다. 멤버 ${event.assignment.length}명이 파티션을 할당받았습니다.`
-      : malhae`그룹 ${event.groupId}(이)가 ${span('isr', '안정 상태')}입니다. ${event.assignment.map(assignedTo).join('; ')}.`,
+    event.assignment.length > MAX_NAMED_ITEMS
+      ? koreanSentence`그룹 ${event.groupId}(이)가 ${span('isr', '안정 상태')}입니다. 멤버 ${event.assignment.length}명이 파티션을 할당받았습니다.`
+      : koreanSentence`그룹 ${event.groupId}(이)가 ${span('isr', '안정 상태')}입니다. ${event.assignment.map(assignedTo).join('; ')}.`,
   GroupLoaded: (event) =>
-    malhae`브로커 ${event.brokerId}(이)가 로그에 남은 대로 그룹 ${event.groupId}(을)를 이어받습니다. ${event.generationId}세대, 멤버 ${event.memberCount}명, 오프셋은 파티션 ${Object.keys(event.offsets).length}개.`,
+    koreanSentence`브로커 ${event.brokerId}(이)가 로그에 남은 대로 그룹 ${event.groupId}(을)를 이어받습니다. ${event.generationId}세대, 멤버 ${event.memberCount}명, 오프셋은 파티션 ${Object.keys(event.offsets).length}개.`,
   ConsumerGroupCreated: (event) =>
-    malhae`그룹 ${event.groupId}(은)는 ${span('control', '차세대 프로토콜')}(KIP-848)을 씁니다. 할당은 코디네이터가 합니다. Kafka 3.9에서는 KRaft 클러스터에서만 쓸 수 있지만, 이번 실행에서는 ZooKeeper로도 쓸 수 있습니다.`,
+    koreanSentence`그룹 ${event.groupId}(은)는 ${span('control', '차세대 프로토콜')}(KIP-848)을 씁니다. 할당은 코디네이터가 합니다. Kafka 3.9에서는 KRaft 클러스터에서만 쓸 수 있지만, 이번 실행에서는 ZooKeeper로도 쓸 수 있습니다.`,
   GroupTargetAssigned: (event) =>
-    event.assignment.length > GREATEST_NAMED
-      ? malhae`그룹 ${event.groupId}(을)를 에포크 ${event.groupEpoch}에서 ${event.assignor} 방식으로 멤버 ${event.assignment.length}명에게 새로 할당했습니다. 아무도 멈추지 않습니다.`
-      : malhae`그룹 ${event.groupId}(을)를 에포크 ${event.groupEpoch}에서 ${event.assignor} 방식으로 새로 할당했습니다. ${event.assignment.map(assignedTo).join('; ')}. 아무도 멈추지 않습니다.`,
+    event.assignment.length > MAX_NAMED_ITEMS
+      ? koreanSentence`그룹 ${event.groupId}(을)를 에포크 ${event.groupEpoch}에서 ${event.assignor} 방식으로 멤버 ${event.assignment.length}명에게 새로 할당했습니다. 아무도 멈추지 않습니다.`
+      : koreanSentence`그룹 ${event.groupId}(을)를 에포크 ${event.groupEpoch}에서 ${event.assignor} 방식으로 새로 할당했습니다. ${event.assignment.map(assignedTo).join('; ')}. 아무도 멈추지 않습니다.`,
   GroupMemberReconciled: (event) => {
     if (event.state === 'UNREVOKED_PARTITIONS')
-      return malhae`${event.clientId}에 ${event.revoking.join(', ')}(을)를 내놓으라고 합니다.`;
+      return koreanSentence`${event.clientId}에 ${event.revoking.join(', ')}(을)를 내놓으라고 합니다.`;
     const has =
       event.partitions.length === 0
         ? '없음'
-        : event.partitions.length > GREATEST_NAMED
+        : event.partitions.length > MAX_NAMED_ITEMS
           ? `${event.partitions.length}개`
           : event.partitions.join(', ');
     return event.state === 'STABLE'
-      ? malhae`${event.clientId}(이)가 그룹 ${event.groupId}의 에포크 ${event.memberEpoch}에 이르렀습니다. 맡은 파티션: ${has}.`
-      : malhae`${event.clientId}(은)는 그룹 ${event.groupId}에서 다른 멤버가 아직 내놓지 않은 파티션을 기다립니다. 맡은 파티션: ${has}.`;
+      ? koreanSentence`${event.clientId}(이)가 그룹 ${event.groupId}의 에포크 ${event.memberEpoch}에 이르렀습니다. 맡은 파티션: ${has}.`
+      : koreanSentence`${event.clientId}(은)는 그룹 ${event.groupId}에서 다른 멤버가 아직 내놓지 않은 파티션을 기다립니다. 맡은 파티션: ${has}.`;
   },
-  GroupEmptied: (event) => malhae`그룹 ${event.groupId}에 멤버가 없습니다. 커밋한 오프셋은 남습니다.`,
-  GroupDeleted: (event) => malhae`그룹 ${event.groupId}(이)가 사라졌습니다.`,
+  GroupEmptied: (event) => koreanSentence`그룹 ${event.groupId}에 멤버가 없습니다. 커밋한 오프셋은 남습니다.`,
+  GroupDeleted: (event) => koreanSentence`그룹 ${event.groupId}(이)가 사라졌습니다.`,
   OffsetsCommitted: (event) =>
-    malhae`그룹 ${event.groupId}(이)가 오프셋을 커밋합니다: ${offsetsInKorean(event.offsets)}.`,
+    koreanSentence`그룹 ${event.groupId}(이)가 오프셋을 커밋합니다: ${offsetsInKorean(event.offsets)}.`,
   OffsetsRemoved: (event) =>
-    malhae`그룹 ${event.groupId}의 오프셋(${event.partitions.length > GREATEST_NAMED ? `파티션 ${event.partitions.length}개` : event.partitions.join(', ')})을 ${event.reason === 'expired' ? '보관 기간이 지나 지웁니다' : event.reason === 'deleted' ? '지웁니다' : '토픽과 함께 지웁니다'}.`,
+    koreanSentence`그룹 ${event.groupId}의 오프셋(${event.partitions.length > MAX_NAMED_ITEMS ? `파티션 ${event.partitions.length}개` : event.partitions.join(', ')})을 ${event.reason === 'expired' ? '보관 기간이 지나 지웁니다' : event.reason === 'deleted' ? '지웁니다' : '토픽과 함께 지웁니다'}.`,
 } satisfies Pick<Templates, GroupTrace['type']>;

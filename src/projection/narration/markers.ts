@@ -1,6 +1,6 @@
-import type { EventView, ToldEvent } from '../view.ts';
+import type { EventView, DisplayEvent } from '../view.ts';
 import type { Language } from './sentence.ts';
-import { idList, isrChange, partitionName, registeredBroker } from './words.ts';
+import { idList, isrChange, partitionName, registeredBroker } from './format.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /**
@@ -22,52 +22,56 @@ export interface Marker {
 /** The weight of injected faults, which outrank the events that they cause. */
 export const FAULT_WEIGHT = 10;
 
-type Words = Readonly<Record<Language, string>>;
+type LocalizedText = Readonly<Record<Language, string>>;
 
 /** Returns an event's timeline marker, or null if it has none. */
-export function markerOf(servers: Servers, language: Language, told: Pick<EventView, 'event' | 'host'>): Marker | null {
-  const marker = markerWords(servers, told.event, shortHost(servers, told.host));
+export function markerOf(
+  servers: Servers,
+  language: Language,
+  entry: Pick<EventView, 'event' | 'host'>,
+): Marker | null {
+  const marker = markerSpec(servers, entry.event, shortHost(servers, entry.host));
   return marker === null
     ? null
     : { shape: marker.shape, tone: marker.tone, weight: marker.weight, label: marker.words[language] };
 }
 
-interface MarkerWords {
+interface MarkerSpec {
   readonly shape: MarkerShape;
   readonly tone: MarkerTone;
   readonly weight: number;
-  readonly words: Words;
+  readonly words: LocalizedText;
 }
 
-function markerWords(servers: Servers, event: ToldEvent, who: string): MarkerWords | null {
+function markerSpec(servers: Servers, event: DisplayEvent, who: string): MarkerSpec | null {
   switch (event.type) {
     case 'ProcessKilled':
-      return fault({ en: `kill ${who}`, ko: `${who} 강제 종료` });
+      return faultMarker({ en: `kill ${who}`, ko: `${who} 강제 종료` });
     case 'ProcessStopping':
-      return fault({ en: `stop ${who}`, ko: `${who} 종료` });
+      return faultMarker({ en: `stop ${who}`, ko: `${who} 종료` });
     case 'ProcessPaused':
-      return fault({ en: `pause ${who}`, ko: `${who} 멈춤` });
+      return faultMarker({ en: `pause ${who}`, ko: `${who} 멈춤` });
     case 'PoweredOff':
-      return fault({ en: `power off ${who}`, ko: `${who} 전원 끔` });
+      return faultMarker({ en: `power off ${who}`, ko: `${who} 전원 끔` });
     case 'SiteReloaded':
-      return { ...fault({ en: 'reload: power cut', ko: '새로 고침: 정전' }), weight: 11 };
+      return { ...faultMarker({ en: 'reload: power cut', ko: '새로 고침: 정전' }), weight: 11 };
     case 'LinkCut':
-      return fault({
+      return faultMarker({
         en: `cut ${who} – ${shortHost(servers, event.to)}`,
         ko: `${who} – ${shortHost(servers, event.to)} 끊음`,
       });
     case 'LinksCut':
-      return fault({ en: `cut off ${who}`, ko: `${who} 고립` });
+      return faultMarker({ en: `cut off ${who}`, ko: `${who} 고립` });
     case 'LinksHealed':
       return { shape: 'plus', tone: 'isr', weight: 7, words: { en: `rejoin ${who}`, ko: `${who} 다시 이음` } };
     case 'DiskFilled':
-      return fault({ en: `disk of ${who} full`, ko: `${who} 디스크 가득` });
+      return faultMarker({ en: `disk of ${who} full`, ko: `${who} 디스크 가득` });
     case 'DiskBroken':
-      return fault({ en: `disk of ${who} fails`, ko: `${who} 디스크 고장` });
+      return faultMarker({ en: `disk of ${who} fails`, ko: `${who} 디스크 고장` });
     case 'DiskSlowed':
-      return event.factor === 1 ? null : fault({ en: `slow disk of ${who}`, ko: `${who} 느린 디스크` });
+      return event.factor === 1 ? null : faultMarker({ en: `slow disk of ${who}`, ko: `${who} 느린 디스크` });
     case 'PageCorrupted':
-      return fault({ en: `bit rot on ${who}`, ko: `${who} 비트 손상` });
+      return faultMarker({ en: `bit rot on ${who}`, ko: `${who} 비트 손상` });
     case 'DiskFreed':
     case 'DiskHealed':
       return { shape: 'plus', tone: 'isr', weight: 7, words: { en: `disk of ${who} works`, ko: `${who} 디스크 복구` } };
@@ -92,7 +96,7 @@ function markerWords(servers: Servers, event: ToldEvent, who: string): MarkerWor
   }
 }
 
-function clusterMarker(event: ToldEvent, who: string): MarkerWords | null {
+function clusterMarker(event: DisplayEvent, who: string): MarkerSpec | null {
   switch (event.type) {
     case 'LeaderElected':
       if (event.leader < 0)
@@ -245,7 +249,7 @@ function clusterMarker(event: ToldEvent, who: string): MarkerWords | null {
 function isrMarker(change: {
   readonly removed: readonly number[];
   readonly added: readonly number[];
-}): MarkerWords | null {
+}): MarkerSpec | null {
   if (change.removed.length > 0)
     return {
       shape: 'minus',
@@ -263,7 +267,7 @@ function isrMarker(change: {
   return null;
 }
 
-function fault(words: Words): MarkerWords {
+function faultMarker(words: LocalizedText): MarkerSpec {
   return { shape: 'cross', tone: 'out', weight: FAULT_WEIGHT, words };
 }
 

@@ -1,11 +1,11 @@
 import type { MemberTrace } from '../../engine/client/trace.ts';
 import { say, span } from './sentence.ts';
-import { many, type Templates } from './words.ts';
+import { pluralize, type Templates } from './format.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** Formats partitions as `orders-0, orders-1`, or as a count if there are many. */
 function partitions(keys: readonly string[]): string {
-  return keys.length > 6 ? many(keys.length, 'partition') : keys.join(', ');
+  return keys.length > 6 ? pluralize(keys.length, 'partition') : keys.join(', ');
 }
 
 /** English templates for group member events. */
@@ -18,7 +18,7 @@ export const membersInEnglish = (
     say`${event.client} asks to join group ${event.group}${event.reason === '' ? '' : ` (${event.reason})`}.`,
   GenerationJoined: (event) =>
     event.isLeader
-      ? say`${event.client} is in generation ${event.generation} of group ${event.group} and leads it: it assigns the partitions to ${many(event.memberCount, 'member')} by ${event.protocol}.`
+      ? say`${event.client} is in generation ${event.generation} of group ${event.group} and leads it: it assigns the partitions to ${pluralize(event.memberCount, 'member')} by ${event.protocol}.`
       : say`${event.client} is in generation ${event.generation} of group ${event.group} and waits for its partitions.`,
   PartitionsAssigned: (event) => {
     if (event.partitions.length === 0)

@@ -2,16 +2,16 @@ import { isFailure } from '../../engine/machine/exit-code.ts';
 import { english } from './english.ts';
 import { korean } from './korean.ts';
 import type { Language, Sentence } from './sentence.ts';
-import { registeredBroker, type Templates } from './words.ts';
-import type { EventView, ToldEvent } from '../view.ts';
+import { registeredBroker, type Templates } from './format.ts';
+import type { EventView, DisplayEvent } from '../view.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 
 const TEMPLATES: Readonly<Record<Language, (servers: Servers) => Templates>> = { en: english, ko: korean };
 
 /** Describes an event in the given language. The page and the command line share this function. */
-export function narrate(servers: Servers, language: Language, told: Pick<EventView, 'event' | 'host'>): Sentence {
-  const template = TEMPLATES[language](servers)[told.event.type] as (event: ToldEvent, host: string) => Sentence;
-  return template(told.event, told.host);
+export function narrate(servers: Servers, language: Language, entry: Pick<EventView, 'event' | 'host'>): Sentence {
+  const template = TEMPLATES[language](servers)[entry.event.type] as (event: DisplayEvent, host: string) => Sentence;
+  return template(entry.event, entry.host);
 }
 
 /**
@@ -20,7 +20,7 @@ export function narrate(servers: Servers, language: Language, told: Pick<EventVi
  */
 export type Importance = 'headline' | 'line' | 'quiet';
 
-const IMPORTANCE: Readonly<Record<ToldEvent['type'], Importance>> = {
+const IMPORTANCE: Readonly<Record<DisplayEvent['type'], Importance>> = {
   SiteReloaded: 'headline',
   ProcessStarting: 'headline',
   ProcessStarted: 'quiet',
@@ -151,7 +151,7 @@ const IMPORTANCE: Readonly<Record<ToldEvent['type'], Importance>> = {
   CommandRefused: 'headline',
 };
 
-export function importanceOf(event: ToldEvent): Importance {
+export function importanceOf(event: DisplayEvent): Importance {
   // A broker's session expiry is the cause of the failover that follows.
   if (event.type === 'ZooKeeperSessionClosed' && event.expired && registeredBroker(event) !== null) return 'headline';
   // The abort has its own headline.

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import type { TraceEvent } from '../view.ts';
 import { markerOf } from './markers.ts';
 import { importanceOf, narrate } from './narrate.ts';
-import { finalSound, malhae, withParticle } from './particles.ts';
+import { finalSound, koreanSentence, withParticle } from './particles.ts';
 import { plainText, say, span } from './sentence.ts';
-import { newToldOnce } from './told-once.ts';
-import { partitionName } from './words.ts';
+import { newEventDeduplicator } from './event-deduplicator.ts';
+import { partitionName } from './format.ts';
 import { servers } from '../../testing/servers.ts';
 
 const ELECTED: TraceEvent = {
@@ -60,7 +60,7 @@ describe('Korean particles', () => {
   });
 
   test('matches the particle to the preceding value, whether or not it is a span', () => {
-    expect(plainText(malhae`${span('leader', '브로커 2')}(을)를 ${7}(으)로`)).toBe('브로커 2를 7로');
+    expect(plainText(koreanSentence`${span('leader', '브로커 2')}(을)를 ${7}(으)로`)).toBe('브로커 2를 7로');
   });
 });
 
@@ -243,10 +243,10 @@ describe('events that involve several machines', () => {
       expired: true,
       ephemerals: ['/brokers/ids/1'],
     });
-    const told = newToldOnce();
+    const told = newEventDeduplicator();
     expect(
       [closed(3, 'a'), closed(1, 'a'), closed(2, 'b'), closed(2, 'a'), TRUNCATED, TRUNCATED].map((event) =>
-        told.isNews(event),
+        told.isFirstReport(event),
       ),
     ).toEqual([true, false, true, false, true, true]);
   });

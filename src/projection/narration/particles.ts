@@ -102,18 +102,21 @@ function particleAfter(word: string, written: string): string {
  * The Korean version of `sentence`. A particle such as `(이)가` at the start of a literal takes the form that fits the
  * preceding value.
  */
-export function malhae(strings: TemplateStringsArray, ...pieces: readonly Piece[]): Sentence {
+export function koreanSentence(strings: TemplateStringsArray, ...pieces: readonly Piece[]): Sentence {
   const spans: Span[] = [];
   strings.forEach((literal, i) => {
     const before = spans[spans.length - 1];
-    spans.push({ text: i === 0 || before === undefined ? literal : fitted(before.text, literal), tone: 'plain' });
+    spans.push({
+      text: i === 0 || before === undefined ? literal : resolveParticle(before.text, literal),
+      tone: 'plain',
+    });
     const piece = pieces[i];
     if (piece !== undefined) spans.push(toSpan(piece));
   });
   return joinPlain(spans);
 }
 
-function fitted(before: string, literal: string): string {
+function resolveParticle(before: string, literal: string): string {
   const particle = PARTICLES.find((candidate) => literal.startsWith(candidate.written));
   return particle === undefined
     ? literal

@@ -1,7 +1,7 @@
 import { reasonOf } from './error-reasons.ts';
 import { offsetsInEnglish } from './groups-english.ts';
 import { say, span } from './sentence.ts';
-import { many, partitionName, type Templates } from './words.ts';
+import { pluralize, partitionName, type Templates } from './format.ts';
 
 const ACKS = { [-1]: 'by every in-sync replica', 1: 'by the leader alone' } as const;
 
@@ -22,7 +22,7 @@ function onPartitions(partitions: readonly string[]): string {
 /** English templates for producer events. */
 export const producersInEnglish = {
   RecordsAcknowledged: (event) => {
-    const records = `${many(event.recordCount, 'record')} for ${partitionName(event)}`;
+    const records = `${pluralize(event.recordCount, 'record')} for ${partitionName(event)}`;
     if (event.acks === 0)
       return say`${event.client}: ${records} sent; with acks=0 nobody says whether ${event.recordCount === 1 ? 'it' : 'they'} arrived.`;
     // The broker recognized a duplicate batch but no longer knew its offset.
@@ -30,15 +30,15 @@ export const producersInEnglish = {
     return say`${event.client}: ${records} acknowledged ${ACKS[event.acks]}${place}.`;
   },
   RecordsFailed: (event) =>
-    say`${event.client} gives up ${many(event.recordCount, 'record')} for ${partitionName(event)}: ${span('out', event.error)}${reasonOf(event.error, 'en')}.`,
+    say`${event.client} gives up ${pluralize(event.recordCount, 'record')} for ${partitionName(event)}: ${span('out', event.error)}${reasonOf(event.error, 'en')}.`,
   ProduceRetried: (event) =>
     say`${event.client} sends again to ${partitionName(event)} after ${event.error}, attempt ${event.attempt}.`,
   ProducerReplaced: (event) =>
     say`${event.client} has closed its producer and begins with a new one: a producer keeps the configs that it was made with.`,
   BatchSplit: (event) =>
     event.pieceCount === 1
-      ? say`${partitionName(event)} takes no batch as large as ${event.client}’s ${many(event.recordCount, 'record')}, and batch.size makes no smaller ones: it sends the very same again.`
-      : say`${partitionName(event)} takes no batch as large as ${event.client}’s ${many(event.recordCount, 'record')}: they go out in ${event.pieceCount} pieces.`,
+      ? say`${partitionName(event)} takes no batch as large as ${event.client}’s ${pluralize(event.recordCount, 'record')}, and batch.size makes no smaller ones: it sends the very same again.`
+      : say`${partitionName(event)} takes no batch as large as ${event.client}’s ${pluralize(event.recordCount, 'record')}: they go out in ${event.pieceCount} pieces.`,
   ProducerIdAssigned: (event) =>
     event.transactionalId === null
       ? say`${event.client} is producer ${event.producerId} from now on: its batches carry that id and a sequence, so that a repeated one is known.`

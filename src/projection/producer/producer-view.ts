@@ -1,19 +1,19 @@
 import {
-  TRANSACTION_MANAGER_CHART,
+  TRANSACTION_MANAGER_TRANSITIONS,
   type TransactionManagerState,
 } from '../../engine/client/producer/transaction-manager.ts';
 import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { PartitionKey } from '../view.ts';
 
 /** The engine's transaction manager statechart, re-exported for the component that draws it. */
-export { TRANSACTION_MANAGER_CHART };
+export { TRANSACTION_MANAGER_TRANSITIONS };
 export type { TransactionManagerState };
 
 /**
  * A producer's internals: its accumulator, in-flight requests, sequence numbers and transaction. They are projected
  * only while the panel is open.
  */
-export interface ProducerInsideView {
+export interface ProducerInternalsView {
   readonly host: HostName;
   readonly batchSizeBytes: number;
   readonly lingerMs: number;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
-import { projectProducer, type ProducerImage } from './project-producer.ts';
+import { projectProducer, type ProducerPanelSnapshot } from './project-producer.ts';
 
 test("shows a producer's batches, requests and sequences, and keeps the identity of unchanged parts", () => {
   const player = newPlayer(firstLook, {});
-  const images: ProducerImage[] = [];
+  const images: ProducerPanelSnapshot[] = [];
   for (let atMs = 26_000; atMs < 30_000; atMs += 100) {
     playUntil(player, atMs);
     const image = projectProducer(player.world, 'producer-1', images.at(-1) ?? null);
@@ -36,7 +36,7 @@ test('does not change the view when a batch only gets older', () => {
     commands: [],
     cluster: { ...firstLook.cluster, producers: [{ ...producer, config }] },
   });
-  const images: ProducerImage[] = [];
+  const images: ProducerPanelSnapshot[] = [];
   for (let atMs = 26_000; atMs < 36_000; atMs += 500) {
     playUntil(player, atMs);
     const image = projectProducer(player.world, 'producer-1', images.at(-1) ?? null);

@@ -1,5 +1,5 @@
 import { estimatedBytes } from '../../engine/client/producer/compression.ts';
-import { partitionNamed, queueKey } from '../../engine/client/producer/partition-names.ts';
+import { parseQueueKey, queueKey } from '../../engine/client/producer/partition-names.ts';
 import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
 import type { TransactionManager } from '../../engine/client/producer/transaction-manager.ts';
 import { partitionOf } from '../../engine/client/shared/metadata.ts';
@@ -10,28 +10,32 @@ import type {
   AccumulatorView,
   BatchView,
   ProducerIdView,
-  ProducerInsideView,
+  ProducerInternalsView,
   TransactionView,
 } from './producer-view.ts';
 
 /** A view with the state that it was computed from, so that an unchanged producer costs one comparison. */
-export interface ProducerImage {
+export interface ProducerPanelSnapshot {
   readonly state: ProducerState;
-  readonly view: ProducerInsideView;
+  readonly view: ProducerInternalsView;
 }
 
 /**
  * Projects the internals of the producer on a host, or returns null if it is not running. Unchanged parts keep their
  * identity.
  */
-export function projectProducer(world: World, host: string, before: ProducerImage | null): ProducerImage | null {
+export function projectProducer(
+  world: World,
+  host: string,
+  before: ProducerPanelSnapshot | null,
+): ProducerPanelSnapshot | null {
   const process = runnerOf(world, host)?.state.process.state;
   if (process?.kind !== 'producer') return null;
   const { state } = process;
-  return before?.state === state ? before : { state, view: share(before?.view, insideOf(host, state)) };
+  return before?.state === state ? before : { state, view: share(before?.view, internalsOf(host, state)) };
 }
 
-function insideOf(host: string, state: ProducerState): ProducerInsideView {
+function internalsOf(host: string, state: ProducerState): ProducerInternalsView {
   const { settings, transactionManager } = state;
   return {
     host,
@@ -55,7 +59,7 @@ function insideOf(host: string, state: ProducerState): ProducerInsideView {
 }
 
 function accumulatorOf(state: ProducerState, key: string, queue: readonly ProducerBatch[]): AccumulatorView {
-  const { topic, partition } = partitionNamed(key);
+  const { topic, partition } = parseQueueKey(key);
   const manager = state.transactionManager;
   const sequences = manager === null ? undefined : mapGet(manager.partitions, key);
   return {

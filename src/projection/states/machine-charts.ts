@@ -1,17 +1,20 @@
-import type { Chart } from '../../engine/kernel/chart.ts';
+import type { TransitionTable } from '../../engine/kernel/transition-table.ts';
 import type { BrokerView, ProcessView } from '../view.ts';
 
 /** The engine's statecharts, re-exported for the components that draw them. */
-export { PARTITION_CHART, REPLICA_CHART } from '../../engine/control-plane/zookeeper/controller/charts.ts';
-export { GROUP_CHART } from '../../engine/broker/groups/charts.ts';
-export { CONSUMER_GROUP_CHART } from '../../engine/broker/groups/consumer-group.ts';
-export { TRANSACTION_CHART } from '../../engine/broker/transactions/charts.ts';
-export { MEMBER_CHART } from '../../engine/client/consumer/state/group-member.ts';
-export { TRANSACTION_MANAGER_CHART } from '../../engine/client/producer/transaction-manager.ts';
-export type { Chart } from '../../engine/kernel/chart.ts';
+export {
+  PARTITION_TRANSITIONS,
+  REPLICA_TRANSITIONS,
+} from '../../engine/control-plane/zookeeper/controller/transitions.ts';
+export { GROUP_TRANSITIONS } from '../../engine/broker/groups/transitions.ts';
+export { CONSUMER_GROUP_TRANSITIONS } from '../../engine/broker/groups/consumer-group.ts';
+export { TRANSACTION_TRANSITIONS } from '../../engine/broker/transactions/transitions.ts';
+export { MEMBER_TRANSITIONS } from '../../engine/client/consumer/state/group-member.ts';
+export { TRANSACTION_MANAGER_TRANSITIONS } from '../../engine/client/producer/transaction-manager.ts';
+export type { TransitionTable } from '../../engine/kernel/transition-table.ts';
 
 /** The transitions of `ProcessView`. A test checks them against runs with faults. */
-export const PROCESS_CHART: Chart<ProcessView> = {
+export const PROCESS_CHART: TransitionTable<ProcessView> = {
   initial: 'off',
   states: {
     off: { on: { STARTING: 'starting', STOPPED: 'stopped' } },
@@ -25,7 +28,7 @@ export const PROCESS_CHART: Chart<ProcessView> = {
 };
 
 /** The transitions of a broker's own view of its ZooKeeper session. */
-export const SESSION_CHART: Chart<BrokerView['session']> = {
+export const SESSION_CHART: TransitionTable<BrokerView['session']> = {
   initial: 'none',
   states: {
     none: { on: { CONNECTING: 'connecting' } },

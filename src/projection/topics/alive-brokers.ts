@@ -1,10 +1,10 @@
 import type { BrokerId } from '../../engine/kernel/units.ts';
 import type { View } from '../view.ts';
-import { isAtWork } from '../standing.ts';
+import { isServing } from '../cluster-health.ts';
 
 /** Returns the brokers registered in ZooKeeper, or the running brokers if ZooKeeper is unavailable. */
 export function aliveBrokers({ metadata: truth, brokers }: Pick<View, 'metadata' | 'brokers'>): readonly BrokerId[] {
   return truth.known
     ? truth.liveBrokers
-    : brokers.flatMap((broker) => (isAtWork(broker.process) ? [broker.brokerId] : []));
+    : brokers.flatMap((broker) => (isServing(broker.process) ? [broker.brokerId] : []));
 }

@@ -3,12 +3,12 @@ import type { BrokerView, PartitionView, ReplicaView, View } from '../view.ts';
 import { aliveBrokers } from './alive-brokers.ts';
 
 /** The predicted outcomes of a preferred and an unclean election in the current state. */
-export interface ElectionOutlook {
+export interface ElectionPreview {
   readonly preferred: { readonly brokerId: BrokerId; readonly outcome: 'leads' | 'free' | 'refused' };
-  readonly unclean: UncleanOutlook;
+  readonly unclean: UncleanPreview;
 }
 
-export type UncleanOutlook =
+export type UncleanPreview =
   /** The leader is alive, so Kafka holds no election. */
   | { readonly outcome: 'notNeeded'; readonly brokerId: BrokerId }
   /** A live ISR member becomes leader, and no records are lost. */
@@ -23,21 +23,24 @@ export type UncleanOutlook =
 /**
  * Predicts elections with the controller's rules: the first live in-sync replica wins, or else the first live replica.
  */
-export function electionOutlook(view: Pick<View, 'brokers' | 'metadata'>, partition: PartitionView): ElectionOutlook {
+export function previewElections(view: Pick<View, 'brokers' | 'metadata'>, partition: PartitionView): ElectionPreview {
   const { brokers } = view;
   const alive = aliveBrokers(view);
   const isAlive = (id: BrokerId): boolean => alive.includes(id) && replicaOn(brokers, id, partition)?.role !== 'failed';
   const first = partition.replicas[0] ?? -1;
   const leader = partition.leader ?? -1;
   const preferred = leader === first ? 'leads' : partition.isr.includes(first) && isAlive(first) ? 'free' : 'refused';
-  return { preferred: { brokerId: first, outcome: preferred }, unclean: uncleanOutlook(brokers, partition, isAlive) };
+  return {
+    preferred: { brokerId: first, outcome: preferred },
+    unclean: previewUncleanElection(brokers, partition, isAlive),
+  };
 }
 
-function uncleanOutlook(
+function previewUncleanElection(
   brokers: readonly BrokerView[],
   partition: PartitionView,
   isAlive: (id: BrokerId) => boolean,
-): UncleanOutlook {
+): UncleanPreview {
   const { leader, replicas, isr } = partition;
   if (leader !== null && leader >= 0 && isAlive(leader)) return { outcome: 'notNeeded', brokerId: leader };
   const alive = replicas.filter(isAlive);

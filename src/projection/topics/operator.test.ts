@@ -1,23 +1,26 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { Command } from '../../engine/world/command.ts';
-import { isTold } from '../../engine/world/markers.ts';
+import { isNotable } from '../../engine/world/markers.ts';
 import { newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
-import { withTold } from '../narration/told-events.ts';
+import { appendToEventLog } from '../narration/event-log.ts';
 import { projectView } from '../cluster/project.ts';
 import type { EventView, PartitionView, View } from '../view.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
-import { electionOutlook } from './elections.ts';
+import { previewElections } from './elections.ts';
 import { leavesSomeWithoutRack, rackForNewBroker, rackSpread } from './rack-spread.ts';
-import { latestMove, planMove } from './reassignment.ts';
+import { latestReassignment, previewReassignment } from './reassignment.ts';
 
 /** Starts a run and provides its current view. */
 function watched(scenario: Scenario): { readonly player: Player; view(): View } {
   let events: readonly EventView[] = [];
   const player = newPlayer(scenario, {
-    onTrace: (record) => (isTold(record) ? (events = withTold(events, record, [])) : undefined),
+    onTrace: (record) => (isNotable(record) ? (events = appendToEventLog(events, record, [])) : undefined),
   });
-  return { player, view: () => projectView({ world: player.world, ghosts: player.checker.ghosts, events }) };
+  return {
+    player,
+    view: () => projectView({ world: player.world, checkerState: player.checker.checkerState, events }),
+  };
 }
 
 function partitionOf(view: View, key: string): PartitionView {
@@ -40,7 +43,7 @@ describe('replica reassignment', () => {
     const before = view();
     const target = [2, 3, 4];
     const cluster = { brokers: before.brokers, liveBrokers: before.metadata.liveBrokers };
-    expect(planMove(partitionOf(before, 'orders-0'), target, cluster)).toEqual({
+    expect(previewReassignment(partitionOf(before, 'orders-0'), target, cluster)).toEqual({
       comes: [4],
       goes: [1],
       isSame: false,
@@ -48,11 +51,13 @@ describe('replica reassignment', () => {
       awaited: [],
       onlyRack: null,
     });
-    expect(planMove(partitionOf(before, 'orders-0'), [1, 2, 4], { ...cluster, liveBrokers: [1, 3] })).toMatchObject({
+    expect(
+      previewReassignment(partitionOf(before, 'orders-0'), [1, 2, 4], { ...cluster, liveBrokers: [1, 3] }),
+    ).toMatchObject({
       refused: [4],
       awaited: [2],
     });
-    expect(planMove(partitionOf(before, 'orders-0'), [1, 2, 3], cluster)).toMatchObject({
+    expect(previewReassignment(partitionOf(before, 'orders-0'), [1, 2, 3], cluster)).toMatchObject({
       isSame: true,
       onlyRack: 'a',
     });
@@ -67,14 +72,14 @@ describe('replica reassignment', () => {
       seen.add(`+${adding.join()} -${removing.join()}`);
     }
     expect([...seen]).toEqual(['+ -', '+4 -1']);
-    const move = latestMove(view().events, { topic: 'orders', partition: 0 });
+    const move = latestReassignment(view().events, { topic: 'orders', partition: 0 });
     expect(move).toMatchObject({ comes: [4], goes: [1], isDone: true });
     expect(move?.epochs.map(({ leaderEpoch, step }) => [leaderEpoch, step.type])).toEqual([
       [1, 'copies'],
       [2, 'leads'],
       [3, 'leaves'],
     ]);
-    expect(latestMove(view().events, { topic: 'orders', partition: 1 })).toBeNull();
+    expect(latestReassignment(view().events, { topic: 'orders', partition: 1 })).toBeNull();
   });
 });
 
@@ -94,7 +99,7 @@ describe('election preview', () => {
       commands: [kill('b2', 24_000), kill('b1', 44_000), { atMs: 46_000, command: { type: 'start', machine: 'b2' } }],
     });
     playUntil(player, 43_000);
-    expect(electionOutlook(view(), partitionOf(view(), 'orders-0'))).toEqual({
+    expect(previewElections(view(), partitionOf(view(), 'orders-0'))).toEqual({
       preferred: { brokerId: 1, outcome: 'leads' },
       unclean: { outcome: 'notNeeded', brokerId: 1 },
     });
@@ -102,7 +107,7 @@ describe('election preview', () => {
     const water = view().brokers[0]?.replicas[0]?.highWatermark ?? 0;
     playUntil(player, 62_000);
     const now = view();
-    const outlook = electionOutlook(now, partitionOf(now, 'orders-0'));
+    const outlook = previewElections(now, partitionOf(now, 'orders-0'));
     const lost = outlook.unclean.outcome === 'unclean' ? outlook.unclean.lostCount : 0;
     expect(outlook).toMatchObject({ preferred: { outcome: 'refused' }, unclean: { outcome: 'unclean', brokerId: 2 } });
     const reallyLost = water - (now.brokers[1]?.replicas[0]?.logEndOffset ?? 0);
@@ -114,7 +119,7 @@ describe('election preview', () => {
     });
     playUntil(player, 66_000);
     expect(partitionOf(view(), 'orders-0').leader).toBe(2);
-    expect(electionOutlook(now, { ...partitionOf(now, 'orders-0'), isr: [2] }).unclean).toEqual({
+    expect(previewElections(now, { ...partitionOf(now, 'orders-0'), isr: [2] }).unclean).toEqual({
       outcome: 'inSync',
       brokerId: 2,
     });
@@ -139,7 +144,7 @@ test('does not count records appended below min.insync.replicas as committed', (
   const leader = view().brokers[0]?.replicas[0];
   playUntil(player, 62_000);
   const now = view();
-  const { unclean } = electionOutlook(now, partitionOf(now, 'orders-0'));
+  const { unclean } = previewElections(now, partitionOf(now, 'orders-0'));
   const end = now.brokers[1]?.replicas[0]?.logEndOffset ?? 0;
   expect(unclean).toMatchObject({ outcome: 'unclean', brokerId: 2 });
   expect(unclean.outcome === 'unclean' ? unclean.lostCount : -1).toBeLessThanOrEqual(
@@ -161,14 +166,14 @@ describe('racks', () => {
     });
     playUntil(player, 24_000);
     const { brokers, partitions } = view();
-    expect(rackSpread(brokers, partitions, 'orders')).toMatchObject({ racks: ['a', 'b'], poor: [], leastRacks: 2 });
+    expect(rackSpread(brokers, partitions, 'orders')).toMatchObject({ racks: ['a', 'b'], poor: [], minRacks: 2 });
     expect(rackSpread(brokers, partitions, 'poor')).toMatchObject({
       poor: ['poor-0'],
       rows: [{ replicas: [[1, 2], []] }, { replicas: [[1], [3]] }],
     });
     expect(rackSpread(brokers, partitions, 'nothing')).toBeNull();
     const bare = brokers.map((broker) => (broker.brokerId === 3 ? broker : { ...broker, rack: null }));
-    expect(rackSpread(bare, partitions, 'poor')).toMatchObject({ poor: [], leastRacks: 0 });
+    expect(rackSpread(bare, partitions, 'poor')).toMatchObject({ poor: [], minRacks: 0 });
     expect(rackForNewBroker(brokers)).toBe('b');
     expect([leavesSomeWithoutRack(brokers, 'b'), leavesSomeWithoutRack(brokers, '')]).toEqual([false, true]);
   });

@@ -9,7 +9,7 @@ export interface RackSpread {
   /** The partitions that have several replicas, all on one rack. */
   readonly poor: readonly string[];
   /** The smallest number of racks that any partition spans. */
-  readonly leastRacks: number;
+  readonly minRacks: number;
 }
 
 export interface SpreadRow {
@@ -45,7 +45,7 @@ export function rackSpread(
     poor: rows
       .filter((row) => isKnown(row) && rackCount(row) === 1 && row.replicas.some((ids) => ids.length > 1))
       .map((row) => row.key),
-    leastRacks: Math.min(...rows.map(rackCount)),
+    minRacks: Math.min(...rows.map(rackCount)),
   };
 }
 

@@ -2,7 +2,7 @@ import type { BrokerId, LeaderEpoch } from '../../engine/kernel/units.ts';
 import type { BrokerView, EventView, PartitionView } from '../view.ts';
 
 /** A preview of reassigning a partition to a target replica list. */
-export interface MovePlan {
+export interface ReassignmentPreview {
   readonly comes: readonly BrokerId[];
   readonly goes: readonly BrokerId[];
   readonly isSame: boolean;
@@ -14,11 +14,11 @@ export interface MovePlan {
   readonly onlyRack: string | null;
 }
 
-export function planMove(
+export function previewReassignment(
   partition: PartitionView,
   target: readonly BrokerId[],
   cluster: { brokers: readonly BrokerView[]; liveBrokers: readonly BrokerId[] },
-): MovePlan {
+): ReassignmentPreview {
   const origin = partition.replicas.filter((id) => !partition.adding.includes(id));
   const dead = target.filter((id) => !cluster.liveBrokers.includes(id));
   const racks = new Set(target.map((id) => cluster.brokers.find((broker) => broker.brokerId === id)?.rack ?? null));
@@ -34,18 +34,18 @@ export function planMove(
 }
 
 /** An ongoing or completed reassignment, reconstructed from the controller's events. */
-export interface Move {
+export interface ReassignmentProgress {
   readonly comes: readonly BrokerId[];
   readonly goes: readonly BrokerId[];
   readonly isDone: boolean;
   /** Whether the reassignment restored the original replicas, adding and removing none. */
-  readonly isTakenBack: boolean;
+  readonly isCancelled: boolean;
   readonly endedUs: number | null;
   /** The leader epochs that the reassignment used, in order. */
-  readonly epochs: readonly MoveEpoch[];
+  readonly epochs: readonly ReassignmentEpoch[];
 }
 
-export interface MoveEpoch {
+export interface ReassignmentEpoch {
   readonly leaderEpoch: LeaderEpoch;
   readonly step:
     | { readonly type: 'copies' }
@@ -55,16 +55,16 @@ export interface MoveEpoch {
 }
 
 /** Returns a partition's latest reassignment, or null if it has had none. */
-export function latestMove(
+export function latestReassignment(
   events: readonly EventView[],
   { topic, partition }: Pick<PartitionView, 'topic' | 'partition'>,
-): Move | null {
+): ReassignmentProgress | null {
   const own = (told: EventView): boolean =>
     'partition' in told.event && told.event.topic === topic && told.event.partition === partition;
   const at = events.findLastIndex((told) => told.event.type === 'ReassignmentStarted' && own(told));
   const start = events[at]?.event;
   if (start?.type !== 'ReassignmentStarted') return null;
-  const epochs: MoveEpoch[] = [];
+  const epochs: ReassignmentEpoch[] = [];
   let endedUs: number | null = null;
   for (const told of events.slice(at + 1)) {
     if (!own(told)) continue;
@@ -80,14 +80,14 @@ export function latestMove(
     comes: start.adding,
     goes: start.removing,
     isDone: endedUs !== null,
-    isTakenBack: start.adding.length + start.removing.length === 0,
+    isCancelled: start.adding.length + start.removing.length === 0,
     endedUs,
     epochs,
   };
 }
 
 /** Returns the reassignment step for a controller event that raised the leader epoch, or null for other events. */
-function stepOf(event: EventView['event']): MoveEpoch | null {
+function stepOf(event: EventView['event']): ReassignmentEpoch | null {
   switch (event.type) {
     case 'LeaderEpochRaised':
       return {

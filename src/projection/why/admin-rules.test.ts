@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { consumerOf } from '../../scenario/format/building-blocks.ts';
-import type { AskedRun } from '../../testing/asked-run.ts';
-import { kill, played, told } from '../../testing/played-causes.ts';
+import type { WhyRun } from '../../testing/why-run.ts';
+import { kill, playWhyRun, sentencesOf } from '../../testing/why-helpers.ts';
 import type { Language } from '../narration/sentence.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
@@ -16,19 +16,19 @@ const create = (topic: string, replicationFactor = 1): Command => ({
 const elect = (electionType: 'PREFERRED' | 'UNCLEAN'): Command => ({ type: 'electLeaders', electionType, ...ORDERS });
 
 /** Returns the sentences that explain why the command issued at second `atS` was rejected. */
-function why(run: AskedRun, atS: number, language: Language = 'en'): readonly string[] {
+function why(run: WhyRun, atS: number, language: Language = 'en'): readonly string[] {
   const answer = run.askEvent('CommandRefused', {
     commandId: run.world.commands.find(({ atUs }) => atUs === atS * 1_000_000)?.id,
   });
   for (const { event, message } of answer.steps)
     expect(event !== null && run.hasStep(event) && (message === null || run.hasMessage(message.id))).toBe(true);
-  return told(answer, language);
+  return sentencesOf(answer, language);
 }
 
 describe('admin commands that a broker rejects, explained after the cluster has changed', () => {
-  let run: AskedRun;
+  let run: WhyRun;
   beforeAll(() => {
-    run = played(
+    run = playWhyRun(
       70,
       [
         [25, create('orders')],
@@ -99,7 +99,7 @@ describe('admin commands that a broker rejects, explained after the cluster has 
 });
 
 test('explains failed elections, reassignments and config requests when the only replica is down', () => {
-  const run = played(
+  const run = playWhyRun(
     103,
     [
       [25, kill('b1')],
@@ -127,7 +127,7 @@ test.each<[string, Command, string]>([
   ],
 ])('explains a createTopic timeout: %s', (_, fault, cause) => {
   const answer = why(
-    played(
+    playWhyRun(
       87,
       [
         [25, fault],
@@ -150,14 +150,14 @@ test('explains a describeTopics timeout by the cut link to the controller', () =
     [25, { type: 'cutLink', from: 'admin', to: 'b3' }],
     [26, { type: 'describeTopics', topics: ['orders'] }],
   ] as const;
-  expect(why(played(87, commands, { producers: [] }), 26).slice(1)).toEqual([
+  expect(why(playWhyRun(87, commands, { producers: [] }), 26).slice(1)).toEqual([
     'Only the controller can do this, and that was broker 3.',
     'The cable between broker 3 and admin was cut.',
   ]);
 });
 
 test('explains an offset reset timeout by the unreachable group coordinator', () => {
-  const run = played(
+  const run = playWhyRun(
     93,
     [
       [31, { type: 'cutLink', from: 'admin', to: 'b1' }],
@@ -176,9 +176,9 @@ test('explains an offset reset timeout by the unreachable group coordinator', ()
 });
 
 describe('a killed broker that blocks commands that do not name it', () => {
-  let run: AskedRun;
+  let run: WhyRun;
   beforeAll(() => {
-    run = played(
+    run = playWhyRun(
       101,
       [
         [20, { type: 'stopProcess', machine: 'c' }],

@@ -11,22 +11,22 @@ import {
   factStep,
   hostOfBroker,
   keyOf,
-  lastTold,
-  messageInto,
-  newInquiry,
-  type Inquiry,
+  findLastEvent,
+  handledMessage,
+  newExplanationContext,
+  type ExplanationContext,
   type RecordOf,
-} from './inquiry.ts';
+} from './explanation-context.ts';
 import { explainReplica } from './isr-rules.ts';
-import { epochSteps, leaderless, quorumSteps } from './leader-rules.ts';
-import { absenceStory, brokerConfig, silenceStory, storyOf } from './story.ts';
+import { epochSteps, leaderlessSteps, quorumSteps } from './leader-rules.ts';
+import { absenceChain, brokerConfig, unreachabilityChain, causalChainOf } from './causal-chain.ts';
 import type { AdminFact, WhyStep } from './why-view.ts';
 
 type AdminCommand = Exclude<CommandFor<'admin'>, { readonly client: string }>;
 
 /** A rejected admin command, with the cluster state at the time of the rejection. */
-interface Refusal {
-  readonly then: Inquiry;
+interface AdminRejection {
+  readonly then: ExplanationContext;
   readonly command: AdminCommand;
   readonly refused: RecordOf<'CommandRefused'>;
 }
@@ -37,27 +37,30 @@ const US_PER_MS = 1000;
  * Explains a failed admin command: which broker rejected it or failed to respond, and why. Returns null for commands of
  * other clients.
  */
-export function explainAdminRefusal(inquiry: Inquiry, refused: RecordOf<'CommandRefused'>): readonly WhyStep[] | null {
+export function explainAdminRejection(
+  context: ExplanationContext,
+  refused: RecordOf<'CommandRefused'>,
+): readonly WhyStep[] | null {
   const { event, host, id } = refused;
-  const issued = inquiry.world.commands[event.commandId];
-  if (issued === undefined || !isOfAdmin(issued.command)) return null;
+  const issued = context.world.commands[event.commandId];
+  if (issued === undefined || !isAdminCommand(issued.command)) return null;
   const { command } = issued;
-  const causes = causesOfEvent(inquiry, id.atUs);
+  const causes = causesOfEvent(context, id.atUs);
   const step = causes.stepOf(id);
-  const message = step === null ? null : messageInto(inquiry, step);
+  const message = step === null ? null : handledMessage(context, step);
   const answered = step === null || message === null ? null : causes.causeOf(step, null);
-  const first = endOf(event.error, message, (id.atUs - issued.atUs) / US_PER_MS);
+  const first = outcomeFact(event.error, message, (id.atUs - issued.atUs) / US_PER_MS);
   const answer =
     first === null
       ? []
-      : [factStep(inquiry, first, { host: 'host' in first ? first.host : host, key: null, by: step ?? refused })];
-  const reasons = reasonsOf({ then: inquiryAt(inquiry, answered?.id.atUs ?? id.atUs), command, refused });
+      : [factStep(context, first, { host: 'host' in first ? first.host : host, key: null, by: step ?? refused })];
+  const reasons = reasonsOf({ then: contextAt(context, answered?.id.atUs ?? id.atUs), command, refused });
   if (reasons.length > 0) return [...answer, ...reasons];
   const isGiven = ({ origin }: CausedStep): boolean => origin.type === 'command' && origin.commandId === issued.id;
   const by = causes.lastStep(isGiven, { atUs: id.atUs + 1, withinUs: id.atUs + 1 - issued.atUs }) ?? refused;
   return [
     ...answer,
-    factStep(inquiry, { type: 'commandGiven', name: command.type, atUs: issued.atUs }, { host, key: null, by }),
+    factStep(context, { type: 'commandGiven', name: command.type, atUs: issued.atUs }, { host, key: null, by }),
   ];
 }
 
@@ -65,7 +68,7 @@ export function explainAdminRefusal(inquiry: Inquiry, refused: RecordOf<'Command
  * Returns how the admin call ended. Metadata and DescribeGroups responses are not rejections: the tool reads them and
  * decides to stop.
  */
-function endOf(error: string, message: MessageView | null, waitedMs: number): AdminFact | null {
+function outcomeFact(error: string, message: MessageView | null, waitedMs: number): AdminFact | null {
   const isRead = message?.api === 'Metadata' || message?.api === 'DescribeGroups';
   const isLate = error === 'TimeoutException';
   if (isLate && (message === null || isRead)) return { type: 'gaveUp', waitedMs };
@@ -78,72 +81,75 @@ function endOf(error: string, message: MessageView | null, waitedMs: number): Ad
  * Admin commands are those without a `client` or `machine` field. Site-wide commands have neither, but are never
  * rejected.
  */
-function isOfAdmin(command: Command): command is AdminCommand {
+function isAdminCommand(command: Command): command is AdminCommand {
   return !('client' in command) && !('machine' in command);
 }
 
 /** Builds the explanation context for an earlier time by replaying the run. */
-function inquiryAt({ replay, told }: Inquiry, atUs: InstantUs): Inquiry {
+function contextAt({ replay, told }: ExplanationContext, atUs: InstantUs): ExplanationContext {
   const world = replay(atUs, atUs + 1, {});
-  const view = projectView({ world, ghosts: { breaches: [], losses: [], forfeits: [] }, events: [] });
-  return newInquiry({ world, view, told: told.filter(({ id }) => id.atUs <= atUs), lost: [], replay });
+  const view = projectView({ world, checkerState: { violations: [], losses: [], permittedLosses: [] }, events: [] });
+  return newExplanationContext({ world, view, told: told.filter(({ id }) => id.atUs <= atUs), lost: [], replay });
 }
 
 /**
  * Returns the causes in the cluster. Returns none if the command itself is invalid, because Kafka's error message
  * covers that.
  */
-function reasonsOf(refusal: Refusal): readonly WhyStep[] {
-  const { then, command, refused } = refusal;
+function reasonsOf(rejection: AdminRejection): readonly WhyStep[] {
+  const { then, command, refused } = rejection;
   const topic = 'topic' in command ? command.topic : undefined;
   const partition = partitionOf(then, keyOf(command) ?? '');
   switch (refused.event.error) {
     case 'TimeoutException':
-      return unanswered(refusal, partition);
+      return timeoutSteps(rejection, partition);
     case 'TopicExistsException':
-      return storyIf(
+      return chainIfPresent(
         then,
-        deletionOf(then, topic) ?? lastTold(then.told, 'TopicCreated', (one) => one.topic === topic),
+        deletionOf(then, topic) ?? findLastEvent(then.told, 'TopicCreated', (one) => one.topic === topic),
       );
     case 'InvalidTopicException':
-      return storyIf(then, deletionOf(then, topic));
+      return chainIfPresent(then, deletionOf(then, topic));
     case 'UnknownTopicOrPartitionException':
     case 'IllegalArgumentException':
-      return unknownTopic(refusal, command.type === 'describeTopics' ? command.topics : [topic ?? []].flat());
+      return unknownTopic(rejection, command.type === 'describeTopics' ? command.topics : [topic ?? []].flat());
     case 'InvalidReplicationFactorException':
-      return tooFewBrokers(refusal, replicasAsked(refusal));
+      return tooFewBrokers(rejection, requestedReplicationFactor(rejection));
     case 'ReassignmentInProgressException':
-      return storyIf(then, moveOf(then, topic));
+      return chainIfPresent(then, reassignmentOf(then, topic));
     case 'ElectionNotNeededException':
-      return partition === null ? [] : ledAlready(refusal, partition);
+      return partition === null ? [] : alreadyLeader(rejection, partition);
     case 'PreferredLeaderNotAvailableException':
-      return partition === null ? [] : preferredIsOut(refusal, partition);
+      return partition === null ? [] : preferredUnavailable(rejection, partition);
     case 'EligibleLeadersNotAvailableException':
       return partition === null
         ? []
-        : [say(refusal, { type: 'noReplicaAlive', key: partition.key }), ...absences(then, partition.replicas)];
+        : [
+            adminStep(rejection, { type: 'noReplicaAlive', key: partition.key }),
+            ...absenceSteps(then, partition.replicas),
+          ];
     default:
-      return command.type === 'resetOffsets' ? activeGroup(refusal, command.group) : [];
+      return command.type === 'resetOffsets' ? activeGroup(rejection, command.group) : [];
   }
 }
 
-function say({ then, refused, command }: Refusal, fact: AdminFact): WhyStep {
+function adminStep({ then, refused, command }: AdminRejection, fact: AdminFact): WhyStep {
   return factStep(then, fact, { host: null, key: keyOf(command), by: refused });
 }
 
-function storyIf(then: Inquiry, record: TraceRecord | null): readonly WhyStep[] {
-  return record === null ? [] : storyOf(then, record);
+function chainIfPresent(then: ExplanationContext, record: TraceRecord | null): readonly WhyStep[] {
+  return record === null ? [] : causalChainOf(then, record);
 }
 
 /** Explains the absence of each of these brokers that is not registered in ZooKeeper. */
-function absences(then: Inquiry, brokerIds: readonly number[]): readonly WhyStep[] {
+function absenceSteps(then: ExplanationContext, brokerIds: readonly number[]): readonly WhyStep[] {
   return brokerIds
     .filter((brokerId) => !then.view.metadata.liveBrokers.includes(brokerId))
-    .flatMap((brokerId) => absenceStory(then, brokerId));
+    .flatMap((brokerId) => absenceChain(then, brokerId));
 }
 
 /** Returns the deletion event of the topic, unless the topic has been recreated since. */
-function deletionOf({ told }: Inquiry, topic: string | undefined): TraceRecord | null {
+function deletionOf({ told }: ExplanationContext, topic: string | undefined): TraceRecord | null {
   const last = told.findLast(
     ({ event }) => (event.type === 'TopicCreated' || event.type === 'TopicDeletionQueued') && event.topic === topic,
   );
@@ -151,28 +157,28 @@ function deletionOf({ told }: Inquiry, topic: string | undefined): TraceRecord |
 }
 
 /** Returns the start event of a reassignment of the topic that is still in progress. */
-function moveOf({ told }: Inquiry, topic: string | undefined): TraceRecord | null {
+function reassignmentOf({ told }: ExplanationContext, topic: string | undefined): TraceRecord | null {
   const isOver = (move: object, { id }: TraceRecord): boolean =>
-    lastTold(told, 'ReassignmentCompleted', (one, end) => keyOf(one) === keyOf(move) && end.id.atUs >= id.atUs) !==
+    findLastEvent(told, 'ReassignmentCompleted', (one, end) => keyOf(one) === keyOf(move) && end.id.atUs >= id.atUs) !==
     null;
-  return lastTold(told, 'ReassignmentStarted', (one, record) => one.topic === topic && !isOver(one, record));
+  return findLastEvent(told, 'ReassignmentStarted', (one, record) => one.topic === topic && !isOver(one, record));
 }
 
-function unknownTopic(refusal: Refusal, topics: readonly string[]): readonly WhyStep[] {
-  const { then } = refusal;
+function unknownTopic(rejection: AdminRejection, topics: readonly string[]): readonly WhyStep[] {
+  const { then } = rejection;
   const topic = topics.find(
     (name) => deletionOf(then, name) !== null || !then.view.topics.some((row) => row.topic === name),
   );
   if (topic === undefined) return [];
   const deleted = deletionOf(then, topic);
-  return deleted === null ? [say(refusal, { type: 'noSuchTopic', topic })] : storyOf(then, deleted);
+  return deleted === null ? [adminStep(rejection, { type: 'noSuchTopic', topic })] : causalChainOf(then, deleted);
 }
 
 /**
  * Returns the replication factor of the new partitions: the command's value or the broker default for a new topic, and
  * that of partition 0 for added partitions.
  */
-function replicasAsked({ then, command }: Refusal): number {
+function requestedReplicationFactor({ then, command }: AdminRejection): number {
   if (command.type === 'createPartitions') return partitionOf(then, `${command.topic}-0`)?.replicas.length ?? 0;
   if (command.type !== 'createTopic') return 0;
   return (
@@ -180,82 +186,85 @@ function replicasAsked({ then, command }: Refusal): number {
   );
 }
 
-function tooFewBrokers(refusal: Refusal, replicationFactor: number): readonly WhyStep[] {
-  const { view } = refusal.then;
+function tooFewBrokers(rejection: AdminRejection, replicationFactor: number): readonly WhyStep[] {
+  const { view } = rejection.then;
   const count = view.metadata.liveBrokers.length;
   if (replicationFactor <= count) return [];
   // Stopped brokers are not the cause if the cluster would be too small even with them.
   const missed = view.brokers.length < replicationFactor ? [] : view.brokers.map(({ brokerId }) => brokerId);
-  return [say(refusal, { type: 'tooFewBrokers', count, replicationFactor }), ...absences(refusal.then, missed)];
+  return [
+    adminStep(rejection, { type: 'tooFewBrokers', count, replicationFactor }),
+    ...absenceSteps(rejection.then, missed),
+  ];
 }
 
-function ledAlready(refusal: Refusal, partition: PartitionView): readonly WhyStep[] {
+function alreadyLeader(rejection: AdminRejection, partition: PartitionView): readonly WhyStep[] {
   const { key, leader } = partition;
   return leader === null || leader < 0
     ? []
-    : [say(refusal, { type: 'ledAlready', key, leader }), ...epochSteps(refusal.then, partition)];
+    : [adminStep(rejection, { type: 'ledAlready', key, leader }), ...epochSteps(rejection.then, partition)];
 }
 
-function preferredIsOut(refusal: Refusal, partition: PartitionView): readonly WhyStep[] {
-  const { then } = refusal;
+function preferredUnavailable(rejection: AdminRejection, partition: PartitionView): readonly WhyStep[] {
+  const { then } = rejection;
   const [brokerId] = partition.replicas;
   if (brokerId === undefined) return [];
-  const fact = say(refusal, { type: 'preferredUnfit', brokerId });
+  const fact = adminStep(rejection, { type: 'preferredUnfit', brokerId });
   return [
     fact,
     ...(partition.isr.includes(brokerId)
-      ? absenceStory(then, brokerId)
+      ? absenceChain(then, brokerId)
       : explainReplica(then, partition, brokerId).steps),
   ];
 }
 
-function activeGroup(refusal: Refusal, group: string): readonly WhyStep[] {
-  const { then, refused } = refusal;
+function activeGroup(rejection: AdminRejection, group: string): readonly WhyStep[] {
+  const { then, refused } = rejection;
   if (refused.event.error !== 'Error') return [];
   const stays = (memberId: string, { id }: TraceRecord): boolean =>
-    lastTold(
+    findLastEvent(
       then.told,
       'GroupMemberRemoved',
       (one, record) => one.memberId === memberId && record.id.atUs >= id.atUs,
     ) === null;
-  const added = lastTold(
+  const added = findLastEvent(
     then.told,
     'GroupMemberAdded',
     (one, record) => one.groupId === group && stays(one.memberId, record),
   );
-  return [say(refusal, { type: 'groupActive', group }), ...(added === null ? [] : [eventStep(added)])];
+  return [adminStep(rejection, { type: 'groupActive', group }), ...(added === null ? [] : [eventStep(added)])];
 }
 
 /** Commands that any broker can serve from its own state. */
-const OF_ANY_BROKER: ReadonlySet<AdminCommand['type']> = new Set(['listTopics', 'describeConfigs']);
+const ANY_BROKER_COMMANDS: ReadonlySet<AdminCommand['type']> = new Set(['listTopics', 'describeConfigs']);
 
 /** Explains a timeout by finding the required broker that was unreachable when it expired. */
-function unanswered(refusal: Refusal, partition: PartitionView | null): readonly WhyStep[] {
-  const { then, command, refused } = refusal;
+function timeoutSteps(rejection: AdminRejection, partition: PartitionView | null): readonly WhyStep[] {
+  const { then, command, refused } = rejection;
   const { view, world, told } = then;
   const silence = (brokerId: number | null): readonly WhyStep[] =>
-    silenceStory(then, hostOfBroker(then, brokerId ?? -1) ?? '', world.nowUs, [refused.host]);
+    unreachabilityChain(then, hostOfBroker(then, brokerId ?? -1) ?? '', world.nowUs, [refused.host]);
   const ofLeader = (row: PartitionView): readonly WhyStep[] =>
-    (row.leader ?? -1) < 0 ? leaderless(then, row) : silence(row.leader);
+    (row.leader ?? -1) < 0 ? leaderlessSteps(then, row) : silence(row.leader);
   if (command.type === 'deleteRecords' || command.type === 'listOffsets' || command.type === 'resetOffsets') {
     // The group coordinator is contacted first. It is the leader of the group's __consumer_offsets partition.
     const group = view.groups.find(({ groupId }) => 'group' in command && groupId === command.group);
     const kept = group === undefined ? null : partitionOf(then, `__consumer_offsets-${group.partition}`);
     const ofCoordinator = kept === null ? [] : ofLeader(kept);
     if (ofCoordinator.length > 0) return ofCoordinator;
-    return partition === null ? unknownTopic(refusal, [command.topic]) : ofLeader(partition);
+    return partition === null ? unknownTopic(rejection, [command.topic]) : ofLeader(partition);
   }
   const named = 'broker' in command && typeof command.broker === 'number' ? silence(command.broker) : [];
   if (named.length > 0) return named;
   const all = view.brokers.map(({ brokerId }) => silence(brokerId));
   if (all.every((steps) => steps.length > 0)) return all.flat();
-  if (OF_ANY_BROKER.has(command.type)) return [];
+  if (ANY_BROKER_COMMANDS.has(command.type)) return [];
   // describeTopics asks the controller for ongoing reassignments, which does not require ZooKeeper.
   const undecided = command.type === 'describeTopics' ? null : quorumSteps(then);
   if (undecided !== null || command.type === 'alterConfig') return undecided ?? [];
-  const controller = lastTold(told, 'ControllerElected', () => true)?.event.brokerId ?? null;
+  const controller = findLastEvent(told, 'ControllerElected', () => true)?.event.brokerId ?? null;
   const silent = silence(controller);
   return controller === null || silent.length === 0
     ? []
-    : [say(refusal, { type: 'controllerNeeded', brokerId: controller }), ...silent];
+    : [adminStep(rejection, { type: 'controllerNeeded', brokerId: controller }), ...silent];
 }

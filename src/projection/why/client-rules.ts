@@ -3,25 +3,35 @@ import { mapEntries, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { runnerOf } from '../../engine/world/world-state.ts';
 import type { ProducerView } from '../machines-view.ts';
 import type { PartitionKey } from '../view.ts';
-import { eventStep, factStep, hostOfBroker, keyOf, lastTold, rankOf, type Inquiry, type RecordOf } from './inquiry.ts';
-import { isRequest, lastStepOf, lastWordOn, partitionOf, replicaOn } from './evidence.ts';
+import {
+  eventStep,
+  factStep,
+  hostOfBroker,
+  keyOf,
+  findLastEvent,
+  rankOf,
+  type ExplanationContext,
+  type RecordOf,
+} from './explanation-context.ts';
+import { isRequest, lastStepOf, lastLeaderOrIsrEvent, partitionOf, replicaOn } from './evidence.ts';
 import { fencedProducer, isFence } from './fence-rules.ts';
-import { leaderless } from './leader-rules.ts';
-import { writeStory } from './record-story.ts';
-import { explainRequest, RETRIED_US } from './refusal-rules.ts';
-import { downBy } from './silence.ts';
-import { silenceStory, storyOf } from './story.ts';
-import { waterSteps } from './water-rules.ts';
-import type { Explained, WhyStep } from './why-view.ts';
+import { leaderlessSteps } from './leader-rules.ts';
+import { appendChain } from './record-causes.ts';
+import { explainRequest, RETRIED_US } from './rejection-rules.ts';
+import { downtimeCause } from './unreachability.ts';
+import { unreachabilityChain, causalChainOf } from './causal-chain.ts';
+import { highWatermarkSteps } from './high-watermark-rules.ts';
+import type { Explanation, WhyStep } from './why-view.ts';
 
 /**
  * Explains a producer's state: what its oldest batch is waiting for, why records failed, or that all were acknowledged.
  */
-export function explainProducer(inquiry: Inquiry, { host }: ProducerView): Explained {
-  const process = runnerOf(inquiry.world, host)?.state.process.state;
+export function explainProducer(context: ExplanationContext, { host }: ProducerView): Explanation {
+  const process = runnerOf(context.world, host)?.state.process.state;
   const state = process?.kind === 'producer' ? process.state : null;
   const waiting = state === null ? null : oldestBatch(state);
-  if (waiting !== null) return { subject: { type: 'produceWaits', host }, steps: produceWaits(inquiry, host, waiting) };
+  if (waiting !== null)
+    return { subject: { type: 'produceWaits', host }, steps: waitingBatchSteps(context, host, waiting) };
   const manager = state?.transactionManager ?? null;
   if (manager !== null && manager.awaited !== null) {
     const fact = {
@@ -31,24 +41,24 @@ export function explainProducer(inquiry: Inquiry, { host }: ProducerView): Expla
     } as const;
     return {
       subject: { type: 'produceWaits', host },
-      steps: [factStep(inquiry, fact, { host, key: null, by: lastStepOf(inquiry, host, () => true) })],
+      steps: [factStep(context, fact, { host, key: null, by: lastStepOf(context, host, () => true) })],
     };
   }
-  const failed = lastTold(inquiry.told, 'RecordsFailed', (event) => event.client === host);
-  const acknowledged = lastStepOf(inquiry, host, ({ traces }) =>
+  const failed = findLastEvent(context.told, 'RecordsFailed', (event) => event.client === host);
+  const acknowledged = lastStepOf(context, host, ({ traces }) =>
     traces.some(({ event }) => event.type === 'RecordsAcknowledged'),
   );
   if (failed !== null && (acknowledged === null || acknowledged.id.atUs < failed.id.atUs))
-    return explainRefusal(inquiry, failed);
+    return explainFailedRecords(context, failed);
   const done = factStep(
-    inquiry,
+    context,
     { type: 'allAcknowledged', client: host, count: state?.acknowledged ?? 0 },
     { host, key: null, by: acknowledged },
   );
   const told = acknowledged?.traces.find(({ event }) => event.type === 'RecordsAcknowledged')?.event;
-  const partition = told?.type === 'RecordsAcknowledged' ? partitionOf(inquiry, keyOf(told) ?? '') : null;
+  const partition = told?.type === 'RecordsAcknowledged' ? partitionOf(context, keyOf(told) ?? '') : null;
   const written =
-    partition === null || told?.type !== 'RecordsAcknowledged' ? [] : writeStory(inquiry, partition, told.baseOffset);
+    partition === null || told?.type !== 'RecordsAcknowledged' ? [] : appendChain(context, partition, told.baseOffset);
   return { subject: { type: 'produceDone', host }, steps: [done, ...written] };
 }
 
@@ -71,38 +81,42 @@ function oldestBatch(state: ProducerState): WaitingBatch | null {
   );
 }
 
-function produceWaits(inquiry: Inquiry, host: string, { batch, nodeId }: WaitingBatch): readonly WhyStep[] {
+function waitingBatchSteps(
+  context: ExplanationContext,
+  host: string,
+  { batch, nodeId }: WaitingBatch,
+): readonly WhyStep[] {
   const key: PartitionKey = `${batch.topic}-${batch.partition}`;
-  const partition = partitionOf(inquiry, key);
+  const partition = partitionOf(context, key);
   const count = batch.records.length;
-  const sent = lastStepOf(inquiry, host, ({ input }) => input.type === 'processTimer' || input.type === 'command');
-  const waits = factStep(inquiry, { type: 'recordsWait', client: host, count, key }, { host, key, by: sent });
+  const sent = lastStepOf(context, host, ({ input }) => input.type === 'processTimer' || input.type === 'command');
+  const waits = factStep(context, { type: 'recordsWait', client: host, count, key }, { host, key, by: sent });
   if (partition === null) return [waits];
   const leader = nodeId ?? partition.leader ?? -1;
-  const leaderHost = hostOfBroker(inquiry, leader);
-  const isDown = leaderHost === null || downBy(inquiry.told, leaderHost, inquiry.world.nowUs) !== null;
+  const leaderHost = hostOfBroker(context, leader);
+  const isDown = leaderHost === null || downtimeCause(context.told, leaderHost, context.world.nowUs) !== null;
   if (isDown)
     return [
       waits,
       ...(partition.leader === leader
-        ? leaderless(inquiry, partition)
-        : silenceStory(inquiry, leaderHost ?? '', inquiry.world.nowUs)),
+        ? leaderlessSteps(context, partition)
+        : unreachabilityChain(context, leaderHost ?? '', context.world.nowUs)),
     ];
-  const cut = silenceStory(inquiry, leaderHost, inquiry.world.nowUs, [host]);
+  const cut = unreachabilityChain(context, leaderHost, context.world.nowUs, [host]);
   if (cut.length > 0) return [waits, ...cut];
-  if (nodeId === null) return [waits, factStep(inquiry, { type: 'lingers', client: host }, { host, key, by: sent })];
-  const arrival = lastStepOf(inquiry, leaderHost, (step) =>
-    isRequest(step, { from: rankOf(inquiry, host), api: 'Produce' }),
+  if (nodeId === null) return [waits, factStep(context, { type: 'lingers', client: host }, { host, key, by: sent })];
+  const arrival = lastStepOf(context, leaderHost, (step) =>
+    isRequest(step, { from: rankOf(context, host), api: 'Produce' }),
   );
-  const required = requiredOffset(inquiry, leader, { key, client: host });
-  const highWatermark = replicaOn(inquiry, leader, key)?.highWatermark ?? 0;
+  const required = requiredOffset(context, leader, { key, client: host });
+  const highWatermark = replicaOn(context, leader, key)?.highWatermark ?? 0;
   if (required === null || required <= highWatermark)
     return [
       waits,
       withRequest(
-        inquiry,
+        context,
         factStep(
-          inquiry,
+          context,
           { type: 'requestAt', client: host, brokerId: leader, key },
           { host: leaderHost, key, by: arrival },
         ),
@@ -110,22 +124,22 @@ function produceWaits(inquiry: Inquiry, host: string, { batch, nodeId }: Waiting
       ),
     ];
   const parked = factStep(
-    inquiry,
+    context,
     { type: 'acksAll', brokerId: leader, requiredOffset: required, highWatermark },
     { host: leaderHost, key, by: arrival },
   );
-  return [waits, parked, ...waterSteps(inquiry, partition)];
+  return [waits, parked, ...highWatermarkSteps(context, partition)];
 }
 
 /** Attaches the producer's in-flight Produce request or response to the step. */
-function withRequest(inquiry: Inquiry, step: WhyStep, host: string): WhyStep {
-  const message = inquiry.view.messages.find((one) => one.api === 'Produce' && (one.from === host || one.to === host));
+function withRequest(context: ExplanationContext, step: WhyStep, host: string): WhyStep {
+  const message = context.view.messages.find((one) => one.api === 'Produce' && (one.from === host || one.to === host));
   return message === undefined ? step : { ...step, message };
 }
 
 /** Returns the high watermark that this client's request is waiting for in the leader's purgatory (DelayedProduce). */
 function requiredOffset(
-  { world }: Inquiry,
+  { world }: ExplanationContext,
   leader: number,
   { key, client }: { readonly key: PartitionKey; readonly client: string },
 ): number | null {
@@ -145,43 +159,50 @@ function requiredOffset(
 }
 
 /** Explains records that a producer failed to deliver: which broker rejected them, and why. */
-export function explainRefusal(inquiry: Inquiry, failed: RecordOf<'RecordsFailed'>): Explained {
+export function explainFailedRecords(context: ExplanationContext, failed: RecordOf<'RecordsFailed'>): Explanation {
   const { client, error } = failed.event;
   const subject = { type: 'produceRefused', host: client, error } as const;
-  const story = storyOf(inquiry, failed);
+  const chain = causalChainOf(context, failed);
   if (error === 'TimeoutException')
-    return { subject, steps: [story[0] as WhyStep, ...leaderAtFailure(inquiry, failed)] };
-  if (isFence(error)) return { subject, steps: [...refusals(story), ...fencedProducer(inquiry, client, failed)] };
+    return { subject, steps: [chain[0] as WhyStep, ...leaderAtFailure(context, failed)] };
+  if (isFence(error))
+    return { subject, steps: [...lastRejectionSteps(chain), ...fencedProducer(context, client, failed)] };
   const isIt = (event: RecordOf<'RequestRefused'>['event']): boolean =>
     event.error === error && event.from === client && keyOf(event) === keyOf(failed.event);
-  const refused = lastTold(inquiry.told, 'RequestRefused', isIt, failed.id.atUs);
-  return { subject, steps: refused === null ? story : [...refusals(story), ...explainRequest(inquiry, refused)] };
+  const refused = findLastEvent(context.told, 'RequestRefused', isIt, failed.id.atUs);
+  return {
+    subject,
+    steps: refused === null ? chain : [...lastRejectionSteps(chain), ...explainRequest(context, refused)],
+  };
 }
 
 /** Keeps only the failure and the last rejection, since earlier retries add nothing. */
-function refusals(story: readonly WhyStep[]): readonly WhyStep[] {
-  const refused = story.find(({ fact }) => fact.type === 'event' && fact.event.type === 'RequestRefused');
-  return refused === undefined ? story.slice(0, 1) : [story[0] as WhyStep, refused];
+function lastRejectionSteps(chain: readonly WhyStep[]): readonly WhyStep[] {
+  const refused = chain.find(({ fact }) => fact.type === 'event' && fact.event.type === 'RequestRefused');
+  return refused === undefined ? chain.slice(0, 1) : [chain[0] as WhyStep, refused];
 }
 
 /** Explains a delivery timeout by the state of the broker that was leader when the producer gave up. */
-function leaderAtFailure(inquiry: Inquiry, { event, id }: RecordOf<'RecordsFailed'>): readonly WhyStep[] {
-  const word = lastWordOn({ ...inquiry, told: inquiry.told.filter((record) => record.id.atUs <= id.atUs) }, event);
+function leaderAtFailure(context: ExplanationContext, { event, id }: RecordOf<'RecordsFailed'>): readonly WhyStep[] {
+  const word = lastLeaderOrIsrEvent(
+    { ...context, told: context.told.filter((record) => record.id.atUs <= id.atUs) },
+    event,
+  );
   const leader = word?.event.type === 'IsrChanged' || word?.event.type === 'LeaderElected' ? word.event.leader : -1;
-  const host = hostOfBroker(inquiry, leader);
+  const host = hostOfBroker(context, leader);
   const key = keyOf(event);
-  if (host === null) return word === null ? [] : storyOf(inquiry, word);
-  const silence = silenceStory(inquiry, host, id.atUs, [event.client]);
+  if (host === null) return word === null ? [] : causalChainOf(context, word);
+  const silence = unreachabilityChain(context, host, id.atUs, [event.client]);
   if (silence.length > 0)
-    return [factStep(inquiry, { type: 'leaderDown', leader }, { host, key, by: word }), ...silence];
+    return [factStep(context, { type: 'leaderDown', leader }, { host, key, by: word }), ...silence];
   // The leader was running and reachable, so its last error response is the cause.
-  const refused = lastTold(
-    inquiry.told,
+  const refused = findLastEvent(
+    context.told,
     'RequestRefused',
     (one) => one.from === event.client && keyOf(one) === key,
     id.atUs,
   );
   return refused === null || id.atUs - refused.id.atUs > RETRIED_US
     ? []
-    : [eventStep(refused), ...explainRequest(inquiry, refused)];
+    : [eventStep(refused), ...explainRequest(context, refused)];
 }

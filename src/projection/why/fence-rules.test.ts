@@ -1,38 +1,38 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { controllerFirst, producerByHand } from '../../scenario/format/building-blocks.ts';
+import { controllerFirst, manualProducer } from '../../scenario/format/building-blocks.ts';
 import { zombieController } from '../../scenario/built-in/zombie-controller.ts';
-import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
-import { ACKS_1, linked, played, producerWith, told } from '../../testing/played-causes.ts';
+import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
+import { ACKS_1, linkedApis, playWhyRun, producerWith, sentencesOf } from '../../testing/why-helpers.ts';
 import { plainText } from '../narration/sentence.ts';
-import { tellSubject } from './tell-why.ts';
+import { formatSubject } from './format-why.ts';
 import { servers } from '../../testing/servers.ts';
 
 test("explains STALE_CONTROLLER_EPOCH by the event that ended the old controller's term", () => {
-  const run = askedRun(zombieController);
+  const run = createWhyRun(zombieController);
   run.playTo(46_000);
   const answer = run.askEvent('ControlRequestRefused', {
     error: 'STALE_CONTROLLER_EPOCH',
     brokerId: 2,
     api: 'UpdateMetadata',
   });
-  expect(told(answer)).toEqual([
+  expect(sentencesOf(answer)).toEqual([
     'Broker 1 had sent it as the controller of epoch 1.',
     'Broker 2 had heard from the controller of epoch 2, and obeys no older one.',
     'Broker 3 was the first to create /controller.',
     'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
     'Broker 1 was stopped where it stood (SIGSTOP).',
   ]);
-  expect(told(answer, 'ko').slice(0, 2)).toEqual([
+  expect(sentencesOf(answer, 'ko').slice(0, 2)).toEqual([
     '브로커 1이 에포크 1의 컨트롤러로서 보낸 요청입니다.',
     '브로커 2는 이미 에포크 2의 컨트롤러에게 지시를 받아, 이전 컨트롤러는 따르지 않습니다.',
   ]);
-  expect(linked(run, answer)[0]).toBe('UpdateMetadata');
+  expect(linkedApis(run, answer)[0]).toBe('UpdateMetadata');
   expect(answer.steps.slice(0, 2).map(({ message }) => message?.from)).toEqual(['b1', 'b3']);
 });
 
 test('explains STALE_BROKER_EPOCH by the event that ended the earlier registration', () => {
-  const run = played(
+  const run = playWhyRun(
     42,
     [
       [25, { type: 'killProcess', machine: 'b1' }],
@@ -46,23 +46,23 @@ test('explains STALE_BROKER_EPOCH by the event that ended the earlier registrati
     event.type === 'BrokerRegistered' && event.brokerId === 1 ? [event.brokerEpoch] : [],
   );
   const answer = run.askEvent('ControlRequestRefused', { error: 'STALE_BROKER_EPOCH' });
-  expect(told(answer)).toEqual([
+  expect(sentencesOf(answer)).toEqual([
     `Broker 3 had addressed it to broker 1 in its broker epoch ${before}.`,
     `Broker 1 had registered in ZooKeeper again, which gave it broker epoch ${after}.`,
     'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
     'Broker 1 was killed (SIGKILL).',
   ]);
-  expect(told(answer, 'ko')[1]).toMatch(
+  expect(sentencesOf(answer, 'ko')[1]).toMatch(
     new RegExp(`^브로커 1은 그사이 ZooKeeper에 다시 등록해 브로커 에포크 ${after}[을를] 받았습니다.$`),
   );
   expect(answer.steps[0]?.message?.from).toBe('b3');
-  expect(linked(run, answer)).not.toEqual([]);
+  expect(linkedApis(run, answer)).not.toEqual([]);
 });
 
 test.each([{}, { isrWriter: 'leader' }] as const)(
   "explains a deposed leader's rejected ISR change by its pause, not by its resume: %o",
   (features) => {
-    const run = played(
+    const run = playWhyRun(
       60,
       [
         [25, { type: 'pauseProcess', machine: 'b1' }],
@@ -73,26 +73,26 @@ test.each([{}, { isrWriter: 'leader' }] as const)(
       { features, producers: producerWith(ACKS_1) },
     );
     const answer = run.askEvent('IsrChangeRefused');
-    expect([told(answer)[0], told(answer)[1], told(answer).at(-1)]).toEqual([
+    expect([sentencesOf(answer)[0], sentencesOf(answer)[1], sentencesOf(answer).at(-1)]).toEqual([
       'Broker 1 had asked in a leader epoch of orders-0 that was over.',
       'The controller made broker 2 the leader of orders-0, in epoch 1.',
       'Broker 1 was stopped where it stood (SIGSTOP).',
     ]);
-    expect(plainText(tellSubject(servers, 'en', answer.subject))).toMatch(
+    expect(plainText(formatSubject(servers, 'en', answer.subject))).toMatch(
       /^The ISR that broker 1 asked for on orders-0 is refused/,
     );
-    expect(told(answer, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더에포크로 요청했습니다.');
+    expect(sentencesOf(answer, 'ko')[0]).toBe('브로커 1은 이미 끝난 orders-0의 리더에포크로 요청했습니다.');
   },
 );
 
 describe('a fenced producer', () => {
-  const transactional = (configs = {}) => producerByHand('orders', { 'transactional.id': 'payments', ...configs });
+  const transactional = (configs = {}) => manualProducer('orders', { 'transactional.id': 'payments', ...configs });
   const send: Command = { type: 'produce', client: 'first', topic: 'orders', partition: 0, key: null, value: 'v' };
   const begin: Command = { type: 'beginTransaction', client: 'first' };
   const commit: Command = { type: 'commitTransaction', client: 'first' };
   const second: Command = { type: 'addProducer', name: 'second', config: transactional() };
-  const opened = (untilS: number, commands: Parameters<typeof played>[1], configs = {}): AskedRun =>
-    played(untilS, [[25, begin], [25.5, send], ...commands], {
+  const opened = (untilS: number, commands: Parameters<typeof playWhyRun>[1], configs = {}): WhyRun =>
+    playWhyRun(untilS, [[25, begin], [25.5, send], ...commands], {
       brokers: [{ brokerId: 1 }],
       brokerConfigs: {
         'transaction.state.log.replication.factor': '1',
@@ -117,13 +117,13 @@ describe('a fenced producer', () => {
       [46, send],
     ]);
     const answer = run.askEvent('ProducerFailed', { error: 'PRODUCER_FENCED' });
-    expect([told(answer), linked(run, answer)]).toEqual([TAKEN, ['EndTxn', 'InitProducerId']]);
-    expect(told(answer, 'ko').slice(0, 2)).toEqual([
+    expect([sentencesOf(answer), linkedApis(run, answer)]).toEqual([TAKEN, ['EndTxn', 'InitProducerId']]);
+    expect(sentencesOf(answer, 'ko').slice(0, 2)).toEqual([
       'first는 아직 payments의 에포크 0을 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.',
       'second도 payments를 요청해(InitProducerId), 코디네이터가 에포크를 올렸습니다.',
     ]);
-    expect(told(run.askEvent('CommandRefused'))).toEqual(TAKEN);
-    expect(told(run.askEvent('RecordsFailed')).slice(1)).toEqual(TAKEN);
+    expect(sentencesOf(run.askEvent('CommandRefused'))).toEqual(TAKEN);
+    expect(sentencesOf(run.askEvent('RecordsFailed')).slice(1)).toEqual(TAKEN);
   });
 
   test('explains records that the leader rejects by the same takeover', () => {
@@ -131,7 +131,7 @@ describe('a fenced producer', () => {
       [30, second],
       [42, send],
     ]);
-    expect(told(run.askEvent('RequestRefused', { error: 'INVALID_PRODUCER_EPOCH' }))).toEqual(TAKEN);
+    expect(sentencesOf(run.askEvent('RequestRefused', { error: 'INVALID_PRODUCER_EPOCH' }))).toEqual(TAKEN);
   });
 
   test('blames the transaction timeout, not a producer that started after it', () => {
@@ -143,7 +143,7 @@ describe('a fenced producer', () => {
       ],
       { 'transaction.timeout.ms': '3000' },
     );
-    expect(told(run.askEvent('ProducerFailed'))).toEqual([
+    expect(sentencesOf(run.askEvent('ProducerFailed'))).toEqual([
       OLD,
       expect.stringContaining('transaction.timeout.ms is 3000'),
       'first began a transaction.',
@@ -152,8 +152,8 @@ describe('a fenced producer', () => {
 });
 
 describe('leader election after the leader is killed', () => {
-  const after = (controller: number, ...others: readonly number[]): AskedRun =>
-    played(38, [[25, { type: 'killProcess', machine: 'b1' }]], {
+  const after = (controller: number, ...others: readonly number[]): WhyRun =>
+    playWhyRun(38, [[25, { type: 'killProcess', machine: 'b1' }]], {
       brokers: controllerFirst(controller, ...others),
       producers: [],
     });
@@ -161,26 +161,26 @@ describe('leader election after the leader is killed', () => {
   test('explains the two leader epochs used when the killed leader was also the controller', () => {
     const run = after(1, 2, 3);
     const answer = run.ask({ kind: 'leader', key: 'orders-0' });
-    expect(told(answer).slice(0, 3)).toEqual([
+    expect(sentencesOf(answer).slice(0, 3)).toEqual([
       'The controller made broker 2 the leader of orders-0, in epoch 2.',
       'The controller left orders-0 without a leader, with the ISR {2, 3}.',
       'A new controller first removes a leader that is gone, and elects only then: the removal took epoch 1.',
     ]);
-    expect(told(answer).at(-1)).toBe('Broker 1 was killed (SIGKILL).');
-    expect(told(answer, 'ko')[2]).toBe(
+    expect(sentencesOf(answer).at(-1)).toBe('Broker 1 was killed (SIGKILL).');
+    expect(sentencesOf(answer, 'ko')[2]).toBe(
       '새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 1을 썼습니다.',
     );
     const { subject } = run.askEvent('LeaderElected', { leader: -1 });
-    expect(plainText(tellSubject(servers, 'en', subject))).toContain(
+    expect(plainText(formatSubject(servers, 'en', subject))).toContain(
       'Removing a leader takes an epoch, and so does electing one.',
     );
-    expect(plainText(tellSubject(servers, 'ko', subject))).toContain(
+    expect(plainText(formatSubject(servers, 'ko', subject))).toContain(
       '에포크는 리더를 뺄 때 한 번, 뽑을 때 또 한 번 오릅니다.',
     );
   });
 
   test('mentions no removal epoch when the controller survives', () => {
-    const answer = told(after(3, 1, 2).ask({ kind: 'leader', key: 'orders-0' }));
+    const answer = sentencesOf(after(3, 1, 2).ask({ kind: 'leader', key: 'orders-0' }));
     expect(answer[0]).toBe('The controller made broker 2 the leader of orders-0, in epoch 1.');
     expect(answer.join()).not.toContain('removal');
   });

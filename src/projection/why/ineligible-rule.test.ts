@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import type { AskedRun } from '../../testing/asked-run.ts';
-import { cut, heal, kill, linked, played, stop, told } from '../../testing/played-causes.ts';
+import type { WhyRun } from '../../testing/why-run.ts';
+import { cut, heal, kill, linkedApis, playWhyRun, stop, sentencesOf } from '../../testing/why-helpers.ts';
 import type { WhyAnswer } from './why-view.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { WhyAnswer } from './why-view.ts';
  * The given commands run during the delay.
  */
 function refused(...meanwhile: readonly (readonly [number, Command])[]): {
-  readonly run: AskedRun;
+  readonly run: WhyRun;
   readonly answer: WhyAnswer;
 } {
   const catchesUp: typeof meanwhile = [
@@ -17,7 +17,7 @@ function refused(...meanwhile: readonly (readonly [number, Command])[]): {
     [39, { type: 'slowLink', from: 'b1', to: 'b3', latencyMs: 1500 }],
     [40, heal('b1', 'b2')],
   ];
-  const run = played(
+  const run = playWhyRun(
     48,
     [...catchesUp, ...meanwhile].toSorted(([a], [b]) => a - b),
   );
@@ -29,35 +29,35 @@ const ASKED = 'Broker 2 had caught up, and broker 1 asked to take it in.';
 test('reports that the follower was shutting down when the controller responded, although it has exited since', () => {
   const { run, answer } = refused([43, stop('b2')]);
   expect(run.view().metadata.liveBrokers).not.toContain(2);
-  expect(told(answer)).toEqual([
+  expect(sentencesOf(answer)).toEqual([
     ASKED,
     'To the controller broker 2 was shutting down, and it accepts no ISR with such a broker.',
     'Broker 2 was told to stop (SIGTERM).',
   ]);
-  expect(told(answer, 'ko')[1]).toBe(
+  expect(sentencesOf(answer, 'ko')[1]).toBe(
     '컨트롤러가 보기에 브로커 2는 종료하는 중이었고, 그런 브로커가 든 ISR은 받아 주지 않습니다.',
   );
-  expect(linked(run, answer)).toEqual(['AlterPartition', 'ControlledShutdown']);
+  expect(linkedApis(run, answer)).toEqual(['AlterPartition', 'ControlledShutdown']);
 });
 
 test('explains a follower that keeps fetching after its ZooKeeper session expired', () => {
   const { run, answer } = refused([37, cut('b2', 'zk1')]);
-  expect(told(answer)).toEqual([
+  expect(sentencesOf(answer)).toEqual([
     ASKED,
     'To the controller broker 2 was not registered, and it accepts no ISR with such a broker.',
     'The controller, broker 3, saw that broker 2 was gone.',
     'ZooKeeper had no word from broker 2 for 6 s and ended its session.',
     expect.stringMatching(/^The cable between (broker 2 and zk1|zk1 and broker 2) was cut/),
   ]);
-  expect(told(answer, 'ko')[1]).toBe(
+  expect(sentencesOf(answer, 'ko')[1]).toBe(
     '컨트롤러가 보기에 브로커 2는 등록되어 있지 않았고, 그런 브로커가 든 ISR은 받아 주지 않습니다.',
   );
-  expect(linked(run, answer)[0]).toBe('AlterPartition');
+  expect(linkedApis(run, answer)[0]).toBe('AlterPartition');
 });
 
 test("blames the follower's graceful shutdown, not a broker that was killed later", () => {
   const { answer } = refused([41, stop('b2')], [47, kill('b3')]);
-  expect(told(answer).slice(2)).toEqual([
+  expect(sentencesOf(answer).slice(2)).toEqual([
     'The controller, broker 3, saw that broker 2 was gone.',
     'Broker 2 closed its ZooKeeper session.',
     'Broker 2 was told to stop (SIGTERM).',
@@ -65,7 +65,7 @@ test("blames the follower's graceful shutdown, not a broker that was killed late
 });
 
 test('blames the leader, not the follower, when the leader is shutting down', () => {
-  const run = played(
+  const run = playWhyRun(
     48,
     [
       [22, cut('b1', 'b2')],
@@ -74,7 +74,7 @@ test('blames the leader, not the follower, when the leader is shutting down', ()
     ],
     { topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }] },
   );
-  expect(told(run.askEvent('IsrChangeRefused', { error: 'INELIGIBLE_REPLICA' }))).toEqual([
+  expect(sentencesOf(run.askEvent('IsrChangeRefused', { error: 'INELIGIBLE_REPLICA' }))).toEqual([
     ASKED,
     'To the controller broker 1 was shutting down, and it accepts no ISR with such a broker.',
     'Broker 1 was told to stop (SIGTERM).',

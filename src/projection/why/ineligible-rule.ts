@@ -2,19 +2,19 @@ import { isLive, isRegistered, type ActiveController } from '../../engine/contro
 import type { BrokerId, InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { CausedStep, Causes } from '../../engine/world/causes.ts';
-import { registeredBroker } from '../narration/words.ts';
+import { registeredBroker } from '../narration/format.ts';
 import {
   causesOfEvent,
   eventStep,
   factStep,
   hostOfBroker,
   keyOf,
-  lastTold,
-  messageInto,
-  type Inquiry,
+  findLastEvent,
+  handledMessage,
+  type ExplanationContext,
   type RecordOf,
-} from './inquiry.ts';
-import { storyOf } from './story.ts';
+} from './explanation-context.ts';
+import { causalChainOf } from './causal-chain.ts';
 import type { WhyStep } from './why-view.ts';
 
 /** How far back to search for the leader's ISR change request and for a ControlledShutdown request. */
@@ -25,10 +25,13 @@ const SEARCHED_US = 120_000_000;
  * error names no broker, and the ineligible member is not always the one being added: it can be a leader that is
  * shutting down.
  */
-export function ineligibleReplica(inquiry: Inquiry, refused: RecordOf<'IsrChangeRefused'>): readonly WhyStep[] {
+export function ineligibleReplica(
+  context: ExplanationContext,
+  refused: RecordOf<'IsrChangeRefused'>,
+): readonly WhyStep[] {
   const { event, host, id } = refused;
   const key = keyOf(event);
-  const causes = causesOfEvent(inquiry, id.atUs);
+  const causes = causesOfEvent(context, id.atUs);
   const heard = causes.stepOf(id);
   const answered = heard === null ? null : causes.causeOf(heard, null);
   if (heard === null || answered === null) return [];
@@ -41,62 +44,76 @@ export function ineligibleReplica(inquiry: Inquiry, refused: RecordOf<'IsrChange
   // The controller may process another event in the step that responds, so check its state before that step first, then
   // after it.
   for (const atUs of [answered.id.atUs, answered.id.atUs + 1]) {
-    const active = controllerAt(inquiry, answered, atUs);
+    const active = controllerAt(context, answered, atUs);
     const brokerId = active === null ? undefined : asked.event.isr.find((member) => !isLive(active, member));
     if (active === null || brokerId === undefined) continue;
     const isStopping = isRegistered(active, brokerId);
     const judged = factStep(
-      inquiry,
+      context,
       { type: 'ineligible', brokerId, isStopping },
-      { host: hostOfBroker(inquiry, brokerId), key, by: answered },
+      { host: hostOfBroker(context, brokerId), key, by: answered },
     );
     return [
       eventStep(asked),
-      { ...judged, message: messageInto(inquiry, heard) },
-      ...(isStopping ? shutdownSteps(inquiry, causes, { brokerId, atUs }) : goneSteps(inquiry, { brokerId, atUs })),
+      { ...judged, message: handledMessage(context, heard) },
+      ...(isStopping
+        ? shutdownSteps(context, causes, { brokerId, atUs })
+        : unregisteredSteps(context, { brokerId, atUs })),
     ];
   }
   return [];
 }
 
-function controllerAt({ replay }: Inquiry, { id }: CausedStep, atUs: InstantUs): ActiveController | null {
+function controllerAt({ replay }: ExplanationContext, { id }: CausedStep, atUs: InstantUs): ActiveController | null {
   const process = replay(atUs, atUs, {}).runners[id.machine]?.state.process.state;
   return process?.kind === 'kafka' ? process.state.controller.active : null;
 }
 
 /** A broker that the controller did not consider live at a given time. */
-interface Unfit {
+interface IneligibleBroker {
   readonly brokerId: BrokerId;
   readonly atUs: InstantUs;
 }
 
 /** Returns the broker's SIGTERM event, linked to the ControlledShutdown request that informed the controller. */
-function shutdownSteps(inquiry: Inquiry, causes: Causes, { brokerId, atUs }: Unfit): readonly WhyStep[] {
+function shutdownSteps(
+  context: ExplanationContext,
+  causes: Causes,
+  { brokerId, atUs }: IneligibleBroker,
+): readonly WhyStep[] {
   const tells = ({ input }: CausedStep): boolean => {
     const message = input.type === 'packet' ? input.packet.message : null;
     return message?.kind === 'request' && message.api === 'ControlledShutdown' && message.body.brokerId === brokerId;
   };
   const heard = causes.lastStep(tells, { atUs, withinUs: SEARCHED_US });
-  const host = hostOfBroker(inquiry, brokerId);
-  const stopped = lastTold(
-    inquiry.told,
+  const host = hostOfBroker(context, brokerId);
+  const stopped = findLastEvent(
+    context.told,
     'ProcessStopping',
     (_, record) => record.host === host,
     heard?.id.atUs ?? atUs,
   );
-  return stopped === null ? [] : [eventStep(stopped, heard === null ? null : messageInto(inquiry, heard))];
+  return stopped === null ? [] : [eventStep(stopped, heard === null ? null : handledMessage(context, heard))];
 }
 
 /** Explains what ended the broker's registration. */
-function goneSteps(inquiry: Inquiry, { brokerId, atUs }: Unfit): readonly WhyStep[] {
-  const closed = lastTold(inquiry.told, 'ZooKeeperSessionClosed', (one) => registeredBroker(one) === brokerId, atUs);
+function unregisteredSteps(context: ExplanationContext, { brokerId, atUs }: IneligibleBroker): readonly WhyStep[] {
+  const closed = findLastEvent(
+    context.told,
+    'ZooKeeperSessionClosed',
+    (one) => registeredBroker(one) === brokerId,
+    atUs,
+  );
   if (closed === null) return [];
   // A controller elected after the session closed never handled this broker's failure.
-  const seen = lastTold(
-    inquiry.told,
+  const seen = findLastEvent(
+    context.told,
     'BrokerFailureHandled',
     (one, { id }) => one.brokerIds.includes(brokerId) && id.atUs > closed.id.atUs,
     atUs,
   );
-  return [...(seen === null ? [] : [eventStep(seen)]), ...storyOf(inquiry, closed).slice(closed.event.expired ? 1 : 0)];
+  return [
+    ...(seen === null ? [] : [eventStep(seen)]),
+    ...causalChainOf(context, closed).slice(closed.event.expired ? 1 : 0),
+  ];
 }

@@ -1,46 +1,46 @@
 import { expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { acks1LosesData } from '../../scenario/built-in/acks1-loses-data.ts';
-import { producerByHand } from '../../scenario/format/building-blocks.ts';
-import { askedRun } from '../../testing/asked-run.ts';
+import { manualProducer } from '../../scenario/format/building-blocks.ts';
+import { createWhyRun } from '../../testing/why-run.ts';
 import {
   ACKS_1,
   cut,
   heal,
   kill,
-  linked,
-  ONLY_COPY,
-  played,
-  playedPowerCut,
+  linkedApis,
+  SINGLE_REPLICA,
+  playWhyRun,
+  playPowerCut,
   powerOff,
   producerWith,
   start,
-  told,
-} from '../../testing/played-causes.ts';
+  sentencesOf,
+} from '../../testing/why-helpers.ts';
 
 const LOST = { kind: 'lost', key: 'orders-0' } as const;
 const PAIR = { topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } };
 
 test('explains a lost record before any replica has truncated it', () => {
-  const run = askedRun(acks1LosesData);
+  const run = createWhyRun(acks1LosesData);
   run.playTo(47_000);
   expect(run.log.some(({ event }) => event.type === 'LogTruncated' && event.from > event.to)).toBe(false);
   const answer = run.ask({ kind: 'lost', key: 'payments-0' });
   expect(answer.subject).toEqual({ type: 'recordLost', key: 'payments-0', offset: 4, end: 5 });
-  expect(told(answer)).toEqual([
+  expect(sentencesOf(answer)).toEqual([
     'The controller made broker 2 the leader of payments-0, in epoch 1.',
     'Broker 2 had no copy of offset 4, and was in the ISR all the same.',
     'Broker 1 was killed (SIGKILL).',
     'producer-1 asked for acks=1, so broker 1 alone said that offset 4 was kept.',
     'Broker 2 was stopped where it stood (SIGSTOP).',
   ]);
-  expect(told(answer, 'ko')[1]).toContain('브로커 2에는 오프셋 4의 사본이 없었');
+  expect(sentencesOf(answer, 'ko')[1]).toContain('브로커 2에는 오프셋 4의 사본이 없었');
   expect(answer.steps.every(({ event }) => event !== null && run.hasStep(event))).toBe(true);
 });
 
 test('blames the power loss, not a later failed start, when the only replica loses its page cache', () => {
-  const run = playedPowerCut(55);
-  expect(told(run.ask(LOST))).toEqual([
+  const run = playPowerCut(55);
+  expect(sentencesOf(run.ask(LOST))).toEqual([
     expect.stringContaining('had lost its copy'),
     'Broker 1 lost power.',
     expect.stringContaining('(acks=all)'),
@@ -48,17 +48,17 @@ test('blames the power loss, not a later failed start, when the only replica los
 });
 
 test('traces records acknowledged by a deposed leader to the fault that deposed it', () => {
-  const run = played(40, [[25, cut('b1', 'zk1')]], { producers: producerWith(ACKS_1) });
-  expect(told(run.ask(LOST)).at(-1)).toMatch(/^The cable between (broker 1 and zk1|zk1 and broker 1) was cut/);
+  const run = playWhyRun(40, [[25, cut('b1', 'zk1')]], { producers: producerWith(ACKS_1) });
+  expect(sentencesOf(run.ask(LOST)).at(-1)).toMatch(/^The cable between (broker 1 and zk1|zk1 and broker 1) was cut/);
 });
 
 test('reports the losses of a recreated topic under its plain name', () => {
-  const run = played(
+  const run = playWhyRun(
     56,
     [
       [22, { type: 'deleteTopic', topic: 'orders' }],
       [30, { type: 'createTopic', topic: 'orders', assignment: PAIR.assignment }],
-      [34, { type: 'addProducer', name: 'fresh', config: producerByHand('orders', ACKS_1) }],
+      [34, { type: 'addProducer', name: 'fresh', config: manualProducer('orders', ACKS_1) }],
       [40, cut('b1', 'b2')],
       [40, { type: 'produce', client: 'fresh', topic: 'orders', partition: 0, key: null, value: 'v' }],
       [44, kill('b1')],
@@ -66,7 +66,9 @@ test('reports the losses of a recreated topic under its plain name', () => {
     { topics: [PAIR], producers: [] },
   );
   expect(run.view().losses).toMatchObject([{ key: 'orders-0', fromOffset: 0, recordCount: 1 }]);
-  expect(told(run.ask(LOST))).toContain('fresh asked for acks=1, so broker 1 alone said that offset 0 was kept.');
+  expect(sentencesOf(run.ask(LOST))).toContain(
+    'fresh asked for acks=1, so broker 1 alone said that offset 0 was kept.',
+  );
 });
 
 const send = (value: string): Command => ({
@@ -79,7 +81,7 @@ const send = (value: string): Command => ({
 });
 
 test('explains two losses at the same offsets by their separate causes', () => {
-  const run = played(
+  const run = playWhyRun(
     80,
     [
       [25, cut('b1', 'b2')],
@@ -92,57 +94,57 @@ test('explains two losses at the same offsets by their separate causes', () => {
       [60.5, send('third')],
       [65, powerOff('b2')],
     ],
-    { topics: [PAIR], producers: [{ name: 'p', config: producerByHand('orders', ACKS_1) }] },
+    { topics: [PAIR], producers: [{ name: 'p', config: manualProducer('orders', ACKS_1) }] },
   );
   expect(run.view().losses).toEqual([{ key: 'orders-0', fromOffset: 0, recordCount: 3 }]);
   const [first, second] = [run.ask(LOST), run.ask({ ...LOST, nth: 2 })];
   expect(first.losses?.map(({ recordCount }) => recordCount)).toEqual([1, 2]);
   expect(second.losses).toEqual(first.losses);
   expect(first.subject).toMatchObject({ offset: 0, end: 1 });
-  expect(told(first).slice(1, 3)).toEqual([
+  expect(sentencesOf(first).slice(1, 3)).toEqual([
     'Broker 2 had no copy of offset 0, and was in the ISR all the same.',
     'Broker 1 was killed (SIGKILL).',
   ]);
   expect(second.subject).toMatchObject({ offset: 0, end: 2 });
-  expect(told(second).slice(1, 4)).toEqual([
+  expect(sentencesOf(second).slice(1, 4)).toEqual([
     'Broker 1 had no copy of offsets 0–1, and was in the ISR all the same.',
     'Broker 2 lost power.',
     'p asked for acks=1, so broker 2 alone said that offsets 0–1 were kept.',
   ]);
-  expect(told(second, 'ko')[1]).toBe('브로커 1에는 오프셋 0–1의 사본이 없었지만 ISR에는 들어 있었습니다.');
-  linked(run, second);
+  expect(sentencesOf(second, 'ko')[1]).toBe('브로커 1에는 오프셋 0–1의 사본이 없었지만 ISR에는 들어 있었습니다.');
+  linkedApis(run, second);
   expect(() => run.ask({ ...LOST, nth: 3 })).toThrow(/No answer/);
 });
 
 test('reports two power losses of the only replica as two separate losses', () => {
   const producer = (name: string): Command[] =>
-    (ONLY_COPY.producers ?? []).map(({ config }) => ({ type: 'addProducer', name, config }));
+    (SINGLE_REPLICA.producers ?? []).map(({ config }) => ({ type: 'addProducer', name, config }));
   const cutAt = (atS: number, client: string) => [
     [atS - 2.5, kill(client)] as const,
     [atS, powerOff('b1')] as const,
     [atS + 1.5, start('b1')] as const,
   ];
-  const run = played(
+  const run = playWhyRun(
     78,
     [...cutAt(35.5, 'p'), ...producer('q').map((command) => [52, command] as const), ...cutAt(62, 'q')],
-    ONLY_COPY,
+    SINGLE_REPLICA,
   );
   const answers = [1, 2].map((nth) => run.ask({ ...LOST, nth }));
   const powerCuts = answers.map(
     ({ steps }) => steps.find(({ fact }) => fact.type === 'event' && fact.event.type === 'PoweredOff')?.event?.atUs,
   );
   expect(powerCuts).toEqual([35_500_000, 62_000_000]);
-  expect(answers.map((answer) => told(answer).at(-1)?.[0])).toEqual(['p', 'q']);
+  expect(answers.map((answer) => sentencesOf(answer).at(-1)?.[0])).toEqual(['p', 'q']);
 });
 
 test('reports all records acknowledged by a deposed leader as one loss', () => {
   const others = ['zk1', 'b2', 'b3'].map((host) => [25, cut('b1', host)] as const);
-  const run = played(45, others, { producers: producerWith(ACKS_1) });
+  const run = playWhyRun(45, others, { producers: producerWith(ACKS_1) });
   const [{ fromOffset, recordCount } = { fromOffset: 0, recordCount: 0 }] = run.view().losses;
   const answer = run.ask(LOST);
   expect(answer.losses).toMatchObject([{ recordCount }]);
   expect(answer.subject).toMatchObject({ offset: fromOffset, end: fromOffset + recordCount });
-  expect(told(answer)).toContain(
+  expect(sentencesOf(answer)).toContain(
     `p asked for acks=1, so broker 1 alone said that offsets ${fromOffset}–${fromOffset + recordCount - 1} were kept.`,
   );
 });
@@ -150,7 +152,7 @@ test('reports all records acknowledged by a deposed leader as one loss', () => {
 test('blames the intervening election when a delayed acknowledgment arrives after its broker is leader again', () => {
   const others = ['zk1', 'b2', 'b3'];
   const held = { from: 'b1', to: 'p', oneWay: true };
-  const run = played(
+  const run = playWhyRun(
     62,
     [
       [22, send('kept')],
@@ -166,7 +168,7 @@ test('blames the intervening election when a delayed acknowledgment arrives afte
       producers: [
         {
           name: 'p',
-          config: producerByHand('orders', {
+          config: manualProducer('orders', {
             ...ACKS_1,
             'request.timeout.ms': '30000',
             'delivery.timeout.ms': '60000',
@@ -176,14 +178,14 @@ test('blames the intervening election when a delayed acknowledgment arrives afte
     },
   );
   expect(run.view().partitions[0]?.leader).toBe(1);
-  expect(told(run.ask(LOST)).slice(0, 2)).toEqual([
+  expect(sentencesOf(run.ask(LOST)).slice(0, 2)).toEqual([
     'The controller made broker 2 the leader of orders-0, in epoch 1.',
     'Broker 2 had no copy of offset 1, and was in the ISR all the same.',
   ]);
 });
 
 test('treats an uncleanly elected leader as in sync when it loses records that it wrote itself', () => {
-  const run = played(
+  const run = playWhyRun(
     100,
     [
       [20, kill('b2')],
@@ -198,13 +200,13 @@ test('treats an uncleanly elected leader as in sync when it loses records that i
     {
       brokers: [{ brokerId: 1 }, { brokerId: 2 }],
       topics: [PAIR],
-      producers: [{ name: 'p', config: producerByHand('orders', ACKS_1) }],
+      producers: [{ name: 'p', config: manualProducer('orders', ACKS_1) }],
     },
   );
   expect(
     run.log.findLast(({ event }) => event.type === 'LeaderElected' && event.topic === 'orders')?.event,
   ).toMatchObject({ strategy: 'unclean' });
-  expect(told(run.ask(LOST))[0]).toBe('Broker 2 was in the ISR, but had lost its copy of offset 0.');
+  expect(sentencesOf(run.ask(LOST))[0]).toBe('Broker 2 was in the ISR, but had lost its copy of offset 0.');
 });
 
 test.each([
@@ -218,17 +220,17 @@ test.each([
     page: 0,
     byte: 100,
   };
-  const run = played(
+  const run = playWhyRun(
     70,
     [
       [20, end],
       [21, rot],
       [45, start('b1')],
     ],
-    { ...ONLY_COPY, brokerConfigs: { 'log.flush.interval.messages': '1' }, producers: producerWith({}) },
+    { ...SINGLE_REPLICA, brokerConfigs: { 'log.flush.interval.messages': '1' }, producers: producerWith({}) },
   );
   expect(run.view().invariants.filter(({ holds }) => !holds)).toEqual([]);
   const answer = run.ask(LOST);
-  expect(told(answer).slice(0, 4)).toContain('A bit of orders-0/00000000000000000000.log flipped on broker 1.');
-  linked(run, answer);
+  expect(sentencesOf(answer).slice(0, 4)).toContain('A bit of orders-0/00000000000000000000.log flipped on broker 1.');
+  linkedApis(run, answer);
 });

@@ -5,24 +5,24 @@ import type { Runner } from '../../engine/machine/runner.ts';
 import { messageId, messageOf } from '../messages.ts';
 import { unusualLinksOf } from '../links.ts';
 import type { MessageView } from '../view.ts';
-import { factStep, type Inquiry } from './inquiry.ts';
-import { wayFrom } from './story.ts';
-import type { Explained } from './why-view.ts';
+import { factStep, type ExplanationContext } from './explanation-context.ts';
+import { walkChain } from './causal-chain.ts';
+import type { Explanation } from './why-view.ts';
 
 const SEARCHED_US = 20_000_000;
 
 /** Explains why a message was sent. Returns null if the message is too old to find. */
-export function explainMessage(inquiry: Inquiry, id: number): Explained | null {
-  const packet = packetOf(inquiry, id);
+export function explainMessage(context: ExplanationContext, id: number): Explanation | null {
+  const packet = packetOf(context, id);
   if (packet === null || packet.message === null) return null;
-  const { world, recent } = inquiry;
+  const { world, recent } = context;
   const message = messageOf(world, packet, packet.message, false);
   const { api, from, to } = message;
   const arrival = arrivalOf(packet, world.runners[packet.to] as Runner);
   const sender = recent.causeOf(arrival, null);
   // Many messages are periodic, so stop at the previous message of the same kind.
   const isOver = ({ input }: CausedStep): boolean => input.type === 'packet' && isSame(input.packet, packet);
-  const story = wayFrom(inquiry, recent, {
+  const story = walkChain(context, recent, {
     start: arrival,
     record: null,
     concern: { key: null, isAnswer: true },
@@ -30,7 +30,7 @@ export function explainMessage(inquiry: Inquiry, id: number): Explained | null {
   });
   const ordinary = {
     ...factStep(
-      inquiry,
+      context,
       { type: message.answer ? 'answers' : 'saysAgain', from, api },
       { host: from, key: null, by: sender },
     ),
@@ -65,20 +65,20 @@ function isSame({ message, from, to }: Packet, other: Packet): boolean {
     from === other.from &&
     to === other.to &&
     message?.kind === other.message?.kind &&
-    whatIsAsked(message) === whatIsAsked(other.message)
+    requestKind(message) === requestKind(other.message)
   );
 }
 
 /**
  * Identifies what a message requests. All ZooKeeper requests share one message kind, so the operation is used for them.
  */
-function whatIsAsked(message: Packet['message']): string | undefined {
+function requestKind(message: Packet['message']): string | undefined {
   if (message?.kind === 'request' || message?.kind === 'response') return message.api;
   return message?.kind === 'zkRequest' ? JSON.stringify(message.operation) : message?.kind;
 }
 
 /** Finds a packet that is in flight, held by a cut link, or recently delivered. */
-function packetOf({ world, recent }: Inquiry, id: number): Packet | null {
+function packetOf({ world, recent }: ExplanationContext, id: number): Packet | null {
   for (const runner of world.runners) {
     for (const { input } of runner.heap.items)
       if (input.type === 'packet' && messageId(input.packet) === id) return input.packet;

@@ -1,5 +1,5 @@
-import { bearing } from './bearing.ts';
-import { GREATEST_STEPS, type WhyStep } from './why-view.ts';
+import { relevance } from './relevance.ts';
+import { MAX_STEPS, type WhyStep } from './why-view.ts';
 
 /**
  * Removes duplicate steps and limits an explanation to `MAX_STEPS`, keeping the first, the last and the most relevant
@@ -14,7 +14,7 @@ export function shorten(steps: readonly WhyStep[]): readonly WhyStep[] {
     return isNew;
   });
   const weights = distinct.map((step, i) => (i === 0 || i === distinct.length - 1 ? Infinity : weightOf(step)));
-  while (distinct.length > GREATEST_STEPS) {
+  while (distinct.length > MAX_STEPS) {
     const least = weights.lastIndexOf(Math.min(...weights));
     distinct.splice(least, 1);
     weights.splice(least, 1);
@@ -29,5 +29,5 @@ function weightOf({ fact, key }: WhyStep): number {
   const { event } = fact;
   return event.type === 'SiteReloaded' || event.type === 'LinksCut' || event.type === 'LinksHealed'
     ? WEIGHT_OF_FACTS
-    : bearing(event, { key, isAnswer: true });
+    : relevance(event, { key, isAnswer: true });
 }

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { rebalance } from '../../scenario/built-in/rebalance.ts';
 import { transactions } from '../../scenario/built-in/transactions.ts';
-import { askedRun } from '../../testing/asked-run.ts';
-import { told, types } from '../../testing/played-causes.ts';
+import { createWhyRun } from '../../testing/why-run.ts';
+import { sentencesOf, stepTypes } from '../../testing/why-helpers.ts';
 import { smallCluster } from '../../testing/small-cluster.ts';
 import { plainText } from '../narration/sentence.ts';
-import { tellFact } from './tell-why.ts';
+import { formatFact } from './format-why.ts';
 import type { WhyAnswer } from './why-view.ts';
 import { servers } from '../../testing/servers.ts';
 
@@ -39,40 +39,40 @@ const SCENARIO: Scenario = {
 };
 
 function last(answer: WhyAnswer, language: 'en' | 'ko'): string {
-  return told(answer, language).at(-1) ?? '';
+  return sentencesOf(answer, language).at(-1) ?? '';
 }
 
 describe('a run with a cut link, a slow consumer and a paused consumer', () => {
-  const run = askedRun(SCENARIO);
+  const run = createWhyRun(SCENARIO);
 
   test("explains consumer lag by the application's processing time", () => {
     run.playTo(27_000);
     const answer = run.ask({ kind: 'machine', host: 'slow' });
     expect(answer.subject.type).toBe('consumerLags');
-    expect(types(answer).at(-1)).toBe('processing');
+    expect(stepTypes(answer).at(-1)).toBe('processing');
     expect(last(answer, 'en')).toMatch(/^Its application takes 1000 ms for each record; \d+ wait in it\.$/);
     expect(last(answer, 'ko')).toMatch(/^애플리케이션이 레코드 하나에 1000 ms를 쓰고, \d+개가 그 안에서 기다립니다\.$/);
-    expect(types(run.ask({ kind: 'machine', host: 'idle' }))).toEqual(['paused']);
+    expect(stepTypes(run.ask({ kind: 'machine', host: 'idle' }))).toEqual(['paused']);
   });
 
   test('explains a follower that lags behind a cut link and is then removed from the ISR', () => {
     run.playTo(31_000);
     const waits = run.ask({ kind: 'highWatermark', key: 'orders-0' });
-    expect(types(waits)).toEqual(['leastEnd', 'fetchedUpTo', 'mayLag', 'LinkCut']);
+    expect(stepTypes(waits)).toEqual(['leastEnd', 'fetchedUpTo', 'mayLag', 'LinkCut']);
     expect(last(waits, 'en')).toBe('The cable between broker 1 and broker 2 was cut.');
     expect(last(waits, 'ko')).toBe('브로커 1과 브로커 2 사이의 선이 끊겼습니다.');
     run.playTo(44_000);
     const out = run.ask({ kind: 'replica', key: 'orders-0', brokerId: 2 });
     expect(out.subject.type).toBe('outOfIsr');
-    expect(types(out).slice(-3)).toEqual(['IsrChanged', 'lagged', 'LinkCut']);
+    expect(stepTypes(out).slice(-3)).toEqual(['IsrChanged', 'lagged', 'LinkCut']);
   });
 });
 
 test('explains that a transactional producer without a producer id is waiting for its coordinator', () => {
-  const run = askedRun(transactions);
+  const run = createWhyRun(transactions);
   run.playTo(14_000);
   const answer = run.ask({ kind: 'machine', host: 'transfer' });
-  expect([answer.subject.type, ...types(answer)]).toEqual(['produceWaits', 'awaitsCoordinator']);
+  expect([answer.subject.type, ...stepTypes(answer)]).toEqual(['produceWaits', 'awaitsCoordinator']);
   expect(last(answer, 'en')).toBe(
     'It waits for the coordinator of payments-app to answer InitProducerId; no record leaves before that.',
   );
@@ -82,15 +82,15 @@ test('explains that a transactional producer without a producer id is waiting fo
 });
 
 test('names the open transaction that blocks a read_committed consumer', () => {
-  const run = askedRun(transactions);
+  const run = createWhyRun(transactions);
   run.playTo(45_000);
   const answer = run.ask({ kind: 'machine', host: 'committed' });
-  expect(types(answer)).toEqual(['readAll', 'openTransaction', 'TransactionBegun']);
+  expect(stepTypes(answer)).toEqual(['readAll', 'openTransaction', 'TransactionBegun']);
   expect(last(answer, 'en')).toBe('transfer began a transaction.');
 });
 
 test('reports that members keep consuming in a cooperative rebalance but not in an eager one', () => {
-  const run = askedRun(rebalance);
+  const run = createWhyRun(rebalance);
   let ms = 44_000;
   const hasBegun = (groupId: string): boolean =>
     run.log.some(
@@ -101,7 +101,7 @@ test('reports that members keep consuming in a cooperative rebalance but not in 
     run
       .ask({ kind: 'machine', host })
       .steps.flatMap(({ fact }) =>
-        fact.type === 'rebalancing' ? [plainText(tellFact(servers, language, fact))] : [],
+        fact.type === 'rebalancing' ? [plainText(formatFact(servers, language, fact))] : [],
       )[0] ?? '';
   expect(waits('coop-3', 'en')).toBe(
     'Group cooperative is rebalancing; its members read on meanwhile, and give up only what moves.',
@@ -114,14 +114,14 @@ test('reports that members keep consuming in a cooperative rebalance but not in 
 
 test('traces an expired session to a static member whose member id does not contain its host name', () => {
   const configs = { 'auto.offset.reset': 'earliest', 'group.instance.id': 'seat-1' };
-  const seated = { configs, topic: 'orders', group: 'seats' };
-  const other = { ...seated, configs: { ...configs, 'group.instance.id': 'seat-2' } };
-  const run = askedRun({
+  const workersReady = { configs, topic: 'orders', group: 'seats' };
+  const other = { ...workersReady, configs: { ...configs, 'group.instance.id': 'seat-2' } };
+  const run = createWhyRun({
     ...SCENARIO,
     cluster: {
       ...SCENARIO.cluster,
       consumers: [
-        { name: 'first', config: seated },
+        { name: 'first', config: workersReady },
         { name: 'second', config: other },
       ],
     },
@@ -129,7 +129,7 @@ test('traces an expired session to a static member whose member id does not cont
   });
   run.playTo(45_000);
   const answer = run.askEvent('GroupRebalanceStarted', { reason: 'sessionExpired' });
-  expect(answer.steps.map(({ fact }) => plainText(tellFact(servers, 'en', fact)))).toContain(
+  expect(answer.steps.map(({ fact }) => plainText(formatFact(servers, 'en', fact)))).toContain(
     'second was killed (SIGKILL).',
   );
 });

@@ -2,21 +2,29 @@ import { stoppedIn } from '../../engine/invariants/lost-tails.ts';
 import type { BrokerId, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { causesOf } from '../../engine/world/causes.ts';
-import { recordsOfReplica } from '../facts.ts';
+import { recordsOfReplica } from '../world-queries.ts';
 import type { PartitionKey } from '../view.ts';
-import { eventStep, factStep, hostOfBroker, keyOf, lastTold, type Inquiry, type RecordOf } from './inquiry.ts';
-import { lostStretches, type LostStretch } from './lost-stretches.ts';
-import { downBy } from './silence.ts';
-import { silenceStory, storyOf } from './story.ts';
-import type { Explained, WhyQuestion, WhyStep } from './why-view.ts';
+import {
+  eventStep,
+  factStep,
+  hostOfBroker,
+  keyOf,
+  findLastEvent,
+  type ExplanationContext,
+  type RecordOf,
+} from './explanation-context.ts';
+import { lostRanges, type LostRange } from './lost-ranges.ts';
+import { downtimeCause } from './unreachability.ts';
+import { unreachabilityChain, causalChainOf } from './causal-chain.ts';
+import type { Explanation, WhyQuestion, WhyStep } from './why-view.ts';
 
 /** How long an acknowledgment may remain in flight after its broker stops. */
-const UNDER_WAY_US = 2_000_000;
+const IN_FLIGHT_US = 2_000_000;
 const SEARCHED_US = 30_000_000;
-const SEARCHED_REIGNS = 3;
+const SEARCHED_TERMS = 3;
 
 /** A range of offsets that a broker had, or may have had, and that is gone by `atUs`. */
-interface Gone {
+interface MissingRange {
   readonly key: PartitionKey;
   readonly offset: Offset;
   readonly end: Offset;
@@ -24,7 +32,7 @@ interface Gone {
 }
 
 /** A range of records acknowledged to producers, and the broker that acknowledged them. */
-interface Promised {
+interface AcknowledgedRange {
   readonly brokerId: BrokerId;
   /** The first acknowledgment in the range. */
   readonly acknowledged: RecordOf<'RecordsAcknowledged'>;
@@ -39,36 +47,43 @@ interface Promised {
  * Explains a log truncation. If the truncated records had been acknowledged, it explains the data loss: which broker
  * acknowledged them, which one lacked them, and why that one became leader.
  */
-export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'>): Explained {
+export function explainTruncation(context: ExplanationContext, cut: RecordOf<'LogTruncated'>): Explanation {
   const { host, event } = cut;
   const key = keyOf(event) ?? '';
   const plain = { type: 'event', host, event } as const;
-  const elected = lastTold(
-    inquiry.told,
+  const elected = findLastEvent(
+    context.told,
     'LeaderElected',
     (one) => keyOf(one) === key && one.leader >= 0 && one.leader !== event.brokerId,
     cut.id.atUs,
   );
-  const to = elected === null ? event.from : lackedFrom(inquiry, cut, elected);
+  const to = elected === null ? event.from : firstMissingOffset(context, cut, elected);
   const rule =
-    event.reason === 'highWatermark' ? [factStep(inquiry, { type: 'cutsToWater' }, { host, key, by: cut })] : [];
+    event.reason === 'highWatermark' ? [factStep(context, { type: 'cutsToWater' }, { host, key, by: cut })] : [];
   if (elected === null || to >= event.from) {
-    const story = storyOf(inquiry, cut);
+    const story = causalChainOf(context, cut);
     return { subject: plain, steps: rule.length + story.length > 1 ? [...rule, ...story.slice(1)] : story };
   }
   const { leader } = elected.event;
-  const leaderHost = hostOfBroker(inquiry, leader);
-  const found = causesOf(inquiry.replay, cut.id.atUs + 1).stepOf(cut.id);
-  const parted = factStep(inquiry, { type: 'epochEnded', leader, offset: to }, { host: leaderHost, key, by: found });
-  const lost = promisedBefore(inquiry, cut, { gone: { key, offset: to, end: event.from, atUs: cut.id.atUs }, elected });
+  const leaderHost = hostOfBroker(context, leader);
+  const found = causesOf(context.replay, cut.id.atUs + 1).stepOf(cut.id);
+  const parted = factStep(context, { type: 'epochEnded', leader, offset: to }, { host: leaderHost, key, by: found });
+  const lost = acknowledgedBefore(context, cut, {
+    gone: { key, offset: to, end: event.from, atUs: cut.id.atUs },
+    elected,
+  });
   if (lost === null)
     return {
       subject: plain,
-      steps: [parted, factStep(inquiry, { type: 'notPromised' }, { host, key, by: cut }), ...storyOf(inquiry, elected)],
+      steps: [
+        parted,
+        factStep(context, { type: 'notPromised' }, { host, key, by: cut }),
+        ...causalChainOf(context, elected),
+      ],
     };
   return {
     subject: { type: 'recordLost', key, offset: lost.offset, end: lost.end },
-    steps: [eventStep(cut), parted, eventStep(elected), ...lossSteps(inquiry, lost, elected, cut.id.atUs)],
+    steps: [eventStep(cut), parted, eventStep(elected), ...lossSteps(context, lost, elected, cut.id.atUs)],
   };
 }
 
@@ -77,32 +92,32 @@ export function explainTruncation(inquiry: Inquiry, cut: RecordOf<'LogTruncated'
  * truncates them.
  */
 export function explainLoss(
-  inquiry: Inquiry,
+  context: ExplanationContext,
   { key, nth = 1 }: Extract<WhyQuestion, { readonly kind: 'lost' }>,
-): Explained | null {
-  const stretches = lostStretches(inquiry, key);
+): Explanation | null {
+  const stretches = lostRanges(context, key);
   const stretch = stretches[nth - 1];
   return stretch === undefined
     ? null
     : {
-        ...explainStretch(inquiry, key, stretch),
+        ...explainLostRange(context, key, stretch),
         losses: stretches.map(({ atUs, recordCount }) => ({ atUs, recordCount })),
       };
 }
 
-function explainStretch(
-  inquiry: Inquiry,
+function explainLostRange(
+  context: ExplanationContext,
   key: PartitionKey,
-  { offset, end, foundUs, isAfterStart }: LostStretch,
-): Explained {
-  const reigns = reignsOf(inquiry, key, foundUs + 1);
-  const latest = reigns.at(-1);
+  { offset, end, foundUs, isAfterStart }: LostRange,
+): Explanation {
+  const leaderships = electionsOf(context, key, foundUs + 1);
+  const latest = leaderships.at(-1);
   const subject = { type: 'recordLost', key, offset, end } as const;
   if (latest === undefined) return { subject, steps: [] };
-  const earlier = reigns.slice(-1 - SEARCHED_REIGNS, -1).toReversed();
+  const earlier = leaderships.slice(-1 - SEARCHED_TERMS, -1).toReversed();
   // A leader that lost the tail of its log may continue in the same epoch.
-  for (const reign of isAfterStart ? [latest, ...earlier] : [...earlier, latest]) {
-    const found = promisedIn(inquiry, reign, { key, offset, end: Infinity, atUs: foundUs + 1 });
+  for (const election of isAfterStart ? [latest, ...earlier] : [...earlier, latest]) {
+    const found = acknowledgedIn(context, election, { key, offset, end: Infinity, atUs: foundUs + 1 });
     if (found === null) continue;
     const lost = { ...found, end: Math.max(found.end, end) };
     // If the acknowledgment arrived after its broker became leader again, the records were truncated under the leader
@@ -110,35 +125,38 @@ function explainStretch(
     const isBack = lost.brokerId === latest.event.leader && lost.acknowledged.id.atUs > latest.id.atUs;
     const elected =
       (isBack
-        ? reigns.find(({ id, event }) => id.atUs > reign.id.atUs && event.leader !== lost.brokerId)
+        ? leaderships.find(({ id, event }) => id.atUs > election.id.atUs && event.leader !== lost.brokerId)
         : undefined) ?? latest;
     return {
       subject: { ...subject, end: lost.end },
-      steps: [...(reign === elected ? [] : [eventStep(elected)]), ...lossSteps(inquiry, lost, elected, foundUs)],
+      steps: [...(election === elected ? [] : [eventStep(elected)]), ...lossSteps(context, lost, elected, foundUs)],
     };
   }
-  const corruption = corruptionSteps(inquiry, latest, { end, sinceUs: 0, untilUs: foundUs });
-  return { subject, steps: corruption.length > 0 ? [eventStep(latest), ...corruption] : storyOf(inquiry, latest) };
+  const corruption = corruptionSteps(context, latest, { end, sinceUs: 0, untilUs: foundUs });
+  return {
+    subject,
+    steps: corruption.length > 0 ? [eventStep(latest), ...corruption] : causalChainOf(context, latest),
+  };
 }
 
 /** Explains why the leader lacked the records, and which broker had acknowledged them. */
 function lossSteps(
-  inquiry: Inquiry,
-  { brokerId, acknowledged, offset, end, ended }: Promised,
+  context: ExplanationContext,
+  { brokerId, acknowledged, offset, end, ended }: AcknowledgedRange,
   elected: RecordOf<'LeaderElected'>,
   untilUs: InstantUs,
 ): readonly WhyStep[] {
   const { leader, strategy } = elected.event;
-  const leaderHost = hostOfBroker(inquiry, leader);
+  const leaderHost = hostOfBroker(context, leader);
   const key = keyOf(elected.event);
   const { client, acks } = acknowledged.event;
   // A leader is in the ISR for the records that it writes in its own term, even after an unclean election.
   const isOwn = brokerId === leader && acknowledged.id.atUs > elected.id.atUs;
   const as = strategy === 'unclean' && !isOwn ? 'outsider' : acks === -1 || brokerId === leader ? 'loser' : 'member';
-  const loss = lastTold(
-    inquiry.told,
+  const loss = findLastEvent(
+    context.told,
     'PoweredOff',
-    (_, record) => record.host === leaderHost && record.id.atUs > acknowledged.id.atUs - UNDER_WAY_US,
+    (_, record) => record.host === leaderHost && record.id.atUs > acknowledged.id.atUs - IN_FLIGHT_US,
     elected.id.atUs,
   );
   const lacked =
@@ -146,18 +164,18 @@ function lossSteps(
       ? loss === null
         ? []
         : [eventStep(loss)]
-      : silenceStory(inquiry, leaderHost ?? '', acknowledged.id.atUs, [hostOfBroker(inquiry, brokerId)]);
+      : unreachabilityChain(context, leaderHost ?? '', acknowledged.id.atUs, [hostOfBroker(context, brokerId)]);
   return [
-    factStep(inquiry, { type: 'notCopied', brokerId: leader, offset, end, as }, { host: leaderHost, key, by: elected }),
-    ...(as === 'loser' ? corruptionSteps(inquiry, elected, { end, sinceUs: acknowledged.id.atUs, untilUs }) : []),
+    factStep(context, { type: 'notCopied', brokerId: leader, offset, end, as }, { host: leaderHost, key, by: elected }),
+    ...(as === 'loser' ? corruptionSteps(context, elected, { end, sinceUs: acknowledged.id.atUs, untilUs }) : []),
     ...(ended === null ? [] : [eventStep(ended)]),
     factStep(
-      inquiry,
+      context,
       { type: 'acknowledged', client, brokerId, offset, end, acks },
       { host: acknowledged.host, key, by: acknowledged },
     ),
     // If the old leader kept running and its successor could reach it, report why it was deposed.
-    ...(ended === null && lacked.length === 0 ? storyOf(inquiry, elected).slice(1).slice(-1) : lacked),
+    ...(ended === null && lacked.length === 0 ? causalChainOf(context, elected).slice(1).slice(-1) : lacked),
   ];
 }
 
@@ -166,13 +184,13 @@ function lossSteps(
  * if there was none.
  */
 function corruptionSteps(
-  { told }: Inquiry,
+  { told }: ExplanationContext,
   elected: RecordOf<'LeaderElected'>,
   { end, sinceUs, untilUs }: { readonly end: Offset; readonly sinceUs: InstantUs; readonly untilUs: InstantUs },
 ): readonly WhyStep[] {
   const isOfLog = (event: RecordOf<'LogRecovered'>['event']): boolean =>
     event.brokerId === elected.event.leader && keyOf(event) === keyOf(elected.event);
-  const recovered = lastTold(
+  const recovered = findLastEvent(
     told,
     'LogRecovered',
     (event, { id }) => isOfLog(event) && event.cutReason !== 'none' && event.logEndOffset < end && id.atUs > sinceUs,
@@ -180,7 +198,7 @@ function corruptionSteps(
   );
   if (recovered === null) return [];
   const { host, id, event: recovery } = recovered;
-  const flipped = lastTold(
+  const flipped = findLastEvent(
     told,
     'PageCorrupted',
     ({ path }, record) => record.host === host && stoppedIn(recovery, path),
@@ -188,7 +206,7 @@ function corruptionSteps(
   );
   if (flipped === null) return [];
   // Ignore corruption that an earlier recovery already truncated away.
-  const earlier = lastTold(
+  const earlier = findLastEvent(
     told,
     'LogRecovered',
     (event, record) => isOfLog(event) && record.id.atUs > flipped.id.atUs && stoppedIn(event, flipped.event.path),
@@ -201,8 +219,8 @@ function corruptionSteps(
  * Returns the first truncated offset that the leader lacks. A follower that truncates to its high watermark also
  * removes records that the leader has.
  */
-function lackedFrom(
-  { replay }: Inquiry,
+function firstMissingOffset(
+  { replay }: ExplanationContext,
   { event }: RecordOf<'LogTruncated'>,
   elected: RecordOf<'LeaderElected'>,
 ): Offset {
@@ -219,25 +237,29 @@ function lackedFrom(
  * Finds the acknowledgment of the truncated records. The replica either wrote them in its last term as leader or
  * fetched them from a recent leader.
  */
-function promisedBefore(
-  inquiry: Inquiry,
+function acknowledgedBefore(
+  context: ExplanationContext,
   cut: RecordOf<'LogTruncated'>,
-  { gone, elected }: { readonly gone: Gone; readonly elected: RecordOf<'LeaderElected'> },
-): Promised | null {
-  const reigns = reignsOf(inquiry, gone.key, elected.id.atUs);
-  const own = reigns.findLast(({ event }) => event.leader === cut.event.brokerId);
-  const written = own === undefined ? null : promisedIn(inquiry, own, gone);
+  { gone, elected }: { readonly gone: MissingRange; readonly elected: RecordOf<'LeaderElected'> },
+): AcknowledgedRange | null {
+  const leaderships = electionsOf(context, gone.key, elected.id.atUs);
+  const own = leaderships.findLast(({ event }) => event.leader === cut.event.brokerId);
+  const written = own === undefined ? null : acknowledgedIn(context, own, gone);
   if (written !== null) return written;
-  for (const reign of reigns.slice(-SEARCHED_REIGNS).toReversed()) {
-    const copied = reign === own ? null : promisedIn(inquiry, reign, gone);
+  for (const election of leaderships.slice(-SEARCHED_TERMS).toReversed()) {
+    const copied = election === own ? null : acknowledgedIn(context, election, gone);
     // Records written while the replica was down cannot be the ones that it has at these offsets.
-    if (copied !== null && downBy(inquiry.told, cut.host, copied.acknowledged.id.atUs - UNDER_WAY_US) === null)
+    if (copied !== null && downtimeCause(context.told, cut.host, copied.acknowledged.id.atUs - IN_FLIGHT_US) === null)
       return copied;
   }
   return null;
 }
 
-function reignsOf({ told }: Inquiry, key: PartitionKey, beforeUs: InstantUs): readonly RecordOf<'LeaderElected'>[] {
+function electionsOf(
+  { told }: ExplanationContext,
+  key: PartitionKey,
+  beforeUs: InstantUs,
+): readonly RecordOf<'LeaderElected'>[] {
   return told.filter(
     (record): record is RecordOf<'LeaderElected'> =>
       record.event.type === 'LeaderElected' &&
@@ -248,12 +270,16 @@ function reignsOf({ told }: Inquiry, key: PartitionKey, beforeUs: InstantUs): re
 }
 
 /** Finds the lost offsets that a leader acknowledged near the end of the term that began with this election. */
-function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Gone): Promised | null {
-  const { replay, world } = inquiry;
+function acknowledgedIn(
+  context: ExplanationContext,
+  election: RecordOf<'LeaderElected'>,
+  gone: MissingRange,
+): AcknowledgedRange | null {
+  const { replay, world } = context;
   const { key, offset, end: goneEnd } = gone;
-  const brokerId = reign.event.leader;
-  const host = hostOfBroker(inquiry, brokerId);
-  const { ended, atUs } = endOf(inquiry, reign, gone);
+  const brokerId = election.event.leader;
+  const host = hostOfBroker(context, brokerId);
+  const { ended, atUs } = endOf(context, election, gone);
   const isIt = (record: TraceRecord): record is RecordOf<'RecordsAcknowledged'> => {
     const { event } = record;
     return (
@@ -270,7 +296,7 @@ function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Go
         found.push(...traces.filter(isIt));
       return found.some(({ event }) => event.baseOffset <= offset);
     },
-    { atUs, withinUs: Math.min(SEARCHED_US, atUs - reign.id.atUs) },
+    { atUs, withinUs: Math.min(SEARCHED_US, atUs - election.id.atUs) },
   );
   const [acknowledged] = found.toSorted((a, b) => a.event.baseOffset - b.event.baseOffset);
   if (acknowledged === undefined) return null;
@@ -278,8 +304,8 @@ function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Go
   // A failed restart may have stopped the broker again. Use the end of the process that sent the acknowledgment.
   const isNext = (one: TraceRecord): boolean =>
     one.host === host && one.event.type === 'ProcessStarting' && one.id.atUs > acknowledged.id.atUs;
-  const started = inquiry.told.find((one) => one.id.atUs < atUs && isNext(one));
-  const own = started === undefined ? ended : downBy(inquiry.told, started.host, started.id.atUs - 1);
+  const started = context.told.find((one) => one.id.atUs < atUs && isNext(one));
+  const own = started === undefined ? ended : downtimeCause(context.told, started.host, started.id.atUs - 1);
   return { brokerId, acknowledged, offset: Math.max(offset, acknowledged.event.baseOffset), end, ended: own };
 }
 
@@ -288,25 +314,26 @@ function promisedIn(inquiry: Inquiry, reign: RecordOf<'LeaderElected'>, gone: Go
  * until just before the truncation.
  */
 function endOf(
-  inquiry: Inquiry,
-  reign: RecordOf<'LeaderElected'>,
-  gone: Gone,
+  context: ExplanationContext,
+  election: RecordOf<'LeaderElected'>,
+  gone: MissingRange,
 ): { readonly ended: TraceRecord | null; readonly atUs: InstantUs } {
-  const { told } = inquiry;
-  const host = hostOfBroker(inquiry, reign.event.leader) ?? '';
+  const { told } = context;
+  const host = hostOfBroker(context, election.event.leader) ?? '';
   const next = told.find(
-    ({ id, event }) => id.atUs > reign.id.atUs && event.type === 'LeaderElected' && keyOf(event) === gone.key,
+    ({ id, event }) => id.atUs > election.id.atUs && event.type === 'LeaderElected' && keyOf(event) === gone.key,
   );
   const nextUs = Math.min(next?.id.atUs ?? Infinity, gone.atUs);
-  const started = lastTold(
+  const started = findLastEvent(
     told,
     'ProcessStarting',
-    (_, record) => record.host === host && record.id.atUs > reign.id.atUs,
+    (_, record) => record.host === host && record.id.atUs > election.id.atUs,
     nextUs,
   );
-  const ended = downBy(told, host, nextUs) ?? (started === null ? null : downBy(told, host, started.id.atUs - 1));
+  const ended =
+    downtimeCause(told, host, nextUs) ?? (started === null ? null : downtimeCause(told, host, started.id.atUs - 1));
   if (ended === null) return { ended, atUs: gone.atUs };
   // During a graceful shutdown, the broker keeps serving until leadership has moved.
   const lastUs = ended.event.type === 'ProcessStopping' ? nextUs : ended.id.atUs;
-  return { ended, atUs: Math.min(gone.atUs, lastUs + UNDER_WAY_US) };
+  return { ended, atUs: Math.min(gone.atUs, lastUs + IN_FLIGHT_US) };
 }

@@ -1,8 +1,8 @@
 import type { Command } from '../../engine/world/command.ts';
 import { say, span, type Sentence } from '../narration/sentence.ts';
-import { idList, isrChange, many, offsetRange, partitionName, registeredBroker } from '../narration/words.ts';
-import { isr, leader, Leader, water, waterEnglish } from './water-english.ts';
-import { clock, seconds, type WhyWords } from './words.ts';
+import { idList, isrChange, pluralize, offsetRange, partitionName, registeredBroker } from '../narration/format.ts';
+import { isr, leader, Leader, watermarkSpan, highWatermarkEnglish } from './high-watermark-english.ts';
+import { clock, seconds, type WhyTemplates } from './templates.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 function machine(servers: Servers, host: string): string {
@@ -46,9 +46,9 @@ const REBALANCE_REASONS = {
   overCapacity: 'was one too many',
 } as const;
 
-export const whyEnglish = (servers: Servers): WhyWords => ({
+export const whyEnglish = (servers: Servers): WhyTemplates => ({
   subjects: {
-    waterStands: waterEnglish.waterStands,
+    waterStands: highWatermarkEnglish.waterStands,
     leads: ({ key, leader: id, leaderEpoch }) =>
       say`Why does ${leader(id)} lead ${key}, in ${span('leader', `epoch ${leaderEpoch}`)}?`,
     nobodyLeads: ({ key }) => say`Why does nobody lead ${key}?`,
@@ -59,7 +59,7 @@ export const whyEnglish = (servers: Servers): WhyWords => ({
     produceRefused: ({ host, error }) => say`Why did ${host} get ${span('out', error)}?`,
     consumerIdle: ({ host }) => say`Why has ${host} nothing to read?`,
     consumerStands: ({ host }) => say`Why does ${host} read nothing?`,
-    consumerLags: ({ host, lag }) => say`Why is ${host} ${many(lag, 'record')} behind?`,
+    consumerLags: ({ host, lag }) => say`Why is ${host} ${pluralize(lag, 'record')} behind?`,
     machineUp: ({ host }) => say`Why is ${machine(servers, host)} at work?`,
     machineDown: ({ host }) => say`Why does ${machine(servers, host)} say nothing?`,
     controller: ({ brokerId }) => say`Why is ${span('control', `broker ${brokerId}`)} the controller?`,
@@ -73,7 +73,7 @@ export const whyEnglish = (servers: Servers): WhyWords => ({
     event: () => [],
   },
   facts: {
-    ...waterEnglish.facts,
+    ...highWatermarkEnglish.facts,
     mayLag: (fact) =>
       fact.isOver
         ? say`It has been late since ${clock(fact.untilUs)} (replica.lag.time.max.ms, ${seconds(fact.maxLagMs)}), and its leader wants it out.`
@@ -138,7 +138,7 @@ export const whyEnglish = (servers: Servers): WhyWords => ({
     commandGiven: (fact) => say`Somebody had given the command ${span('strong', fact.name)} at ${clock(fact.atUs)}.`,
     noSuchTopic: (fact) => say`There was no topic ${fact.topic}.`,
     tooFewBrokers: (fact) =>
-      say`Each of ${fact.replicationFactor} replicas needs a broker of its own, and ${many(fact.count, 'broker')} ${fact.count === 1 ? 'was' : 'were'} registered.`,
+      say`Each of ${fact.replicationFactor} replicas needs a broker of its own, and ${pluralize(fact.count, 'broker')} ${fact.count === 1 ? 'was' : 'were'} registered.`,
     ledAlready: (fact) => say`${Leader(fact.leader)} led ${fact.key} already, so there was nothing to elect.`,
     preferredUnfit: (fact) =>
       say`Broker ${fact.brokerId} is the preferred leader, and may lead only while it is at work and in the ISR.`,
@@ -153,7 +153,7 @@ export const whyEnglish = (servers: Servers): WhyWords => ({
     sessionLasts: (fact) =>
       say`ZooKeeper waits ${seconds(fact.timeoutMs)} for a word from it; only then can another one lead.`,
     needsHighWatermark: (fact) =>
-      say`Broker ${fact.brokerId} last asked for offset ${fact.offset}; it gets in once it reaches the high watermark, ${water(fact.highWatermark)}.`,
+      say`Broker ${fact.brokerId} last asked for offset ${fact.offset}; it gets in once it reaches the high watermark, ${watermarkSpan(fact.highWatermark)}.`,
     caughtUp: (fact) => say`Broker ${fact.brokerId} has all that the leader has, up to ${fact.offset}.`,
     quorum: (fact) =>
       fact.running < fact.needed
@@ -176,9 +176,9 @@ export const whyEnglish = (servers: Servers): WhyWords => ({
     },
     requestAt: (fact) => say`Its request for ${fact.key} is with ${leader(fact.brokerId)}, or on the way.`,
     acksAll: (fact) =>
-      say`${Leader(fact.brokerId)} has written the batch, and answers once the high watermark is at ${water(fact.requiredOffset)} (acks=all).`,
+      say`${Leader(fact.brokerId)} has written the batch, and answers once the high watermark is at ${watermarkSpan(fact.requiredOffset)} (acks=all).`,
     recordsWait: (fact) =>
-      say`${many(fact.count, 'record')} for ${fact.key} ${fact.count === 1 ? 'is' : 'are'} not acknowledged yet.`,
+      say`${pluralize(fact.count, 'record')} for ${fact.key} ${fact.count === 1 ? 'is' : 'are'} not acknowledged yet.`,
     awaitsCoordinator: (fact) =>
       say`It waits for the coordinator of ${fact.transactionalId} to answer ${fact.operation}; no record leaves before that.`,
     lingers: () =>
@@ -186,23 +186,23 @@ export const whyEnglish = (servers: Servers): WhyWords => ({
     allAcknowledged: (fact) =>
       fact.count === 0
         ? say`It has sent nothing yet.`
-        : say`No record is waiting; ${many(fact.count, 'record')} ${fact.count === 1 ? 'was' : 'were'} acknowledged.`,
+        : say`No record is waiting; ${pluralize(fact.count, 'record')} ${fact.count === 1 ? 'was' : 'were'} acknowledged.`,
     membersAndPartitions: (fact) =>
-      say`Group ${fact.group} has ${many(fact.members, 'member')} for ${many(fact.partitions, 'partition')}.`,
+      say`Group ${fact.group} has ${pluralize(fact.members, 'member')} for ${pluralize(fact.partitions, 'partition')}.`,
     assigned: (fact) =>
       say`${fact.partitions.join(', ')} ${fact.partitions.length === 1 ? 'is' : 'are'} given to it, and it is about to hear of that.`,
     oneMemberEach: () => say`A partition is read by one member alone, so that its order is kept.`,
     readAll: (fact) =>
       fact.position === 0
         ? say`Nothing is committed in ${fact.key} yet.`
-        : say`It has read all that is committed in ${fact.key}, up to ${water(fact.position)}.`,
+        : say`It has read all that is committed in ${fact.key}, up to ${watermarkSpan(fact.position)}.`,
     dryRecords: (fact) =>
-      say`${many(fact.count, 'record')} above ${fact.count === 1 ? 'is' : 'are'} not committed, and nobody may read ${fact.count === 1 ? 'it' : 'them'} yet.`,
+      say`${pluralize(fact.count, 'record')} above ${fact.count === 1 ? 'is' : 'are'} not committed, and nobody may read ${fact.count === 1 ? 'it' : 'them'} yet.`,
     paused: () => say`Its application has paused it: it stays in its group and fetches nothing.`,
     processing: (fact) =>
       say`Its application takes ${fact.processingMs} ms for each record; ${fact.waiting} ${fact.waiting === 1 ? 'waits' : 'wait'} in it.`,
     behind: (fact) =>
-      say`It has read ${fact.key} up to ${fact.position}; the high watermark is at ${water(fact.highWatermark)}.`,
+      say`It has read ${fact.key} up to ${fact.position}; the high watermark is at ${watermarkSpan(fact.highWatermark)}.`,
     onTheWay: (fact) => say`The next records come with the next answer of ${leader(fact.brokerId)}.`,
     openTransaction: (fact) =>
       say`A transaction is open from offset ${fact.offset} on, and read_committed waits for its end.`,
@@ -265,9 +265,9 @@ export const whyEnglish = (servers: Servers): WhyWords => ({
         ? say`${Leader(event.brokerId)} wrote ${offsets(event)}.`
         : say`Broker ${event.brokerId} copied ${offsets(event)}.`,
     HighWatermarkAdvanced: (event) =>
-      say`The high watermark rose from ${event.previous} to ${water(event.highWatermark)}.`,
+      say`The high watermark rose from ${event.previous} to ${watermarkSpan(event.highWatermark)}.`,
     RequestRefused: (event) => say`Broker ${event.brokerId} refused it: ${span('out', event.error)}.`,
-    RecordsFailed: (event) => say`${event.client} gave up ${many(event.recordCount, 'record')}.`,
+    RecordsFailed: (event) => say`${event.client} gave up ${pluralize(event.recordCount, 'record')}.`,
     ControllerElected: (event) =>
       say`${span('control', `Broker ${event.brokerId}`)} was the first to create /controller.`,
     ZooKeeperSessionClosed: (event) =>

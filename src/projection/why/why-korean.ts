@@ -1,9 +1,9 @@
 import type { Command } from '../../engine/world/command.ts';
-import { malhae } from '../narration/particles.ts';
+import { koreanSentence } from '../narration/particles.ts';
 import { span, type Sentence } from '../narration/sentence.ts';
-import { idList, isrChange, offsetRange, partitionName, registeredBroker } from '../narration/words.ts';
-import { isr, leader, water, waterKorean } from './water-korean.ts';
-import { clock, seconds, type WhyWords } from './words.ts';
+import { idList, isrChange, offsetRange, partitionName, registeredBroker } from '../narration/format.ts';
+import { isr, leader, watermarkSpan, highWatermarkKorean } from './high-watermark-korean.ts';
+import { clock, seconds, type WhyTemplates } from './templates.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 function machine(servers: Servers, host: string): string {
@@ -37,251 +37,264 @@ const REBALANCE_REASONS = {
   overCapacity: '정원을 넘어',
 } as const;
 
-export const whyKorean = (servers: Servers): WhyWords => ({
+export const whyKorean = (servers: Servers): WhyTemplates => ({
   subjects: {
-    waterStands: waterKorean.waterStands,
+    waterStands: highWatermarkKorean.waterStands,
     leads: ({ key, leader: id, leaderEpoch }) =>
-      malhae`왜 ${leader(id)}(이)가 ${span('leader', `에포크 ${leaderEpoch}`)}에서 ${key}의 리더인가요?`,
-    nobodyLeads: ({ key }) => malhae`${key}에 왜 리더가 없나요?`,
-    inIsr: ({ key, brokerId }) => malhae`브로커 ${brokerId}(은)는 왜 ${key}의 ISR에 있나요?`,
+      koreanSentence`왜 ${leader(id)}(이)가 ${span('leader', `에포크 ${leaderEpoch}`)}에서 ${key}의 리더인가요?`,
+    nobodyLeads: ({ key }) => koreanSentence`${key}에 왜 리더가 없나요?`,
+    inIsr: ({ key, brokerId }) => koreanSentence`브로커 ${brokerId}(은)는 왜 ${key}의 ISR에 있나요?`,
     outOfIsr: ({ key, brokerId }) =>
-      malhae`브로커 ${brokerId}(은)는 왜 ${key}의 ${span('out', 'ISR에서 빠져')} 있나요?`,
-    produceWaits: ({ host }) => malhae`${host}(은)는 왜 기다리나요?`,
-    produceDone: ({ host }) => malhae`${host}(은)는 왜 기다릴 것이 없나요?`,
-    produceRefused: ({ host, error }) => malhae`${host}(은)는 왜 ${span('out', error)}(을)를 받았나요?`,
-    consumerIdle: ({ host }) => malhae`${host}(은)는 왜 읽을 것이 없나요?`,
-    consumerStands: ({ host }) => malhae`${host}(은)는 왜 아무것도 읽지 않나요?`,
-    consumerLags: ({ host, lag }) => malhae`${host}(은)는 왜 레코드 ${lag}개만큼 뒤처졌나요?`,
-    machineUp: ({ host }) => malhae`${machine(servers, host)}(은)는 어떻게 일하게 되었나요?`,
-    machineDown: ({ host }) => malhae`${machine(servers, host)}(은)는 왜 응답이 없나요?`,
-    controller: ({ brokerId }) => malhae`왜 ${span('control', `브로커 ${brokerId}`)}(이)가 컨트롤러인가요?`,
-    noController: () => malhae`왜 컨트롤러가 없나요?`,
-    quorum: () => malhae`ZooKeeper는 어떻게 결정을 내릴 수 있나요?`,
-    noQuorum: () => malhae`ZooKeeper는 왜 아무에게도 응답하지 않나요?`,
+      koreanSentence`브로커 ${brokerId}(은)는 왜 ${key}의 ${span('out', 'ISR에서 빠져')} 있나요?`,
+    produceWaits: ({ host }) => koreanSentence`${host}(은)는 왜 기다리나요?`,
+    produceDone: ({ host }) => koreanSentence`${host}(은)는 왜 기다릴 것이 없나요?`,
+    produceRefused: ({ host, error }) => koreanSentence`${host}(은)는 왜 ${span('out', error)}(을)를 받았나요?`,
+    consumerIdle: ({ host }) => koreanSentence`${host}(은)는 왜 읽을 것이 없나요?`,
+    consumerStands: ({ host }) => koreanSentence`${host}(은)는 왜 아무것도 읽지 않나요?`,
+    consumerLags: ({ host, lag }) => koreanSentence`${host}(은)는 왜 레코드 ${lag}개만큼 뒤처졌나요?`,
+    machineUp: ({ host }) => koreanSentence`${machine(servers, host)}(은)는 어떻게 일하게 되었나요?`,
+    machineDown: ({ host }) => koreanSentence`${machine(servers, host)}(은)는 왜 응답이 없나요?`,
+    controller: ({ brokerId }) => koreanSentence`왜 ${span('control', `브로커 ${brokerId}`)}(이)가 컨트롤러인가요?`,
+    noController: () => koreanSentence`왜 컨트롤러가 없나요?`,
+    quorum: () => koreanSentence`ZooKeeper는 어떻게 결정을 내릴 수 있나요?`,
+    noQuorum: () => koreanSentence`ZooKeeper는 왜 아무에게도 응답하지 않나요?`,
     message: ({ from, to, api, answer }) =>
-      malhae`${machine(servers, from)}(은)는 왜 ${machine(servers, to)}에게 ${api} ${answer ? '응답을' : '요청을'} 보내나요?`,
+      koreanSentence`${machine(servers, from)}(은)는 왜 ${machine(servers, to)}에게 ${api} ${answer ? '응답을' : '요청을'} 보내나요?`,
     recordLost: ({ key, offset, end }) =>
-      malhae`${key}의 오프셋 ${offsetRange(offset, end)} 레코드는 왜 ${span('out', '사라졌')}나요?`,
+      koreanSentence`${key}의 오프셋 ${offsetRange(offset, end)} 레코드는 왜 ${span('out', '사라졌')}나요?`,
     event: () => [],
   },
   facts: {
-    ...waterKorean.facts,
+    ...highWatermarkKorean.facts,
     mayLag: (fact) =>
       fact.isOver
-        ? malhae`${clock(fact.untilUs)}에 허용 시간이 지나(replica.lag.time.max.ms, ${secondsKo(fact.maxLagMs)}) 리더가 ISR에서 빼려고 합니다.`
-        : malhae`${clock(fact.untilUs)}까지는 ISR에 남습니다(replica.lag.time.max.ms, ${secondsKo(fact.maxLagMs)}).`,
+        ? koreanSentence`${clock(fact.untilUs)}에 허용 시간이 지나(replica.lag.time.max.ms, ${secondsKo(fact.maxLagMs)}) 리더가 ISR에서 빼려고 합니다.`
+        : koreanSentence`${clock(fact.untilUs)}까지는 ISR에 남습니다(replica.lag.time.max.ms, ${secondsKo(fact.maxLagMs)}).`,
     staysWhile: (fact) =>
-      malhae`${secondsKo(fact.maxLagMs)} 동안 뒤처지지 않는 한 ISR에 남습니다(replica.lag.time.max.ms).`,
-    scenarioBegan: () => malhae`이 시나리오는 그렇게 시작합니다.`,
-    ordinary: () => malhae`평소대로 돌아가는 일이며, 특별한 원인은 없습니다.`,
-    untraced: () => malhae`원인이 된 앞선 사건을 찾지 못했습니다.`,
-    answers: (fact) => malhae`${fact.api} 요청에 대한 응답입니다.`,
-    saysAgain: (fact) => malhae`${machine(servers, fact.from)}(이)가 늘 주고받는 메시지이며, 특별한 원인은 없습니다.`,
-    isLeader: (fact) => malhae`${leader(fact.brokerId)}(이)가 리더이고, 다른 복제본은 그 로그를 기준으로 잽니다.`,
-    starts: (fact) => malhae`브로커 ${fact.brokerId}(이)가 시작하면서 로그를 읽고 있습니다.`,
+      koreanSentence`${secondsKo(fact.maxLagMs)} 동안 뒤처지지 않는 한 ISR에 남습니다(replica.lag.time.max.ms).`,
+    scenarioBegan: () => koreanSentence`이 시나리오는 그렇게 시작합니다.`,
+    ordinary: () => koreanSentence`평소대로 돌아가는 일이며, 특별한 원인은 없습니다.`,
+    untraced: () => koreanSentence`원인이 된 앞선 사건을 찾지 못했습니다.`,
+    answers: (fact) => koreanSentence`${fact.api} 요청에 대한 응답입니다.`,
+    saysAgain: (fact) =>
+      koreanSentence`${machine(servers, fact.from)}(이)가 늘 주고받는 메시지이며, 특별한 원인은 없습니다.`,
+    isLeader: (fact) =>
+      koreanSentence`${leader(fact.brokerId)}(이)가 리더이고, 다른 복제본은 그 로그를 기준으로 잽니다.`,
+    starts: (fact) => koreanSentence`브로커 ${fact.brokerId}(이)가 시작하면서 로그를 읽고 있습니다.`,
     askedIn: (fact) =>
-      malhae`브로커 ${fact.brokerId}(이)가 따라잡아, ${leader(fact.leader)}(이)가 지금 ISR에 넣는 중입니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(이)가 따라잡아, ${leader(fact.leader)}(이)가 지금 ISR에 넣는 중입니다.`,
     isrStands: (fact) =>
       fact.leader < 0
-        ? malhae`컨트롤러는 사라진 브로커를 ISR에서 빼지만, 마지막 하나는 남겨 둡니다.`
-        : malhae`${leader(fact.leader)}(은)는 지금 ISR을 바꿀 수 없고, 컨트롤러도 아직 바꾸지 않았습니다.`,
+        ? koreanSentence`컨트롤러는 사라진 브로커를 ISR에서 빼지만, 마지막 하나는 남겨 둡니다.`
+        : koreanSentence`${leader(fact.leader)}(은)는 지금 ISR을 바꿀 수 없고, 컨트롤러도 아직 바꾸지 않았습니다.`,
     lastToCopy: (fact) =>
-      malhae`ISR에서 브로커 ${fact.brokerId}(이)가 마지막으로 오프셋 ${fact.offset}(을)를 복제했습니다.`,
-    outOfDate: (fact) => malhae`${sender(fact.from)}(은)는 이전 리더에 대한 정보로 요청했습니다.`,
+      koreanSentence`ISR에서 브로커 ${fact.brokerId}(이)가 마지막으로 오프셋 ${fact.offset}(을)를 복제했습니다.`,
+    outOfDate: (fact) => koreanSentence`${sender(fact.from)}(은)는 이전 리더에 대한 정보로 요청했습니다.`,
     ahead: (fact) =>
-      malhae`${sender(fact.from)}(은)는 브로커 ${fact.brokerId}(이)가 아직 듣지 못한 새 에포크로 요청했습니다.`,
-    timedOut: () => malhae`레코드가 커밋되기 전에 요청의 제한 시간이 지났습니다(acks=all).`,
+      koreanSentence`${sender(fact.from)}(은)는 브로커 ${fact.brokerId}(이)가 아직 듣지 못한 새 에포크로 요청했습니다.`,
+    timedOut: () => koreanSentence`레코드가 커밋되기 전에 요청의 제한 시간이 지났습니다(acks=all).`,
     sequenceGap: (fact) =>
-      malhae`브로커 ${fact.brokerId}(은)는 ${fact.client}의 배치를 순서대로만 받는데, 앞선 배치가 로그에 없었습니다.`,
-    batchRefused: (fact) => malhae`브로커 ${fact.brokerId}(이)가 앞선 배치를 거절했습니다: ${span('out', fact.error)}.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 ${fact.client}의 배치를 순서대로만 받는데, 앞선 배치가 로그에 없었습니다.`,
+    batchRefused: (fact) =>
+      koreanSentence`브로커 ${fact.brokerId}(이)가 앞선 배치를 거절했습니다: ${span('out', fact.error)}.`,
     lacksBatch: (fact) =>
       fact.writer === fact.brokerId
-        ? malhae`브로커 ${fact.writer}(은)는 그 배치를 썼지만 그 뒤에 잃었습니다.`
-        : malhae`그 배치는 브로커 ${fact.writer}(이)가 썼지만, 브로커 ${fact.brokerId}에는 사본이 없었습니다.`,
+        ? koreanSentence`브로커 ${fact.writer}(은)는 그 배치를 썼지만 그 뒤에 잃었습니다.`
+        : koreanSentence`그 배치는 브로커 ${fact.writer}(이)가 썼지만, 브로커 ${fact.brokerId}에는 사본이 없었습니다.`,
     unheardOf: (fact) =>
-      malhae`브로커 ${fact.brokerId}(은)는 컨트롤러에게서 아직 ${fact.key}의 메타데이터를 받지 못했습니다(UpdateMetadata).`,
-    noSuchPartition: (fact) => malhae`브로커 ${fact.brokerId}의 메타데이터에는 파티션 ${fact.key}(이)가 없었습니다.`,
-    waterHeld: () => malhae`동기화된 복제본이 모자라는 동안에는 하이워터마크가 오르지 않습니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 컨트롤러에게서 아직 ${fact.key}의 메타데이터를 받지 못했습니다(UpdateMetadata).`,
+    noSuchPartition: (fact) =>
+      koreanSentence`브로커 ${fact.brokerId}의 메타데이터에는 파티션 ${fact.key}(이)가 없었습니다.`,
+    waterHeld: () => koreanSentence`동기화된 복제본이 모자라는 동안에는 하이워터마크가 오르지 않습니다.`,
     leadsUnawares: (fact) =>
-      malhae`브로커 ${fact.brokerId}(은)는 자신이 리더라는 소식을 아직 듣지 못했습니다(LeaderAndIsr).`,
-    followsBehind: (fact) => malhae`브로커 ${fact.brokerId}(은)는 팔로워였고, 아직 거기까지 복제하지 못했습니다.`,
-    startsBlank: () => malhae`브로커는 메타데이터를 메모리에만 두므로, 시작할 때는 아무것도 모릅니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 자신이 리더라는 소식을 아직 듣지 못했습니다(LeaderAndIsr).`,
+    followsBehind: (fact) =>
+      koreanSentence`브로커 ${fact.brokerId}(은)는 팔로워였고, 아직 거기까지 복제하지 못했습니다.`,
+    startsBlank: () => koreanSentence`브로커는 메타데이터를 메모리에만 두므로, 시작할 때는 아무것도 모릅니다.`,
     deposed: (fact) =>
-      malhae`브로커 ${fact.brokerId}(은)는 리더가 ${leader(fact.leader)}(으)로 바뀐 것을 모르고 있었습니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 리더가 ${leader(fact.leader)}(으)로 바뀐 것을 모르고 있었습니다.`,
     outOfRange: (fact) =>
-      malhae`${sender(fact.from)}(은)는 오프셋 ${fact.offset}(을)를 요청했지만, 브로커 ${fact.brokerId}의 로그는 ${fact.bound}에서 ${fact.offset > fact.bound ? '끝났습니다' : '시작했습니다'}.`,
+      koreanSentence`${sender(fact.from)}(은)는 오프셋 ${fact.offset}(을)를 요청했지만, 브로커 ${fact.brokerId}의 로그는 ${fact.bound}에서 ${fact.offset > fact.bound ? '끝났습니다' : '시작했습니다'}.`,
     removedFirst: (fact) =>
-      malhae`새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 ${fact.leaderEpoch}(을)를 썼습니다.`,
+      koreanSentence`새 컨트롤러는 사라진 리더를 먼저 빼고 나서 선출하므로, 리더를 빼는 데 에포크 ${fact.leaderEpoch}(을)를 썼습니다.`,
     oldController: (fact) =>
-      malhae`브로커 ${fact.brokerId}(이)가 에포크 ${fact.controllerEpoch}의 컨트롤러로서 보낸 요청입니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(이)가 에포크 ${fact.controllerEpoch}의 컨트롤러로서 보낸 요청입니다.`,
     newerController: (fact) =>
-      malhae`브로커 ${fact.brokerId}(은)는 이미 에포크 ${fact.controllerEpoch}의 컨트롤러에게 지시를 받아, 이전 컨트롤러는 따르지 않습니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 이미 에포크 ${fact.controllerEpoch}의 컨트롤러에게 지시를 받아, 이전 컨트롤러는 따르지 않습니다.`,
     oldRegistration: (fact) =>
-      malhae`브로커 ${fact.controllerId}(이)가 브로커 ${fact.brokerId}의 브로커 에포크를 ${fact.brokerEpoch}(으)로 알고 보낸 요청입니다.`,
+      koreanSentence`브로커 ${fact.controllerId}(이)가 브로커 ${fact.brokerId}의 브로커 에포크를 ${fact.brokerEpoch}(으)로 알고 보낸 요청입니다.`,
     registeredAgain: (fact) =>
-      malhae`브로커 ${fact.brokerId}(은)는 그사이 ZooKeeper에 다시 등록해 브로커 에포크 ${fact.brokerEpoch}(을)를 받았습니다.`,
-    oldLeader: (fact) => malhae`브로커 ${fact.brokerId}(은)는 이미 끝난 ${fact.key}의 리더에포크로 요청했습니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 그사이 ZooKeeper에 다시 등록해 브로커 에포크 ${fact.brokerEpoch}(을)를 받았습니다.`,
+    oldLeader: (fact) =>
+      koreanSentence`브로커 ${fact.brokerId}(은)는 이미 끝난 ${fact.key}의 리더에포크로 요청했습니다.`,
     ineligible: (fact) =>
-      malhae`컨트롤러가 보기에 브로커 ${fact.brokerId}(은)는 ${fact.isStopping ? '종료하는 중이었고' : '등록되어 있지 않았고'}, 그런 브로커가 든 ISR은 받아 주지 않습니다.`,
+      koreanSentence`컨트롤러가 보기에 브로커 ${fact.brokerId}(은)는 ${fact.isStopping ? '종료하는 중이었고' : '등록되어 있지 않았고'}, 그런 브로커가 든 ISR은 받아 주지 않습니다.`,
     oldProducer: (fact) =>
-      malhae`${fact.client}(은)는 아직 ${fact.transactionalId}의 에포크 ${fact.producerEpoch}(을)를 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.`,
+      koreanSentence`${fact.client}(은)는 아직 ${fact.transactionalId}의 에포크 ${fact.producerEpoch}(을)를 쓰고 있었는데, 가장 새 에포크만 기록할 수 있습니다.`,
     idTaken: (fact) =>
-      malhae`${fact.client}도 ${fact.transactionalId}(을)를 요청해(InitProducerId), 코디네이터가 에포크를 올렸습니다.`,
-    turnedDown: (fact) => malhae`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 거절했습니다.`,
+      koreanSentence`${fact.client}도 ${fact.transactionalId}(을)를 요청해(InitProducerId), 코디네이터가 에포크를 올렸습니다.`,
+    turnedDown: (fact) => koreanSentence`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 거절했습니다.`,
     answeredLate: (fact) =>
-      malhae`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 제한 시간 안에 끝내지 못했습니다.`,
-    stoppedAt: (fact) => malhae`${machine(servers, fact.host)}의 ${fact.api} 응답을 보고 명령을 멈췄습니다.`,
+      koreanSentence`${machine(servers, fact.host)}(이)가 ${fact.api} 요청을 제한 시간 안에 끝내지 못했습니다.`,
+    stoppedAt: (fact) => koreanSentence`${machine(servers, fact.host)}의 ${fact.api} 응답을 보고 명령을 멈췄습니다.`,
     gaveUp: (fact) =>
-      malhae`어드민 클라이언트가 ${secondsKo(fact.waitedMs)} 만에 포기했습니다(default.api.timeout.ms).`,
-    commandGiven: (fact) => malhae`누군가 ${clock(fact.atUs)}에 ${span('strong', fact.name)} 명령을 내렸습니다.`,
-    noSuchTopic: (fact) => malhae`토픽 ${fact.topic}(이)가 없었습니다.`,
+      koreanSentence`어드민 클라이언트가 ${secondsKo(fact.waitedMs)} 만에 포기했습니다(default.api.timeout.ms).`,
+    commandGiven: (fact) =>
+      koreanSentence`누군가 ${clock(fact.atUs)}에 ${span('strong', fact.name)} 명령을 내렸습니다.`,
+    noSuchTopic: (fact) => koreanSentence`토픽 ${fact.topic}(이)가 없었습니다.`,
     tooFewBrokers: (fact) =>
-      malhae`복제본 ${fact.replicationFactor}개는 저마다 다른 브로커에 있어야 하는데, 등록된 브로커는 ${fact.count}대였습니다.`,
-    ledAlready: (fact) => malhae`${leader(fact.leader)}(이)가 이미 ${fact.key}의 리더여서 선출할 필요가 없었습니다.`,
+      koreanSentence`복제본 ${fact.replicationFactor}개는 저마다 다른 브로커에 있어야 하는데, 등록된 브로커는 ${fact.count}대였습니다.`,
+    ledAlready: (fact) =>
+      koreanSentence`${leader(fact.leader)}(이)가 이미 ${fact.key}의 리더여서 선출할 필요가 없었습니다.`,
     preferredUnfit: (fact) =>
-      malhae`선호 리더인 브로커 ${fact.brokerId}(은)는 살아 있고 ISR에 들어 있어야만 리더가 될 수 있습니다.`,
-    noReplicaAlive: (fact) => malhae`${fact.key}에 살아 있는 복제본이 없어, 언클린 선출로도 뽑을 수 없었습니다.`,
+      koreanSentence`선호 리더인 브로커 ${fact.brokerId}(은)는 살아 있고 ISR에 들어 있어야만 리더가 될 수 있습니다.`,
+    noReplicaAlive: (fact) =>
+      koreanSentence`${fact.key}에 살아 있는 복제본이 없어, 언클린 선출로도 뽑을 수 없었습니다.`,
     groupActive: (fact) =>
-      malhae`그룹 ${fact.group}에 아직 멤버가 있어, 오프셋을 바꿔도 멤버의 커밋이 덮어쓰게 됩니다.`,
-    controllerNeeded: (fact) => malhae`컨트롤러인 브로커 ${fact.brokerId}만 할 수 있는 일이었습니다.`,
+      koreanSentence`그룹 ${fact.group}에 아직 멤버가 있어, 오프셋을 바꿔도 멤버의 커밋이 덮어쓰게 됩니다.`,
+    controllerNeeded: (fact) => koreanSentence`컨트롤러인 브로커 ${fact.brokerId}만 할 수 있는 일이었습니다.`,
     lagged: (fact) =>
-      malhae`브로커 ${fact.brokerId}(이)가 ${secondsKo(fact.maxLagMs)} 동안 ${leader(fact.leader)}(을)를 따라잡지 못했습니다(replica.lag.time.max.ms).`,
+      koreanSentence`브로커 ${fact.brokerId}(이)가 ${secondsKo(fact.maxLagMs)} 동안 ${leader(fact.leader)}(을)를 따라잡지 못했습니다(replica.lag.time.max.ms).`,
     sessionExpired: (fact) =>
-      malhae`ZooKeeper가 ${secondsKo(fact.timeoutMs)} 동안 브로커 ${fact.brokerId}의 소식을 듣지 못해 세션을 끝냈습니다.`,
+      koreanSentence`ZooKeeper가 ${secondsKo(fact.timeoutMs)} 동안 브로커 ${fact.brokerId}의 소식을 듣지 못해 세션을 끝냈습니다.`,
     sessionLasts: (fact) =>
-      malhae`ZooKeeper는 ${secondsKo(fact.timeoutMs)} 동안 소식을 기다리고, 그 뒤에야 다른 리더를 뽑을 수 있습니다.`,
+      koreanSentence`ZooKeeper는 ${secondsKo(fact.timeoutMs)} 동안 소식을 기다리고, 그 뒤에야 다른 리더를 뽑을 수 있습니다.`,
     needsHighWatermark: (fact) =>
-      malhae`브로커 ${fact.brokerId}(은)는 마지막으로 오프셋 ${fact.offset}(을)를 요청했고, 하이워터마크 ${water(fact.highWatermark)}에 이르면 ISR에 들어갑니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 마지막으로 오프셋 ${fact.offset}(을)를 요청했고, 하이워터마크 ${watermarkSpan(fact.highWatermark)}에 이르면 ISR에 들어갑니다.`,
     caughtUp: (fact) =>
-      malhae`브로커 ${fact.brokerId}(은)는 리더가 가진 것을 오프셋 ${fact.offset} 앞까지 모두 가지고 있습니다.`,
+      koreanSentence`브로커 ${fact.brokerId}(은)는 리더가 가진 것을 오프셋 ${fact.offset} 앞까지 모두 가지고 있습니다.`,
     quorum: (fact) =>
       fact.running < fact.needed
-        ? malhae`ZooKeeper 서버 ${fact.servers}대 가운데 ${fact.running}대까지만 모일 수 있는데, 과반수는 ${fact.needed}대입니다.`
-        : malhae`ZooKeeper 서버 ${fact.servers}대 가운데 ${fact.running}대가 서로 이어져 있지만, 아직 리더를 정하지 못했습니다.`,
+        ? koreanSentence`ZooKeeper 서버 ${fact.servers}대 가운데 ${fact.running}대까지만 모일 수 있는데, 과반수는 ${fact.needed}대입니다.`
+        : koreanSentence`ZooKeeper 서버 ${fact.servers}대 가운데 ${fact.running}대가 서로 이어져 있지만, 아직 리더를 정하지 못했습니다.`,
     epochEnded: (fact) =>
-      malhae`리더인 ${leader(fact.leader)}의 로그에는 오프셋 ${fact.offset}부터 이 레코드들이 없습니다.`,
+      koreanSentence`리더인 ${leader(fact.leader)}의 로그에는 오프셋 ${fact.offset}부터 이 레코드들이 없습니다.`,
     cutsToWater: () =>
-      malhae`리더에포크가 없으면 팔로워는 리더에게 무엇이 있든 자기 하이워터마크 위를 모두 잘라 냅니다.`,
-    notPromised: () => malhae`이 레코드를 승인받은 클라이언트는 없습니다.`,
+      koreanSentence`리더에포크가 없으면 팔로워는 리더에게 무엇이 있든 자기 하이워터마크 위를 모두 잘라 냅니다.`,
+    notPromised: () => koreanSentence`이 레코드를 승인받은 클라이언트는 없습니다.`,
     notCopied: ({ brokerId, offset, end, as }) =>
       as === 'loser'
-        ? malhae`브로커 ${brokerId}(은)는 ISR에 있었지만 오프셋 ${offsetRange(offset, end)}의 사본을 잃은 뒤였습니다.`
-        : malhae`브로커 ${brokerId}에는 오프셋 ${offsetRange(offset, end)}의 사본이 ${as === 'member' ? '없었지만 ISR에는 들어 있었습니다' : '없었고, ISR에도 들어 있지 않았습니다'}.`,
+        ? koreanSentence`브로커 ${brokerId}(은)는 ISR에 있었지만 오프셋 ${offsetRange(offset, end)}의 사본을 잃은 뒤였습니다.`
+        : koreanSentence`브로커 ${brokerId}에는 오프셋 ${offsetRange(offset, end)}의 사본이 ${as === 'member' ? '없었지만 ISR에는 들어 있었습니다' : '없었고, ISR에도 들어 있지 않았습니다'}.`,
     acknowledged: (fact) =>
       fact.acks === -1
-        ? malhae`${fact.client}(은)는 오프셋 ${offsetRange(fact.offset, fact.end)}(이)가 저장되었다는 승인을 받았습니다(acks=all).`
-        : malhae`${fact.client}(이)가 acks=${fact.acks}만 요구해, 브로커 ${fact.brokerId} 혼자 오프셋 ${offsetRange(fact.offset, fact.end)}(을)를 승인했습니다.`,
-    requestAt: (fact) => malhae`${fact.key}에 보내는 요청이 ${leader(fact.brokerId)}에 있거나 가는 중입니다.`,
+        ? koreanSentence`${fact.client}(은)는 오프셋 ${offsetRange(fact.offset, fact.end)}(이)가 저장되었다는 승인을 받았습니다(acks=all).`
+        : koreanSentence`${fact.client}(이)가 acks=${fact.acks}만 요구해, 브로커 ${fact.brokerId} 혼자 오프셋 ${offsetRange(fact.offset, fact.end)}(을)를 승인했습니다.`,
+    requestAt: (fact) => koreanSentence`${fact.key}에 보내는 요청이 ${leader(fact.brokerId)}에 있거나 가는 중입니다.`,
     acksAll: (fact) =>
-      malhae`${leader(fact.brokerId)}(은)는 배치를 썼고, 하이워터마크가 ${water(fact.requiredOffset)}에 이르면 응답합니다(acks=all).`,
-    recordsWait: (fact) => malhae`${fact.key}(으)로 보낼 레코드 ${fact.count}개가 아직 승인되지 않았습니다.`,
+      koreanSentence`${leader(fact.brokerId)}(은)는 배치를 썼고, 하이워터마크가 ${watermarkSpan(fact.requiredOffset)}에 이르면 응답합니다(acks=all).`,
+    recordsWait: (fact) => koreanSentence`${fact.key}(으)로 보낼 레코드 ${fact.count}개가 아직 승인되지 않았습니다.`,
     awaitsCoordinator: (fact) =>
-      malhae`${fact.transactionalId}의 코디네이터가 ${fact.operation}에 답하기를 기다립니다. 그 전에는 레코드를 보내지 않습니다.`,
-    lingers: () => malhae`배치가 차기를 기다리거나(linger.ms), 앞선 요청이 끝나기를, 또는 재시도할 때를 기다립니다.`,
+      koreanSentence`${fact.transactionalId}의 코디네이터가 ${fact.operation}에 답하기를 기다립니다. 그 전에는 레코드를 보내지 않습니다.`,
+    lingers: () =>
+      koreanSentence`배치가 차기를 기다리거나(linger.ms), 앞선 요청이 끝나기를, 또는 재시도할 때를 기다립니다.`,
     allAcknowledged: (fact) =>
       fact.count === 0
-        ? malhae`아직 아무것도 보내지 않았습니다.`
-        : malhae`기다리는 레코드는 없고, 지금까지 ${fact.count}개가 승인되었습니다.`,
+        ? koreanSentence`아직 아무것도 보내지 않았습니다.`
+        : koreanSentence`기다리는 레코드는 없고, 지금까지 ${fact.count}개가 승인되었습니다.`,
     membersAndPartitions: (fact) =>
-      malhae`그룹 ${fact.group}에는 멤버가 ${fact.members}명인데 파티션은 ${fact.partitions}개입니다.`,
-    assigned: (fact) => malhae`${fact.partitions.join(', ')}(을)를 배정받았고, 곧 그 소식을 듣습니다.`,
-    oneMemberEach: () => malhae`순서를 지키려고 파티션 하나는 멤버 하나만 읽습니다.`,
+      koreanSentence`그룹 ${fact.group}에는 멤버가 ${fact.members}명인데 파티션은 ${fact.partitions}개입니다.`,
+    assigned: (fact) => koreanSentence`${fact.partitions.join(', ')}(을)를 배정받았고, 곧 그 소식을 듣습니다.`,
+    oneMemberEach: () => koreanSentence`순서를 지키려고 파티션 하나는 멤버 하나만 읽습니다.`,
     readAll: (fact) =>
       fact.position === 0
-        ? malhae`${fact.key}에는 아직 커밋된 것이 없습니다.`
-        : malhae`${fact.key}에서 커밋된 것은 ${water(fact.position)}까지 모두 읽었습니다.`,
-    dryRecords: (fact) => malhae`그 위의 레코드 ${fact.count}개는 커밋되지 않아 아직 아무도 읽을 수 없습니다.`,
-    paused: () => malhae`애플리케이션이 멈춰 두어, 그룹에는 남아 있지만 가져오지 않습니다.`,
+        ? koreanSentence`${fact.key}에는 아직 커밋된 것이 없습니다.`
+        : koreanSentence`${fact.key}에서 커밋된 것은 ${watermarkSpan(fact.position)}까지 모두 읽었습니다.`,
+    dryRecords: (fact) => koreanSentence`그 위의 레코드 ${fact.count}개는 커밋되지 않아 아직 아무도 읽을 수 없습니다.`,
+    paused: () => koreanSentence`애플리케이션이 멈춰 두어, 그룹에는 남아 있지만 가져오지 않습니다.`,
     processing: (fact) =>
-      malhae`애플리케이션이 레코드 하나에 ${fact.processingMs} ms를 쓰고, ${fact.waiting}개가 그 안에서 기다립니다.`,
+      koreanSentence`애플리케이션이 레코드 하나에 ${fact.processingMs} ms를 쓰고, ${fact.waiting}개가 그 안에서 기다립니다.`,
     behind: (fact) =>
-      malhae`${fact.key}(을)를 ${fact.position}까지 읽었고, 하이워터마크는 ${water(fact.highWatermark)}입니다.`,
-    onTheWay: (fact) => malhae`다음 레코드는 ${leader(fact.brokerId)}의 다음 응답에 실려 옵니다.`,
+      koreanSentence`${fact.key}(을)를 ${fact.position}까지 읽었고, 하이워터마크는 ${watermarkSpan(fact.highWatermark)}입니다.`,
+    onTheWay: (fact) => koreanSentence`다음 레코드는 ${leader(fact.brokerId)}의 다음 응답에 실려 옵니다.`,
     openTransaction: (fact) =>
-      malhae`오프셋 ${fact.offset}부터 트랜잭션이 열려 있고, read_committed는 끝나기를 기다립니다.`,
+      koreanSentence`오프셋 ${fact.offset}부터 트랜잭션이 열려 있고, read_committed는 끝나기를 기다립니다.`,
     rebalancing: (fact) =>
       fact.readsOn
-        ? malhae`그룹 ${fact.group}(이)가 리밸런스 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.`
-        : malhae`그룹 ${fact.group}(이)가 리밸런스 중이라, 끝날 때까지 아무도 파티션을 맡지 않습니다.`,
-    looksUp: () => malhae`막 시작해서 자기 토픽을 찾는 중입니다.`,
-    seeks: () => malhae`어느 오프셋부터 읽을지 아직 알아보는 중입니다.`,
-    noGroupYet: () => malhae`아직 그룹에 들지 못해, 코디네이터를 찾거나 참여를 기다립니다.`,
+        ? koreanSentence`그룹 ${fact.group}(이)가 리밸런스 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.`
+        : koreanSentence`그룹 ${fact.group}(이)가 리밸런스 중이라, 끝날 때까지 아무도 파티션을 맡지 않습니다.`,
+    looksUp: () => koreanSentence`막 시작해서 자기 토픽을 찾는 중입니다.`,
+    seeks: () => koreanSentence`어느 오프셋부터 읽을지 아직 알아보는 중입니다.`,
+    noGroupYet: () => koreanSentence`아직 그룹에 들지 못해, 코디네이터를 찾거나 참여를 기다립니다.`,
   },
   events: {
-    ProcessKilled: (_, host) => malhae`${machine(servers, host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL).`,
-    ProcessStopping: (_, host) => malhae`${machine(servers, host)}에 종료를 요청했습니다(SIGTERM).`,
-    ProcessPaused: (_, host) => malhae`${machine(servers, host)}(이)가 ${span('out', '멈춰 섰습니다')}(SIGSTOP).`,
-    ProcessResumed: (_, host) => malhae`${machine(servers, host)}(이)가 다시 움직였습니다(SIGCONT).`,
-    ProcessStarting: (_, host) => malhae`${machine(servers, host)}(이)가 시작되었습니다.`,
-    PoweredOff: (_, host) => malhae`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}.`,
+    ProcessKilled: (_, host) =>
+      koreanSentence`${machine(servers, host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL).`,
+    ProcessStopping: (_, host) => koreanSentence`${machine(servers, host)}에 종료를 요청했습니다(SIGTERM).`,
+    ProcessPaused: (_, host) =>
+      koreanSentence`${machine(servers, host)}(이)가 ${span('out', '멈춰 섰습니다')}(SIGSTOP).`,
+    ProcessResumed: (_, host) => koreanSentence`${machine(servers, host)}(이)가 다시 움직였습니다(SIGCONT).`,
+    ProcessStarting: (_, host) => koreanSentence`${machine(servers, host)}(이)가 시작되었습니다.`,
+    PoweredOff: (_, host) => koreanSentence`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}.`,
     LinkCut: (event, host) =>
-      malhae`${machine(servers, host)}(과)와 ${machine(servers, event.to)} 사이의 선이 ${span('out', '끊겼습니다')}.`,
+      koreanSentence`${machine(servers, host)}(과)와 ${machine(servers, event.to)} 사이의 선이 ${span('out', '끊겼습니다')}.`,
     LinkHealed: (event, host) =>
-      malhae`${machine(servers, host)}(과)와 ${machine(servers, event.to)} 사이의 선이 이어졌습니다.`,
+      koreanSentence`${machine(servers, host)}(과)와 ${machine(servers, event.to)} 사이의 선이 이어졌습니다.`,
     BrokerFailureHandled: (event, host) =>
-      malhae`컨트롤러인 ${machine(servers, host)}(이)가 브로커 ${idList(event.brokerIds, '?')}의 이탈을 감지했습니다.`,
+      koreanSentence`컨트롤러인 ${machine(servers, host)}(이)가 브로커 ${idList(event.brokerIds, '?')}의 이탈을 감지했습니다.`,
     BrokerStartupHandled: (event, host) =>
-      malhae`컨트롤러인 ${machine(servers, host)}(이)가 브로커 ${idList(event.brokerIds, '?')}(이)가 온 것을 보았습니다.`,
-    TopicCreated: (event) => malhae`토픽 ${event.topic}(이)가 만들어졌습니다.`,
-    TopicDeletionQueued: (event) => malhae`컨트롤러가 토픽 ${event.topic}의 삭제를 시작했습니다.`,
-    BrokerRegistered: (event) => malhae`브로커 ${event.brokerId}(이)가 ZooKeeper에 등록했습니다.`,
+      koreanSentence`컨트롤러인 ${machine(servers, host)}(이)가 브로커 ${idList(event.brokerIds, '?')}(이)가 온 것을 보았습니다.`,
+    TopicCreated: (event) => koreanSentence`토픽 ${event.topic}(이)가 만들어졌습니다.`,
+    TopicDeletionQueued: (event) => koreanSentence`컨트롤러가 토픽 ${event.topic}의 삭제를 시작했습니다.`,
+    BrokerRegistered: (event) => koreanSentence`브로커 ${event.brokerId}(이)가 ZooKeeper에 등록했습니다.`,
     LeaderElected: (event) =>
       event.leader < 0
-        ? malhae`컨트롤러가 ${partitionName(event)}의 리더 자리를 비웠고, ISR은 ${isr(event.isr)}입니다.`
-        : malhae`컨트롤러가 ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 ${event.strategy === 'unclean' ? '언클린 선출' : '선출'}했습니다(에포크 ${event.leaderEpoch}).`,
+        ? koreanSentence`컨트롤러가 ${partitionName(event)}의 리더 자리를 비웠고, ISR은 ${isr(event.isr)}입니다.`
+        : koreanSentence`컨트롤러가 ${leader(event.leader)}(을)를 ${partitionName(event)}의 리더로 ${event.strategy === 'unclean' ? '언클린 선출' : '선출'}했습니다(에포크 ${event.leaderEpoch}).`,
     IsrChanged: (event) => {
       const { removed, added } = isrChange(event);
       if (removed.length > 0)
-        return malhae`브로커 ${idList(removed, '?')}(이)가 빠져 ${partitionName(event)}의 ISR이 ${isr(event.isr)}(이)가 되었습니다.`;
+        return koreanSentence`브로커 ${idList(removed, '?')}(이)가 빠져 ${partitionName(event)}의 ISR이 ${isr(event.isr)}(이)가 되었습니다.`;
       if (added.length > 0)
-        return malhae`브로커 ${idList(added, '?')}(이)가 들어와 ${partitionName(event)}의 ISR이 ${isr(event.isr)}(이)가 되었습니다.`;
-      return malhae`${partitionName(event)}의 ISR은 ${isr(event.isr)}입니다.`;
+        return koreanSentence`브로커 ${idList(added, '?')}(이)가 들어와 ${partitionName(event)}의 ISR이 ${isr(event.isr)}(이)가 되었습니다.`;
+      return koreanSentence`${partitionName(event)}의 ISR은 ${isr(event.isr)}입니다.`;
     },
     IsrChangeRequested: (event) =>
       event.change === 'expand'
-        ? malhae`브로커 ${idList(event.replicas, '?')}(이)가 따라잡아, ${leader(event.brokerId)}(이)가 ISR에 넣어 달라고 했습니다.`
-        : malhae`${leader(event.brokerId)}(이)가 브로커 ${idList(event.replicas, '?')}(을)를 ISR에서 빼 달라고 했습니다.`,
+        ? koreanSentence`브로커 ${idList(event.replicas, '?')}(이)가 따라잡아, ${leader(event.brokerId)}(이)가 ISR에 넣어 달라고 했습니다.`
+        : koreanSentence`${leader(event.brokerId)}(이)가 브로커 ${idList(event.replicas, '?')}(을)를 ISR에서 빼 달라고 했습니다.`,
     BecameLeader: (event) =>
-      malhae`${leader(event.brokerId)}(이)가 에포크 ${event.leaderEpoch}의 리더를 맡으라는 지시를 받았습니다.`,
+      koreanSentence`${leader(event.brokerId)}(이)가 에포크 ${event.leaderEpoch}의 리더를 맡으라는 지시를 받았습니다.`,
     BecameFollower: (event) =>
-      malhae`브로커 ${event.brokerId}(은)는 ${leader(event.leader)}(을)를 따르라는 지시를 받았습니다.`,
+      koreanSentence`브로커 ${event.brokerId}(은)는 ${leader(event.leader)}(을)를 따르라는 지시를 받았습니다.`,
     LeaderEpochRaised: (event) =>
-      malhae`${partitionName(event)}(이)가 같은 리더로 에포크 ${event.leaderEpoch}(을)를 시작했습니다.`,
+      koreanSentence`${partitionName(event)}(이)가 같은 리더로 에포크 ${event.leaderEpoch}(을)를 시작했습니다.`,
     ReassignmentStarted: (event) =>
-      malhae`${partitionName(event)} 이동이 시작되었습니다${event.adding.length === 0 ? '' : `(들어옴: ${brokers(event.adding)})`}${event.removing.length === 0 ? '' : `(나감: ${brokers(event.removing)})`}.`,
+      koreanSentence`${partitionName(event)} 이동이 시작되었습니다${event.adding.length === 0 ? '' : `(들어옴: ${brokers(event.adding)})`}${event.removing.length === 0 ? '' : `(나감: ${brokers(event.removing)})`}.`,
     LogDirFailed: (event) =>
-      malhae`브로커 ${event.brokerId}(이)가 로그 디렉터리 ${event.dir}(을)를 ${span('out', '오프라인')}으로 돌렸습니다(${event.error}).`,
-    LogDirFailureHandled: () => malhae`컨트롤러가 로그 디렉터리 고장 소식을 들었습니다.`,
-    DiskBroken: (_, host) => malhae`${machine(servers, host)}의 디스크가 ${span('out', '고장')} 났습니다.`,
-    DiskFilled: (_, host) => malhae`${machine(servers, host)}의 디스크가 ${span('out', '가득 찼습니다')}.`,
+      koreanSentence`브로커 ${event.brokerId}(이)가 로그 디렉터리 ${event.dir}(을)를 ${span('out', '오프라인')}으로 돌렸습니다(${event.error}).`,
+    LogDirFailureHandled: () => koreanSentence`컨트롤러가 로그 디렉터리 고장 소식을 들었습니다.`,
+    DiskBroken: (_, host) => koreanSentence`${machine(servers, host)}의 디스크가 ${span('out', '고장')} 났습니다.`,
+    DiskFilled: (_, host) => koreanSentence`${machine(servers, host)}의 디스크가 ${span('out', '가득 찼습니다')}.`,
     PageCorrupted: (event, host) =>
-      malhae`${machine(servers, host)}에서 ${event.path}의 비트 하나가 ${span('out', '뒤집혔습니다')}.`,
-    TransactionBegun: (event) => malhae`${event.client}(이)가 트랜잭션을 시작했습니다.`,
+      koreanSentence`${machine(servers, host)}에서 ${event.path}의 비트 하나가 ${span('out', '뒤집혔습니다')}.`,
+    TransactionBegun: (event) => koreanSentence`${event.client}(이)가 트랜잭션을 시작했습니다.`,
     LogTruncated: (event) =>
-      malhae`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 ${event.from}에서 ${event.to}(으)로 잘라 냈습니다.`,
+      koreanSentence`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 ${event.from}에서 ${event.to}(으)로 잘라 냈습니다.`,
     RecordsAppended: (event) =>
       event.role === 'leader'
-        ? malhae`${leader(event.brokerId)}(이)가 오프셋 ${offsetRange(event.baseOffset, event.logEndOffset)}(을)를 썼습니다.`
-        : malhae`브로커 ${event.brokerId}(이)가 오프셋 ${offsetRange(event.baseOffset, event.logEndOffset)}(을)를 복제했습니다.`,
+        ? koreanSentence`${leader(event.brokerId)}(이)가 오프셋 ${offsetRange(event.baseOffset, event.logEndOffset)}(을)를 썼습니다.`
+        : koreanSentence`브로커 ${event.brokerId}(이)가 오프셋 ${offsetRange(event.baseOffset, event.logEndOffset)}(을)를 복제했습니다.`,
     HighWatermarkAdvanced: (event) =>
-      malhae`하이워터마크가 ${event.previous}에서 ${water(event.highWatermark)}(으)로 올랐습니다.`,
-    RequestRefused: (event) => malhae`브로커 ${event.brokerId}(이)가 거절했습니다: ${span('out', event.error)}.`,
-    RecordsFailed: (event) => malhae`${event.client}(이)가 레코드 ${event.recordCount}개를 포기했습니다.`,
+      koreanSentence`하이워터마크가 ${event.previous}에서 ${watermarkSpan(event.highWatermark)}(으)로 올랐습니다.`,
+    RequestRefused: (event) =>
+      koreanSentence`브로커 ${event.brokerId}(이)가 거절했습니다: ${span('out', event.error)}.`,
+    RecordsFailed: (event) => koreanSentence`${event.client}(이)가 레코드 ${event.recordCount}개를 포기했습니다.`,
     ControllerElected: (event) =>
-      malhae`${span('control', `브로커 ${event.brokerId}`)}(이)가 /controller를 가장 먼저 만들었습니다.`,
+      koreanSentence`${span('control', `브로커 ${event.brokerId}`)}(이)가 /controller를 가장 먼저 만들었습니다.`,
     ZooKeeperSessionClosed: (event) =>
-      malhae`${registeredBroker(event) === null ? '클라이언트' : `브로커 ${registeredBroker(event)}`}(이)가 ZooKeeper 세션을 닫았습니다.`,
-    ZooKeeperQuorumLost: (event) => malhae`zk${event.server}(이)가 ${span('out', '쿼럼에서 빠졌습니다')}.`,
+      koreanSentence`${registeredBroker(event) === null ? '클라이언트' : `브로커 ${registeredBroker(event)}`}(이)가 ZooKeeper 세션을 닫았습니다.`,
+    ZooKeeperQuorumLost: (event) => koreanSentence`zk${event.server}(이)가 ${span('out', '쿼럼에서 빠졌습니다')}.`,
     ZooKeeperLeaderEstablished: (event) =>
       event.followers.length === 0
-        ? malhae`zk${event.server}(이)가 혼자 리더가 되었습니다.`
-        : malhae`zk${event.server}(이)가 ${event.followers.map((id) => `zk${id}`).join(', ')}의 지지로 리더가 되었습니다.`,
+        ? koreanSentence`zk${event.server}(이)가 혼자 리더가 되었습니다.`
+        : koreanSentence`zk${event.server}(이)가 ${event.followers.map((id) => `zk${id}`).join(', ')}의 지지로 리더가 되었습니다.`,
     GroupRebalanceStarted: (event) =>
-      malhae`${event.clientId}(이)가 ${REBALANCE_REASONS[event.reason]} 그룹 ${event.groupId}의 리밸런스가 시작되었습니다.`,
+      koreanSentence`${event.clientId}(이)가 ${REBALANCE_REASONS[event.reason]} 그룹 ${event.groupId}의 리밸런스가 시작되었습니다.`,
     GroupMemberRemoved: (event) =>
       event.reason === 'left'
-        ? malhae`${event.clientId}(이)가 그룹 ${event.groupId}(을)를 떠났습니다.`
-        : malhae`코디네이터가 ${event.clientId}(을)를 기다렸지만 소식이 없었습니다.`,
+        ? koreanSentence`${event.clientId}(이)가 그룹 ${event.groupId}(을)를 떠났습니다.`
+        : koreanSentence`코디네이터가 ${event.clientId}(을)를 기다렸지만 소식이 없었습니다.`,
   },
   command: (command) => commandInKorean(servers, command),
 });
@@ -289,54 +302,54 @@ export const whyKorean = (servers: Servers): WhyWords => ({
 function commandInKorean(servers: Servers, command: Command): Sentence {
   switch (command.type) {
     case 'killProcess':
-      return malhae`누군가 ${machine(servers, command.machine)}(을)를 강제 종료했습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.machine)}(을)를 강제 종료했습니다.`;
     case 'stopProcess':
-      return malhae`누군가 ${machine(servers, command.machine)}에 종료를 요청했습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.machine)}에 종료를 요청했습니다.`;
     case 'pauseProcess':
-      return malhae`누군가 ${machine(servers, command.machine)}(을)를 멈춰 세웠습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.machine)}(을)를 멈춰 세웠습니다.`;
     case 'resumeProcess':
-      return malhae`누군가 ${machine(servers, command.machine)}(을)를 다시 움직이게 했습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.machine)}(을)를 다시 움직이게 했습니다.`;
     case 'powerOff':
-      return malhae`누군가 ${machine(servers, command.machine)}의 전원을 껐습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.machine)}의 전원을 껐습니다.`;
     case 'start':
-      return malhae`누군가 ${machine(servers, command.machine)}(을)를 시작했습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.machine)}(을)를 시작했습니다.`;
     case 'cutLink':
-      return malhae`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 선을 끊었습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 선을 끊었습니다.`;
     case 'healLink':
-      return malhae`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 선을 이었습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.from)}(과)와 ${machine(servers, command.to)} 사이의 선을 이었습니다.`;
     case 'siteReload':
-      return malhae`탭을 새로 고쳤습니다.`;
+      return koreanSentence`탭을 새로 고쳤습니다.`;
     case 'failDisk':
-      return malhae`누군가 ${machine(servers, command.machine)}의 디스크를 고장 냈습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.machine)}의 디스크를 고장 냈습니다.`;
     case 'fillDisk':
-      return malhae`누군가 ${machine(servers, command.machine)}의 디스크를 가득 채웠습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.machine)}의 디스크를 가득 채웠습니다.`;
     case 'healDisk':
     case 'freeDisk':
-      return malhae`누군가 ${machine(servers, command.machine)}의 디스크를 되살렸습니다.`;
+      return koreanSentence`누군가 ${machine(servers, command.machine)}의 디스크를 되살렸습니다.`;
     case 'electLeaders':
       return command.electionType === 'PREFERRED'
-        ? malhae`누군가 선호 리더 선출을 요청했습니다.`
-        : malhae`누군가 언클린 리더 선출을 요청했습니다.`;
+        ? koreanSentence`누군가 선호 리더 선출을 요청했습니다.`
+        : koreanSentence`누군가 언클린 리더 선출을 요청했습니다.`;
     case 'createTopic':
-      return malhae`누군가 토픽 ${command.topic}(을)를 만들었습니다.`;
+      return koreanSentence`누군가 토픽 ${command.topic}(을)를 만들었습니다.`;
     case 'createPartitions':
-      return malhae`누군가 토픽 ${command.topic}의 파티션을 늘렸습니다.`;
+      return koreanSentence`누군가 토픽 ${command.topic}의 파티션을 늘렸습니다.`;
     case 'deleteTopic':
-      return malhae`누군가 토픽 ${command.topic}(을)를 삭제했습니다.`;
+      return koreanSentence`누군가 토픽 ${command.topic}(을)를 삭제했습니다.`;
     case 'alterPartitionReassignments':
-      return malhae`누군가 ${partitionName(command)}의 복제본을 옮겼습니다.`;
+      return koreanSentence`누군가 ${partitionName(command)}의 복제본을 옮겼습니다.`;
     case 'produce':
-      return malhae`누군가 ${command.client}에게 레코드를 보내게 했습니다.`;
+      return koreanSentence`누군가 ${command.client}에게 레코드를 보내게 했습니다.`;
     case 'beginTransaction':
-      return malhae`누군가 ${command.client}의 트랜잭션을 시작했습니다.`;
+      return koreanSentence`누군가 ${command.client}의 트랜잭션을 시작했습니다.`;
     case 'commitTransaction':
-      return malhae`누군가 ${command.client}의 트랜잭션을 커밋했습니다.`;
+      return koreanSentence`누군가 ${command.client}의 트랜잭션을 커밋했습니다.`;
     case 'abortTransaction':
-      return malhae`누군가 ${command.client}의 트랜잭션을 중단했습니다.`;
+      return koreanSentence`누군가 ${command.client}의 트랜잭션을 중단했습니다.`;
     case 'addProducer':
     case 'addConsumer':
-      return malhae`누군가 ${command.name}(을)를 추가했습니다.`;
+      return koreanSentence`누군가 ${command.name}(을)를 추가했습니다.`;
     default:
-      return malhae`누군가 ${span('strong', command.type)} 명령을 내렸습니다.`;
+      return koreanSentence`누군가 ${span('strong', command.type)} 명령을 내렸습니다.`;
   }
 }

@@ -1,7 +1,7 @@
 import type { EventId } from '../../engine/machine/contract.ts';
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
-import type { MessageView, PartitionKey, ToldEvent } from '../view.ts';
+import type { MessageView, PartitionKey, DisplayEvent } from '../view.ts';
 
 /** The thing that the user asks "Why?" about. */
 export type WhyQuestion =
@@ -47,21 +47,21 @@ export type WhySubject =
       readonly answer: boolean;
     }
   | { readonly type: 'recordLost'; readonly key: PartitionKey; readonly offset: Offset; readonly end: Offset }
-  | { readonly type: 'event'; readonly host: HostName; readonly event: ToldEvent };
+  | { readonly type: 'event'; readonly host: HostName; readonly event: DisplayEvent };
 
 /** The language-independent content of one sentence: an event, a command, or a fact about the engine's state. */
 export type WhyFact =
-  | { readonly type: 'event'; readonly host: HostName; readonly event: ToldEvent }
+  | { readonly type: 'event'; readonly host: HostName; readonly event: DisplayEvent }
   | { readonly type: 'command'; readonly command: Command }
-  | WaterFact
+  | HighWatermarkFact
   | ClusterFact
-  | RefusalFact
+  | RejectionFact
   | FenceFact
   | AdminFact
   | ClientFact;
 
 /** A fact that determines a partition's high watermark. */
-export type WaterFact =
+export type HighWatermarkFact =
   | { readonly type: 'leastEnd'; readonly isr: readonly BrokerId[]; readonly offset: Offset }
   | {
       readonly type: 'notFetched';
@@ -166,7 +166,7 @@ export type ClusterFact =
     };
 
 /** A fact about a broker's state when it rejected a request. */
-export type RefusalFact =
+export type RejectionFact =
   | { readonly type: 'sequenceGap'; readonly brokerId: BrokerId; readonly client: HostName }
   /** The missing batch was rejected by a broker, or was written and then lost. */
   | { readonly type: 'batchRefused'; readonly brokerId: BrokerId; readonly error: string }
@@ -272,14 +272,14 @@ export type ClientFact =
   | { readonly type: 'noGroupYet' | 'looksUp' | 'seeks'; readonly client: HostName };
 
 /** The result of an explanation rule. */
-export interface Explained {
+export interface Explanation {
   readonly subject: WhySubject;
   readonly steps: readonly WhyStep[];
-  readonly losses?: readonly OneLoss[];
+  readonly losses?: readonly LossEvent[];
 }
 
 /** Records that a partition lost together, from one cause. */
-export interface OneLoss {
+export interface LossEvent {
   /** When the first of the records was found to be lost. */
   readonly atUs: InstantUs;
   readonly recordCount: number;
@@ -305,7 +305,7 @@ export interface WhyAnswer {
   /** Ordered from the current state back to the root cause. There are at most `MAX_STEPS`. */
   readonly steps: readonly WhyStep[];
   /** For a question about lost records, all losses of the partition in order. The steps explain only one of them. */
-  readonly losses?: readonly OneLoss[];
+  readonly losses?: readonly LossEvent[];
 }
 
-export const GREATEST_STEPS = 7;
+export const MAX_STEPS = 7;

@@ -6,19 +6,19 @@ import { minIsrRefusal } from '../../scenario/built-in/min-isr-refusal.ts';
 import { oneConsumerTooMany } from '../../scenario/built-in/one-consumer-too-many.ts';
 import { zookeeperMajority } from '../../scenario/built-in/zookeeper-majority.ts';
 import { zombieController } from '../../scenario/built-in/zombie-controller.ts';
-import { askedRun, type AskedRun } from '../../testing/asked-run.ts';
-import { kill, played, told, types } from '../../testing/played-causes.ts';
+import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
+import { kill, playWhyRun, sentencesOf, stepTypes } from '../../testing/why-helpers.ts';
 import { plainText } from '../narration/sentence.ts';
-import { tellFact, tellSubject } from './tell-why.ts';
-import { GREATEST_STEPS, type WhyAnswer, type WhyFact } from './why-view.ts';
+import { formatFact, formatSubject } from './format-why.ts';
+import { MAX_STEPS, type WhyAnswer, type WhyFact } from './why-view.ts';
 import { servers } from '../../testing/servers.ts';
 
 const GREATEST_LENGTH = { en: 125, ko: 90 };
 
 /** Asserts the properties that every explanation must have, and returns it. */
-function sound(run: AskedRun, answer: WhyAnswer): WhyAnswer {
+function sound(run: WhyRun, answer: WhyAnswer): WhyAnswer {
   expect(answer.steps.length).toBeGreaterThan(0);
-  expect(answer.steps.length).toBeLessThanOrEqual(GREATEST_STEPS);
+  expect(answer.steps.length).toBeLessThanOrEqual(MAX_STEPS);
   for (const { fact, event, message, key } of answer.steps) {
     expectTrue(run, fact, key ?? '');
     if (event === null) throw new Error(`no event behind ${JSON.stringify(fact)}`);
@@ -33,7 +33,7 @@ function sound(run: AskedRun, answer: WhyAnswer): WhyAnswer {
         ),
       ).toBe(true);
     for (const language of ['en', 'ko'] as const) {
-      const text = plainText(tellFact(servers, language, fact));
+      const text = plainText(formatFact(servers, language, fact));
       expect(text).toMatch(/^[^.].*\.$/);
       expect(/[가-힣]/.test(text), text).toBe(language === 'ko');
       expect(text.length, text).toBeLessThanOrEqual(GREATEST_LENGTH[language]);
@@ -42,12 +42,12 @@ function sound(run: AskedRun, answer: WhyAnswer): WhyAnswer {
     }
   }
   for (const language of ['en', 'ko'] as const)
-    expect(plainText(tellSubject(servers, language, answer.subject))).toMatch(/[.?]$/);
+    expect(plainText(formatSubject(servers, language, answer.subject))).toMatch(/[.?]$/);
   return answer;
 }
 
 /** Asserts that a fact matches the engine's state, independently of the projection. */
-function expectTrue(run: AskedRun, fact: WhyFact, key: string): void {
+function expectTrue(run: WhyRun, fact: WhyFact, key: string): void {
   switch (fact.type) {
     case 'leastEnd': {
       const { log, role } = leaderOf(run, key);
@@ -88,7 +88,7 @@ function factOf<Type extends WhyFact['type']>(
 }
 
 /** Returns the leader's engine state for a partition. */
-function leaderOf(run: AskedRun, key: string) {
+function leaderOf(run: WhyRun, key: string) {
   for (const { state } of run.world.runners) {
     const process = state.process.state;
     const partition =
@@ -101,7 +101,7 @@ function leaderOf(run: AskedRun, key: string) {
 }
 
 describe('after the leader is killed', () => {
-  const run = askedRun(killTheLeader);
+  const run = createWhyRun(killTheLeader);
   test('traces the high watermark, leader, producer and ISR to the kill before the failure is detected', () => {
     run.playTo(30_000);
     const water = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-1' }));
@@ -112,21 +112,21 @@ describe('after the leader is killed', () => {
       offset: role.followers.find((follower) => follower.brokerId === 1)?.logEndOffset,
       logEndOffset: log.logEndOffset,
     });
-    expect(types(water).at(-1)).toBe('ProcessKilled');
+    expect(stepTypes(water).at(-1)).toBe('ProcessKilled');
     const nobody = sound(run, run.ask({ kind: 'leader', key: 'orders-0' }));
     expect(nobody.subject).toEqual({ type: 'nobodyLeads', key: 'orders-0' });
-    expect(types(nobody)).toEqual(['leaderDown', 'sessionLasts', 'ProcessKilled']);
+    expect(stepTypes(nobody)).toEqual(['leaderDown', 'sessionLasts', 'ProcessKilled']);
     const waits = sound(run, run.ask({ kind: 'machine', host: 'producer-1' }));
     expect(waits.subject.type).toBe('produceWaits');
-    expect(types(waits).at(-1)).toBe('ProcessKilled');
+    expect(stepTypes(waits).at(-1)).toBe('ProcessKilled');
     expect(sound(run, run.ask({ kind: 'replica', key: 'orders-1', brokerId: 1 })).subject.type).toBe('inIsr');
-    expect(types(sound(run, run.ask({ kind: 'machine', host: 'b1' })))).toEqual(['ProcessKilled']);
+    expect(stepTypes(sound(run, run.ask({ kind: 'machine', host: 'b1' })))).toEqual(['ProcessKilled']);
   });
 
   test('traces a ZooKeeper write to the session expiry, not to earlier requests', () => {
     run.playTo(35_100);
     const write = run.view().messages.find(({ api, label }) => api === 'zkRequest' && label === 'multi');
-    expect(types(sound(run, run.ask({ kind: 'message', id: write?.id ?? -1 }))).at(-1)).toBe('ProcessKilled');
+    expect(stepTypes(sound(run, run.ask({ kind: 'message', id: write?.id ?? -1 }))).at(-1)).toBe('ProcessKilled');
   });
 
   test('traces an in-flight LeaderAndIsr to its election, not to the previous request', () => {
@@ -137,54 +137,54 @@ describe('after the leader is killed', () => {
         run,
         run.ask({ kind: 'message', id: run.view().messages.find((message) => message.api === api)?.id ?? -1 }),
       );
-    expect(types(ask('LeaderAndIsr'))).toEqual([
+    expect(stepTypes(ask('LeaderAndIsr'))).toEqual([
       'LeaderElected',
       'BrokerFailureHandled',
       'sessionExpired',
       'ProcessKilled',
     ]);
-    expect(types(ask('Metadata'))).toEqual(['saysAgain']);
+    expect(stepTypes(ask('Metadata'))).toEqual(['saysAgain']);
   });
 
   test('traces the new leader epoch to the session expiry, not to earlier controller work', () => {
     run.playTo(45_000);
     const answer = sound(run, run.ask({ kind: 'leader', key: 'orders-0' }));
     expect(answer.subject).toEqual({ type: 'leads', key: 'orders-0', leader: 2, leaderEpoch: 1 });
-    expect(told(answer)).toEqual([
+    expect(sentencesOf(answer)).toEqual([
       'The controller made broker 2 the leader of orders-0, in epoch 1.',
       'The controller, broker 3, saw that broker 1 was gone.',
       'ZooKeeper had no word from broker 1 for 6 s and ended its session.',
       'Broker 1 was killed (SIGKILL).',
     ]);
-    expect(told(answer, 'ko')).toEqual([
+    expect(sentencesOf(answer, 'ko')).toEqual([
       '컨트롤러가 브로커 2를 orders-0의 리더로 선출했습니다(에포크 1).',
       '컨트롤러인 브로커 3이 브로커 1의 이탈을 감지했습니다.',
       'ZooKeeper가 6초 동안 브로커 1의 소식을 듣지 못해 세션을 끝냈습니다.',
       '브로커 1이 강제 종료되었습니다(SIGKILL).',
     ]);
     expect(answer.steps.at(-1)?.event?.atUs).toBe(26_000_000);
-    expect(types(sound(run, run.ask({ kind: 'replica', key: 'orders-1', brokerId: 1 })))).toEqual([
+    expect(stepTypes(sound(run, run.ask({ kind: 'replica', key: 'orders-1', brokerId: 1 })))).toEqual([
       'IsrChanged',
       'lagged',
       'ProcessKilled',
     ]);
     sound(run, run.askEvent('BrokerFailureHandled'));
-    expect(types(sound(run, run.askEvent('ProcessKilled')))).toEqual(['command']);
+    expect(stepTypes(sound(run, run.askEvent('ProcessKilled')))).toEqual(['command']);
   });
 
   test("traces a broker's return to the ISR to its start, and its leadership to the election command", () => {
     run.playTo(65_000);
     const back = sound(run, run.ask({ kind: 'replica', key: 'orders-0', brokerId: 1 }));
-    expect(types(back).at(-1)).toBe('ProcessStarting');
+    expect(stepTypes(back).at(-1)).toBe('ProcessStarting');
     run.playTo(79_000);
-    expect(types(sound(run, run.ask({ kind: 'leader', key: 'orders-0' })))).toEqual(['LeaderElected', 'command']);
+    expect(stepTypes(sound(run, run.ask({ kind: 'leader', key: 'orders-0' })))).toEqual(['LeaderElected', 'command']);
     const moved = sound(run, run.ask({ kind: 'machine', host: 'consumer-1' }));
     expect(['consumerIdle', 'consumerLags']).toContain(moved.subject.type);
   });
 });
 
 test("explains a high watermark advance by the last replica to fetch and the leader's append", () => {
-  const run = played(34, [[28, kill('p')]]);
+  const run = playWhyRun(34, [[28, kill('p')]]);
   const answer = sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' }));
   const { highWatermark } = leaderOf(run, 'orders-0').log;
   const offset = highWatermark - 1;
@@ -192,34 +192,34 @@ test("explains a high watermark advance by the last replica to fetch and the lea
     event.type === 'RecordsAppended' && event.logEndOffset === highWatermark ? [event.brokerId] : [],
   );
   expect(copies).toHaveLength(3);
-  expect(told(answer).slice(1)).toEqual([
+  expect(sentencesOf(answer).slice(1)).toEqual([
     `The high watermark rose from ${offset} to ${highWatermark}.`,
     `Broker ${copies.at(-1)} was the last in the ISR to copy offset ${offset}.`,
     `Broker 1 wrote offset ${offset}.`,
   ]);
-  expect(told(answer, 'ko')[2]).toMatch(
+  expect(sentencesOf(answer, 'ko')[2]).toMatch(
     new RegExp(`^ISR에서 브로커 ${copies.at(-1)}[이가] 마지막으로 오프셋 ${offset}[을를] 복제했습니다.$`),
   );
   expect(answer.steps[2]?.message).toMatchObject({ api: 'Fetch', from: `b${copies.at(-1)}` });
 });
 
 test('explains a lost acks=1 record by the leader that acknowledged it and the replica that never fetched it', () => {
-  const run = askedRun(acks1LosesData);
+  const run = createWhyRun(acks1LosesData);
   run.playTo(70_000);
   const answer = sound(run, run.askEvent('LogTruncated'));
   expect(answer.subject).toEqual({ type: 'recordLost', key: 'payments-0', offset: 4, end: 5 });
   expect(factOf(answer, 'acknowledged')).toMatchObject({ client: 'producer-1', brokerId: 1, offset: 4, acks: 1 });
   expect(factOf(answer, 'epochEnded')).toMatchObject({ leader: 2, offset: 4 });
   expect(factOf(answer, 'notCopied')).toMatchObject({ brokerId: 2, offset: 4 });
-  expect(types(answer)).toEqual(expect.arrayContaining(['ProcessPaused', 'ProcessKilled', 'LeaderElected']));
+  expect(stepTypes(answer)).toEqual(expect.arrayContaining(['ProcessPaused', 'ProcessKilled', 'LeaderElected']));
 });
 
 test('traces rejected records and a stalled high watermark to two stopped brokers', () => {
-  const run = askedRun(minIsrRefusal);
+  const run = createWhyRun(minIsrRefusal);
   run.playTo(54_000);
   const refused = sound(run, run.askEvent('RecordsFailed'));
   expect(refused.subject).toEqual({ type: 'produceRefused', host: 'producer-all', error: 'NOT_ENOUGH_REPLICAS' });
-  expect(types(refused)).toEqual([
+  expect(stepTypes(refused)).toEqual([
     'RecordsFailed',
     'RequestRefused',
     'underMinIsr',
@@ -227,27 +227,27 @@ test('traces rejected records and a stalled high watermark to two stopped broker
     'ProcessStopping',
   ]);
   expect(factOf(refused, 'underMinIsr')).toEqual({ type: 'underMinIsr', count: 1, minIsr: 2 });
-  expect(types(sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' })))).toEqual([
+  expect(stepTypes(sound(run, run.ask({ kind: 'highWatermark', key: 'orders-0' })))).toEqual([
     'underMinIsr',
     'ProcessStopping',
     'ProcessStopping',
   ]);
   const idle = sound(run, run.ask({ kind: 'machine', host: 'consumer-1' }));
   expect(factOf(idle, 'dryRecords').count).toBe(1);
-  expect(types(sound(run, run.ask({ kind: 'replica', key: 'orders-0', brokerId: 3 })))).toEqual([
+  expect(stepTypes(sound(run, run.ask({ kind: 'replica', key: 'orders-0', brokerId: 3 })))).toEqual([
     'IsrChanged',
     'ProcessStopping',
   ]);
 });
 
 test('explains a lost ZooKeeper quorum with a cause for each missing server', () => {
-  const run = askedRun(zookeeperMajority);
+  const run = createWhyRun(zookeeperMajority);
   run.playTo(50_000);
   const answer = sound(run, run.ask({ kind: 'quorum' }));
   expect(answer.subject.type).toBe('noQuorum');
   expect(factOf(answer, 'quorum')).toEqual({ type: 'quorum', running: 1, servers: 3, needed: 2 });
   expect(answer.steps.slice(1).map(({ host }) => host)).toEqual(['zk1', 'zk2']);
-  expect(types(sound(run, run.ask({ kind: 'leader', key: 'orders-0' })))).toEqual([
+  expect(stepTypes(sound(run, run.ask({ kind: 'leader', key: 'orders-0' })))).toEqual([
     'leaderDown',
     'ProcessKilled',
     'quorum',
@@ -258,7 +258,7 @@ test('explains a lost ZooKeeper quorum with a cause for each missing server', ()
 });
 
 test('explains an idle consumer in a group with more members than partitions, and a lagging consumer', () => {
-  const run = askedRun(oneConsumerTooMany);
+  const run = createWhyRun(oneConsumerTooMany);
   run.playTo(50_000);
   const answer = sound(run, run.ask({ kind: 'machine', host: 'consumer-4' }));
   expect(answer.subject).toEqual({ type: 'consumerIdle', host: 'consumer-4' });
@@ -268,22 +268,22 @@ test('explains an idle consumer in a group with more members than partitions, an
     members: 4,
     partitions: 3,
   });
-  expect(types(answer)).toContain('GroupRebalanceStarted');
+  expect(stepTypes(answer)).toContain('GroupRebalanceStarted');
   run.playTo(75_000);
-  expect(types(sound(run, run.askEvent('GroupMemberRemoved')))).toEqual(['ProcessKilled']);
+  expect(stepTypes(sound(run, run.askEvent('GroupMemberRemoved')))).toEqual(['ProcessKilled']);
 });
 
 test('traces a controller change to the pause of the previous controller', () => {
-  const run = askedRun(zombieController);
+  const run = createWhyRun(zombieController);
   run.playTo(40_000);
   const answer = sound(run, run.ask({ kind: 'controller' }));
-  expect(types(answer)).toEqual(['ControllerElected', 'sessionExpired', 'ProcessPaused']);
+  expect(stepTypes(answer)).toEqual(['ControllerElected', 'sessionExpired', 'ProcessPaused']);
   sound(run, run.askEvent('ControllerElected'));
 });
 
 test('traces a ZooKeeper commit that the controller has not seen yet to the kill', () => {
-  const run = askedRun(zookeeperMajority);
-  const why = (key: string, brokerId: number) => types(sound(run, run.ask({ kind: 'replica', key, brokerId })));
+  const run = createWhyRun(zookeeperMajority);
+  const why = (key: string, brokerId: number) => stepTypes(sound(run, run.ask({ kind: 'replica', key, brokerId })));
   const story = ['BrokerFailureHandled', 'sessionExpired', 'ProcessKilled'];
   run.playTo(75_000);
   expect(why('orders-0', 1)).toEqual(story);

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { mapEntries, mapKeys } from '../../engine/kernel/persistent-map.ts';
 import { give, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
-import { projectZnodes, type ZnodesImage } from './project-znodes.ts';
+import { projectZnodes, type ZnodesSnapshot } from './project-znodes.ts';
 import { applyZnodes, rowAt, treeLines, type ZnodesView } from './znodes-state.ts';
 import type { ZnodesDelta } from './znodes-view.ts';
 
 /** Simulates a panel that watches one server and applies its deltas. */
 function panelOf(player: Player, host: string): { look(): ZnodesDelta | null; view(): ZnodesView } {
-  let image: ZnodesImage | null = null;
+  let image: ZnodesSnapshot | null = null;
   let shown: ZnodesView | null = null;
   return {
     look: () => {

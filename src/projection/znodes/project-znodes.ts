@@ -9,12 +9,12 @@ import { clientNames, sessionsOf, transactionsOf, type ClientNames } from './ses
 import type { Watcher, ZnodeRow, ZnodesDelta, ZnodesHead } from './znodes-view.ts';
 
 /** How long a deleted znode stays visible. */
-const GONE_FOR_US = 4_000_000;
+const DELETED_VISIBLE_US = 4_000_000;
 
 /**
  * The znode state last sent to the page. It holds references into engine state, so `===` detects unchanged subtrees.
  */
-export interface ZnodesImage {
+export interface ZnodesSnapshot {
   readonly host: HostName;
   readonly servers: readonly Server[];
   readonly tree: ZnodeTree | null;
@@ -38,8 +38,8 @@ interface Server {
 export function projectZnodes(
   world: World,
   host: HostName,
-  before: ZnodesImage | null,
-): { readonly image: ZnodesImage; readonly delta: ZnodesDelta | null } | null {
+  before: ZnodesSnapshot | null,
+): { readonly image: ZnodesSnapshot; readonly delta: ZnodesDelta | null } | null {
   const servers = serversOf(world);
   const chosen = servers.find((server) => server.host === host);
   if (chosen === undefined) return null;
@@ -50,30 +50,30 @@ export function projectZnodes(
   const tree = chosen.state?.tree ?? null;
   const leaderTree = leader === null || leader === chosen ? null : (leader.state?.tree ?? null);
   const names = clientNames(servers, { names: image?.names ?? new Map(), zxid: image === null ? -1 : seenZxid(image) });
-  const sight: Sight = { tree, leaderTree, servers, epochMs: world.scenario.cluster.epochMs };
+  const trees: TreeState = { tree, leaderTree, servers, epochMs: world.scenario.cluster.epochMs };
   const gone = new Map(image?.gone);
   const rows: ZnodeRow[] = [];
   const removed: string[] = [];
   for (const [path, row] of image?.gone ?? []) {
-    if (world.nowUs - (row.changedAtUs ?? 0) < GONE_FOR_US) continue;
+    if (world.nowUs - (row.changedAtUs ?? 0) < DELETED_VISIBLE_US) continue;
     gone.delete(path);
     removed.push(path);
   }
-  for (const path of changedPaths(image, sight)) {
-    const row = rowOf(sight, path) ?? goneRow(image, path, world.nowUs);
+  for (const path of changedPaths(image, trees)) {
+    const row = rowOf(trees, path) ?? deletedRow(image, path, world.nowUs);
     if (row?.presence === 'gone') gone.set(path, row);
     else gone.delete(path);
     if (row === null) removed.push(path);
     else rows.push(row);
   }
-  const head = share(image?.head, headOf({ chosen, leader, names, epochMs: sight.epochMs, before: image }));
-  const next: ZnodesImage = { host, servers, tree, leaderTree, head, names, gone };
-  const isNews = image === null || head !== image.head || rows.length > 0 || removed.length > 0;
-  return { image: next, delta: isNews ? { whole: image === null, head, rows, removed } : null };
+  const head = share(image?.head, headOf({ chosen, leader, names, epochMs: trees.epochMs, before: image }));
+  const next: ZnodesSnapshot = { host, servers, tree, leaderTree, head, names, gone };
+  const isFirstReport = image === null || head !== image.head || rows.length > 0 || removed.length > 0;
+  return { image: next, delta: isFirstReport ? { whole: image === null, head, rows, removed } : null };
 }
 
 /** Returns the zxid up to which the logs of all running servers have been scanned. */
-function seenZxid({ servers }: ZnodesImage): Zxid {
+function seenZxid({ servers }: ZnodesSnapshot): Zxid {
   return servers.reduce((least, { state }) => (state === null ? least : Math.min(least, state.log.lastZxid)), Infinity);
 }
 
@@ -91,7 +91,7 @@ function serversOf(world: World): Server[] {
 }
 
 /** The current trees and servers from which rows are built. */
-interface Sight {
+interface TreeState {
   readonly tree: ZnodeTree | null;
   /** Null if there is no leader, or if the selected server is the leader. */
   readonly leaderTree: ZnodeTree | null;
@@ -104,30 +104,30 @@ const NO_NODES = emptyMap<Znode>();
 const NO_WATCHES: Watches = emptyMap<readonly ConnectionId[]>();
 
 /** Returns the paths whose watches changed, or whose znode changed on this server or on the leader. */
-function changedPaths(image: ZnodesImage | null, sight: Sight): readonly string[] {
+function changedPaths(image: ZnodesSnapshot | null, trees: TreeState): readonly string[] {
   const nodesOf = (tree: ZnodeTree | null | undefined): PersistentMap<Znode> => tree?.nodes ?? NO_NODES;
-  const paths = new Set(changedKeys(nodesOf(image?.tree), nodesOf(sight.tree)));
+  const paths = new Set(changedKeys(nodesOf(image?.tree), nodesOf(trees.tree)));
   const isOther = (before: ZnodeTree | null, now: ZnodeTree | null): boolean => (before === null) !== (now === null);
-  if (image !== null && (isOther(image.leaderTree, sight.leaderTree) || isOther(image.tree, sight.tree))) {
+  if (image !== null && (isOther(image.leaderTree, trees.leaderTree) || isOther(image.tree, trees.tree))) {
     // One of the trees appeared or disappeared, so every path must be recomputed.
-    for (const tree of [image.leaderTree, sight.leaderTree, sight.tree])
+    for (const tree of [image.leaderTree, trees.leaderTree, trees.tree])
       for (const path of mapKeys(nodesOf(tree))) paths.add(path);
-    for (const { state } of sight.servers)
+    for (const { state } of trees.servers)
       for (const key of mapKeys(state?.watches ?? NO_WATCHES)) paths.add(key.slice(key.indexOf(':') + 1));
-  } else for (const path of changedKeys(nodesOf(image?.leaderTree), nodesOf(sight.leaderTree))) paths.add(path);
-  sight.servers.forEach(({ state }, i) => {
+  } else for (const path of changedKeys(nodesOf(image?.leaderTree), nodesOf(trees.leaderTree))) paths.add(path);
+  trees.servers.forEach(({ state }, i) => {
     for (const key of changedKeys(image?.servers[i]?.state?.watches ?? NO_WATCHES, state?.watches ?? NO_WATCHES))
       paths.add(key.slice(key.indexOf(':') + 1));
   });
   return [...paths];
 }
 
-function rowOf(sight: Sight, path: string): ZnodeRow | null {
-  const own = sight.tree === null ? undefined : mapGet(sight.tree.nodes, path);
-  const theirs = sight.leaderTree === null ? undefined : mapGet(sight.leaderTree.nodes, path);
-  const watchers = watchersOf(sight.servers, path);
+function rowOf(trees: TreeState, path: string): ZnodeRow | null {
+  const own = trees.tree === null ? undefined : mapGet(trees.tree.nodes, path);
+  const theirs = trees.leaderTree === null ? undefined : mapGet(trees.leaderTree.nodes, path);
+  const watchers = watchersOf(trees.servers, path);
   const node = own ?? theirs;
-  if (sight.tree === null || (node === undefined && watchers.length === 0)) return null;
+  if (trees.tree === null || (node === undefined && watchers.length === 0)) return null;
   if (node === undefined)
     return { path, presence: 'awaited', data: '', stat: null, changedAtUs: null, leaderHas: null, watchers };
   return {
@@ -135,8 +135,8 @@ function rowOf(sight: Sight, path: string): ZnodeRow | null {
     presence: own === undefined ? 'ahead' : 'here',
     data: node.data,
     stat: statOf(node),
-    changedAtUs: (node.mtimeMs - sight.epochMs) * 1000,
-    leaderHas: own === undefined || sight.leaderTree === null ? null : differenceOf(own, theirs),
+    changedAtUs: (node.mtimeMs - trees.epochMs) * 1000,
+    leaderHas: own === undefined || trees.leaderTree === null ? null : differenceOf(own, theirs),
     watchers,
   };
 }
@@ -147,7 +147,7 @@ function differenceOf(own: Znode, theirs: Znode | undefined): ZnodeRow['leaderHa
 }
 
 /** Returns the row of a znode that this server had and that has been deleted. */
-function goneRow(image: ZnodesImage | null, path: string, nowUs: InstantUs): ZnodeRow | null {
+function deletedRow(image: ZnodesSnapshot | null, path: string, nowUs: InstantUs): ZnodeRow | null {
   const node = image === null || image.tree === null ? undefined : mapGet(image.tree.nodes, path);
   if (node === undefined) return image?.gone.get(path) ?? null;
   return {
@@ -179,7 +179,7 @@ interface HeadInput {
   readonly leader: Server | null;
   readonly names: ClientNames;
   readonly epochMs: number;
-  readonly before: ZnodesImage | null;
+  readonly before: ZnodesSnapshot | null;
 }
 
 function headOf({ chosen, leader, names, epochMs, before }: HeadInput): ZnodesHead {

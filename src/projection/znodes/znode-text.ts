@@ -17,7 +17,7 @@ function layOut(value: unknown, indent: string): string {
 }
 
 /** The most informative fields, in display order. Kafka writes fields in hash map order. */
-const TELLING = [
+const KEY_FIELDS = [
   'leader',
   'isr',
   'leader_epoch',
@@ -36,7 +36,7 @@ const TELLING = [
 export function briefText(data: string): string {
   const value = parse(data);
   if (typeof value !== 'object' || value === null) return data;
-  const rank = (name: string): number => (TELLING.includes(name) ? TELLING.indexOf(name) : TELLING.length);
+  const rank = (name: string): number => (KEY_FIELDS.includes(name) ? KEY_FIELDS.indexOf(name) : KEY_FIELDS.length);
   return Object.entries(value)
     .filter(([name]) => name !== 'version')
     .toSorted((a, b) => rank(a[0]) - rank(b[0]))
@@ -45,11 +45,11 @@ export function briefText(data: string): string {
 }
 
 /** No line fits more characters, and a topic may have hundreds of partitions. */
-const MOST_LETTERS = 300;
+const MAX_CHARACTERS = 300;
 
 /** Returns the text followed by ever shorter truncations, each ending at a word or list boundary. */
-export function briefsOf(text: string): readonly string[] {
-  const ends = [...text.slice(0, MOST_LETTERS).matchAll(/, |\],(?! )/g)].map(({ index }) => index + 2).toReversed();
+export function truncationsOf(text: string): readonly string[] {
+  const ends = [...text.slice(0, MAX_CHARACTERS).matchAll(/, |\],(?! )/g)].map(({ index }) => index + 2).toReversed();
   return [text, ...[...ends, text.indexOf(' ') + 1, 0].map((end) => `${text.slice(0, end)}…`)];
 }
 

@@ -1,6 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
-import type { EventsOf } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../engine/world/markers.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { ClientsView, ClientsWatch } from '../../projection/clients/panel-view.ts';
 import type { ControllersView, ControllersWatch } from '../../projection/controller/controller-view.ts';
@@ -12,15 +12,15 @@ import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesDelta } from '../../projection/znodes/znodes-view.ts';
 import type { SessionFailure, SessionStatus, Speed } from './session.ts';
 import type { SharedBranch, SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
-import type { EventView, Grown, MessagesWatch, ViewDelta } from '../../projection/view.ts';
+import type { EventView, ListDelta, MessagesWatch, ViewDelta } from '../../projection/view.ts';
 import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
-import type { BranchId, ComparedDelta, KeptHistory, TimeStatus } from './time.ts';
+import type { BranchId, ComparedDelta, CheckpointStats, TimeStatus } from './time.ts';
 
 /** Selects the run to open: the persisted run of an earlier page if there is one, or a requested run. */
 export type RunChoice =
-  { readonly kind: 'resume'; readonly otherwise: GivenRun } | ({ readonly kind: 'given' } & GivenRun);
+  { readonly kind: 'resume'; readonly otherwise: RunRequest } | ({ readonly kind: 'given' } & RunRequest);
 
-export interface GivenRun {
+export interface RunRequest {
   readonly scenario: Scenario;
   readonly seed: number;
   /** With `played`, the scenario's own commands are also applied at their scheduled times. */
@@ -31,7 +31,7 @@ export interface GivenRun {
   readonly traceHash: string | null;
   readonly branch: SharedBranch | null;
   /** Opens the run paused. */
-  readonly standsStill?: boolean;
+  readonly startsPaused?: boolean;
 }
 
 /** The two channels of a run, in place of those it had; or a question, whose number it answers with when it has nothing else to do. */
@@ -51,12 +51,12 @@ export type ToRunWorker =
   | { readonly type: 'play' }
   | { readonly type: 'pause' }
   | { readonly type: 'speed'; readonly speed: Speed }
-  | { readonly type: 'stepToNextEvent'; readonly of: EventsOf }
+  | { readonly type: 'stepToNextEvent'; readonly of: EventFilter }
   /** Fast-forwards to the given time and pauses there. */
   | { readonly type: 'runTo'; readonly atUs: InstantUs }
   /** Suspends the machines until `release`. With `playOn`, a run that was playing then resumes. */
   | { readonly type: 'hold' }
-  | { readonly type: 'release'; readonly playOn: boolean }
+  | { readonly type: 'release'; readonly resumePlayback: boolean }
   /** A non-null `pastUs` issues the command at that past time, which creates a branch. */
   | { readonly type: 'command'; readonly request: number; readonly command: Command; readonly pastUs: InstantUs | null }
   /** `past` is the displayed time and its trace hash, or null if the head is displayed. */
@@ -118,7 +118,7 @@ export type ToViewPort =
   | { readonly type: 'want' }
   | { readonly type: 'watchMessages'; readonly which: MessagesWatch }
   /** Seeks to a time and keeps the view there. */
-  | { readonly type: 'look'; readonly at: LookAt }
+  | { readonly type: 'look'; readonly at: SeekTarget }
   | { readonly type: 'watchFiles'; readonly watch: FilesWatch | null }
   /** Subscribes to the znode tree of a ZooKeeper server. Null unsubscribes. */
   | { readonly type: 'watchZnodes'; readonly host: string | null }
@@ -133,23 +133,23 @@ export type ToViewPort =
   | { readonly type: 'readFiles'; readonly request: number; readonly host: string; readonly prefix: string }
   | { readonly type: 'askWhy'; readonly request: number; readonly question: WhyQuestion };
 /** A seek target: a time, the head, or the instant just after the previous or next event. */
-export type LookAt =
+export type SeekTarget =
   | { readonly kind: 'moment'; readonly atUs: InstantUs }
   | { readonly kind: 'edge' }
-  | { readonly kind: 'previousEvent' | 'nextEvent'; readonly of: EventsOf };
+  | { readonly kind: 'previousEvent' | 'nextEvent'; readonly of: EventFilter };
 
 export type FromViewPort =
-  | { readonly type: 'delta'; readonly delta: ViewDelta; readonly sent: Grown<number> }
+  | { readonly type: 'delta'; readonly delta: ViewDelta; readonly sent: ListDelta<number> }
   /** The invariant checker is still catching up on the branch's history. It advances a little on each `want`. */
   | { readonly type: 'readingOn' }
   /** The response to a seek, sent after the delta that shows it. A time at or after the head resolves to the head. */
   | {
       readonly type: 'looked';
       readonly atUs: InstantUs;
-      readonly atEdge: boolean;
-      readonly edgeUs: InstantUs;
+      readonly atHead: boolean;
+      readonly headUs: InstantUs;
       readonly hash: string;
-      readonly kept: KeptHistory;
+      readonly kept: CheckpointStats;
     }
   /** All events up to the head. Sent when the user first seeks into the past, and again when there are new events. */
   | { readonly type: 'course'; readonly events: readonly EventView[] }

@@ -1,29 +1,31 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { TimedCommand } from '../../engine/world/scenario.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
-import type { GivenRun } from './messages.ts';
+import type { RunRequest } from './messages.ts';
 
 /** Returns all commands of a run request in time order. */
-export function commandsOf({ script, scenario, commands }: GivenRun): SharedCommand[] {
-  return [...(script === 'played' ? scenario.commands.map(sharedOf) : []), ...commands].sort((a, b) => a.atUs - b.atUs);
+export function commandsOf({ script, scenario, commands }: RunRequest): SharedCommand[] {
+  return [...(script === 'played' ? scenario.commands.map(toSharedCommand) : []), ...commands].sort(
+    (a, b) => a.atUs - b.atUs,
+  );
 }
 
 /** Returns the commands that are replayed to reach the opening time. */
-export function commandsUpToMoment(given: GivenRun): SharedCommand[] {
-  return commandsOf(given).filter(({ atUs }) => atUs <= given.momentUs);
+export function commandsUpToOpening(request: RunRequest): SharedCommand[] {
+  return commandsOf(request).filter(({ atUs }) => atUs <= request.momentUs);
 }
 
 /**
  * Returns the commands that a run issues automatically: the scenario's own, even if a link repeats them, and a link's
  * commands after its opening time.
  */
-export function scriptOf(given: GivenRun): SharedCommand[] {
-  const own = given.scenario.commands.map(sharedOf);
-  return commandsOf(given).filter((one) => one.atUs > given.momentUs || isAmong(own, one));
+export function scriptOf(request: RunRequest): SharedCommand[] {
+  const own = request.scenario.commands.map(toSharedCommand);
+  return commandsOf(request).filter((one) => one.atUs > request.momentUs || includesCommand(own, one));
 }
 
-interface Played {
-  readonly edgeUs: InstantUs;
+interface BranchProgress {
+  readonly headUs: InstantUs;
   readonly scriptFromUs: InstantUs;
   readonly commands: readonly SharedCommand[];
 }
@@ -32,19 +34,19 @@ interface Played {
  * Returns the scripted commands that are still pending in a branch. A command due exactly at the head may already have
  * been issued.
  */
-export function stillToCome(
+export function pendingCommands(
   script: readonly SharedCommand[],
-  { edgeUs, scriptFromUs, commands }: Played,
+  { headUs, scriptFromUs, commands }: BranchProgress,
 ): SharedCommand[] {
   return script.filter(
-    (one) => one.atUs > scriptFromUs && (one.atUs > edgeUs || (one.atUs === edgeUs && !isAmong(commands, one))),
+    (one) => one.atUs > scriptFromUs && (one.atUs > headUs || (one.atUs === headUs && !includesCommand(commands, one))),
   );
 }
 
-export function isAmong(commands: readonly SharedCommand[], { atUs, command }: SharedCommand): boolean {
+export function includesCommand(commands: readonly SharedCommand[], { atUs, command }: SharedCommand): boolean {
   return commands.some((one) => one.atUs === atUs && JSON.stringify(one.command) === JSON.stringify(command));
 }
 
-export function sharedOf({ atMs, command }: TimedCommand): SharedCommand {
+export function toSharedCommand({ atMs, command }: TimedCommand): SharedCommand {
   return { atUs: Math.round(atMs * 1000), command };
 }

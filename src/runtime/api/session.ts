@@ -6,19 +6,19 @@ import type { OpenedMessage } from '../../projection/flow/open-message.ts';
 import type { FlowView, FlowWatch } from '../../projection/flow/flow-view.ts';
 import type { FileContent, FilesView, FilesWatch } from '../../projection/disk/files-view.ts';
 import type { MetricsDelta } from '../../projection/metrics/metrics-view.ts';
-import type { Grown, MessagesWatch, ViewDelta } from '../../projection/view.ts';
+import type { ListDelta, MessagesWatch, ViewDelta } from '../../projection/view.ts';
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesDelta } from '../../projection/znodes/znodes-view.ts';
 import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
 import type { TimeListener, TimeTravel } from './time.ts';
-import type { SharedBranch, SharedCommand, SharedLook, SharedRun } from '../../scenario/links/shared-run.ts';
+import type { SharedBranch, SharedCommand, SharedUiState, SharedRun } from '../../scenario/links/shared-run.ts';
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
  * the engine and another shows a fixture. Any method may be called at any time after `open`.
  */
 export interface Session extends TimeTravel {
-  readonly can: SessionAbilities;
+  readonly can: SessionCapabilities;
   /** Starts a run or resumes the persisted one, then calls the listener's `opened` or `failed`. */
   open(listener: SessionListener): void;
   /** Returns the displayed time. It is cheap enough to call on every frame. */
@@ -29,7 +29,7 @@ export interface Session extends TimeTravel {
   /** Sets the number of virtual seconds per real second. */
   setSpeed(speed: Speed): void;
   /** Sets the minimum interval between views during playback. The default, 0, sends a view on every frame. */
-  paceViews(leastPauseMs: number): void;
+  throttleViews(leastPauseMs: number): void;
   /** Selects which in-flight messages the views include. The default is all. */
   watchMessages(which: MessagesWatch): void;
   /** Creates a branch if a past time is displayed. */
@@ -61,14 +61,14 @@ export interface Session extends TimeTravel {
   /** Starts a run that was loaded from a file or imported from the output of Kafka's tools. */
   openRun(run: SharedRun): void;
   /** Removes a rejected link from the URL, so that a reload does not open it again. */
-  forgetLink(): void;
+  clearLink(): void;
   /** Continues the run in memory after a storage failure. */
   continueInMemory(): void;
   /** Stops the run and releases its resources. */
   close(): void;
 }
 
-export interface SessionAbilities {
+export interface SessionCapabilities {
   /**
    * Whether past times can be shown. If false, the `TimeTravel` methods do nothing, except for stepping to the next
    * event.
@@ -84,7 +84,7 @@ export interface ScenarioChoice {
   /** The ensemble size. Defaults to the scenario's. */
   readonly zookeeperServers?: EnsembleSize;
   /** Uses Kafka 3.9 behaviour even if the scenario selects legacy behaviour. */
-  readonly byTodaysRules?: boolean;
+  readonly disableLegacyBehaviour?: boolean;
   /** Makes every group use the consumer protocol (KIP-848). */
   readonly groupProtocol?: 'consumer';
 }
@@ -105,12 +105,12 @@ export type CommandOutcome =
 /** Receives a session's notifications. Methods are called in order, and never synchronously from a call by the page. */
 export interface SessionListener extends TimeListener {
   /** The second argument describes the result of opening a link, or is null if no link was opened. */
-  opened(status: SessionStatus, moment: LinkedMoment | null): void;
+  opened(status: SessionStatus, moment: LinkVerification | null): void;
   /** Reports the UI state that the link in the URL selects. */
-  linkLooksAt(look: SharedLook): void;
+  linkLooksAt(look: SharedUiState): void;
   view(delta: ViewDelta): void;
   /** Reports the open branch's message count per fixed time bucket. It is called before each view. */
-  sent(counts: Grown<number>): void;
+  sent(counts: ListDelta<number>): void;
   /** Delivers updates for `watchFiles`. The view is null if the machine does not exist. */
   files(view: FilesView | null): void;
   /** Delivers updates for `watchZnodes`: the full tree first, then changes. */
@@ -131,11 +131,11 @@ export interface SessionListener extends TimeListener {
   /**
    * Reports that the link in the URL is invalid. The session opens the run that it would have opened without a link.
    */
-  linkRefused(refusal: LinkRefusal): void;
+  linkRefused(refusal: LinkError): void;
 }
 
 /** Describes why a link could not be parsed. */
-export interface LinkRefusal {
+export interface LinkError {
   /** The zero-based index of the first invalid character. */
   readonly position: number;
   readonly reason: string;
@@ -145,7 +145,7 @@ export interface LinkRefusal {
  * The result of verifying a link by its trace hash. Equal hashes mean that the runs are identical up to the link's
  * time.
  */
-export interface LinkedMoment {
+export interface LinkVerification {
   /** The hash in the link, or null if it has none. */
   readonly said: string | null;
   /** The hash that this engine computed. */

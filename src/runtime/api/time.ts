@@ -1,6 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
-import type { EventsOf } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../engine/world/markers.ts';
 import type { EventView, ViewDelta } from '../../projection/view.ts';
 
 export { ANY_EVENT } from '../../engine/world/markers.ts';
@@ -9,7 +9,7 @@ export { ANY_EVENT } from '../../engine/world/markers.ts';
  * The time mode of the view. `live`: at the head. `history`: paused at an earlier time. `replaying`: playing recorded
  * history up to the head. `branching`: a new branch is being created.
  */
-export type Standing = 'live' | 'history' | 'replaying' | 'branching';
+export type TimeMode = 'live' | 'history' | 'replaying' | 'branching';
 
 export type BranchId = number;
 
@@ -19,7 +19,7 @@ export interface Branch {
   readonly parent: BranchId | null;
   readonly forkUs: InstantUs;
   /** The latest simulated time of the branch. */
-  readonly edgeUs: InstantUs;
+  readonly headUs: InstantUs;
   /** The name chosen by the user, or an empty string. */
   readonly name: string;
   /** The first command that the user issued on this branch, if any. */
@@ -27,9 +27,9 @@ export interface Branch {
 }
 
 /** Statistics about the retained checkpoints. Other times are recomputed from the commands on demand. */
-export interface KeptHistory {
+export interface CheckpointStats {
   /** The number of checkpoints. */
-  readonly momentCount: number;
+  readonly checkpointCount: number;
   /** Their approximate memory use. */
   readonly bytes: number;
   /** The longest interval that a seek may have to replay. */
@@ -37,9 +37,9 @@ export interface KeptHistory {
 }
 
 export interface TimeStatus {
-  readonly standing: Standing;
+  readonly standing: TimeMode;
   /** The last reported head of the open branch. In live mode the head advances with the view. */
-  readonly edgeUs: InstantUs;
+  readonly headUs: InstantUs;
   readonly openBranch: BranchId;
   /** The branches in creation order. */
   readonly branches: readonly Branch[];
@@ -47,18 +47,18 @@ export interface TimeStatus {
   readonly canRedo: boolean;
   /** The branch shown beside the open one at the same virtual time, if any. */
   readonly comparedWith: BranchId | null;
-  readonly kept: KeptHistory;
+  readonly kept: CheckpointStats;
 }
 
-export const AT_THE_BEGINNING: TimeStatus = {
+export const INITIAL_TIME_STATUS: TimeStatus = {
   standing: 'live',
-  edgeUs: 0,
+  headUs: 0,
   openBranch: 0,
-  branches: [{ id: 0, parent: null, forkUs: 0, edgeUs: 0, name: '', firstCommand: null }],
+  branches: [{ id: 0, parent: null, forkUs: 0, headUs: 0, name: '', firstCommand: null }],
   canUndo: false,
   canRedo: false,
   comparedWith: null,
-  kept: { momentCount: 0, bytes: 0, longestGapUs: 0 },
+  kept: { checkpointCount: 0, bytes: 0, longestGapUs: 0 },
 };
 
 /** The time travel methods of a session. Any method may be called at any time after `open`. */
@@ -74,13 +74,13 @@ export interface TimeTravel {
    */
   reach(atUs: InstantUs): void;
   /** Seeks to just after the previous event, or to the start if there is none. */
-  stepToPreviousEvent(of: EventsOf): void;
+  stepToPreviousEvent(of: EventFilter): void;
   /** Seeks to just after the next event. At the head, the run plays until the next event and pauses. */
-  stepToNextEvent(of: EventsOf): void;
+  stepToNextEvent(of: EventFilter): void;
   /** Returns to the head, and resumes playback if the run was playing before the seek. */
   returnToLive(): void;
   /** Replays history from the displayed time to the head at the selected speed. */
-  watchAgain(): void;
+  replayHistory(): void;
   /** Switches to the head of another branch. */
   openBranch(id: BranchId): void;
   renameBranch(id: BranchId, name: string): void;
@@ -108,12 +108,12 @@ export interface ComparedDelta {
 }
 
 /** No-op time travel methods for sessions without history, such as fixtures. */
-export const NO_PAST: Omit<TimeTravel, 'stepToNextEvent'> = {
+export const NO_TIME_TRAVEL: Omit<TimeTravel, 'stepToNextEvent'> = {
   seekTo: () => undefined,
   reach: () => undefined,
   stepToPreviousEvent: () => undefined,
   returnToLive: () => undefined,
-  watchAgain: () => undefined,
+  replayHistory: () => undefined,
   openBranch: () => undefined,
   renameBranch: () => undefined,
   deleteBranch: () => undefined,

@@ -8,7 +8,7 @@ import { loadCodecs } from './load-codecs.ts';
 
 const codecs = await loadCodecs();
 const NAMES: readonly CompressedCodecName[] = ['gzip', 'snappy', 'lz4', 'zstd'];
-const MOST = 1 << 24;
+const MAX_BYTES = 1 << 24;
 const TEXT = utf8Encode(
   Array.from({ length: 400 }, (_, i) => `{"order":${i * 7919},"item":"tea","count":${i % 5},"city":"서울"}`).join('\n'),
 );
@@ -29,7 +29,7 @@ describe.each(NAMES)('%s', (name) => {
   test('round-trips arbitrary input across block boundaries', () => {
     fc.assert(
       fc.property(contents, (bytes) => {
-        const opened = codecs.decompress(name, codecs.compress(name, bytes, null), MOST);
+        const opened = codecs.decompress(name, codecs.compress(name, bytes, null), MAX_BYTES);
         return opened !== null && bytesEqual(opened, bytes);
       }),
       { numRuns: 300 },
@@ -43,7 +43,7 @@ describe.each(NAMES)('%s', (name) => {
     for (const row of own) {
       const batch = Uint8Array.from(row.hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
       expect(codecOf(batch)).toBe(name);
-      expect(codecs.decompress(name, batch.subarray(BATCH_OVERHEAD_BYTES), MOST)).not.toBeNull();
+      expect(codecs.decompress(name, batch.subarray(BATCH_OVERHEAD_BYTES), MAX_BYTES)).not.toBeNull();
     }
   });
 
@@ -52,13 +52,13 @@ describe.each(NAMES)('%s', (name) => {
     // Snappy framing has no end marker, so a header alone is an empty stream, as in snappy-java.
     const emptyAt = name === 'snappy' ? 16 : -1;
     for (let at = 0; at < packed.length; at++)
-      if (at !== emptyAt) expect(codecs.decompress(name, packed.slice(0, at), MOST), `cut at ${at}`).toBeNull();
+      if (at !== emptyAt) expect(codecs.decompress(name, packed.slice(0, at), MAX_BYTES), `cut at ${at}`).toBeNull();
     fc.assert(
       fc.property(fc.nat(packed.length - 1), fc.integer({ min: 1, max: 255 }), (at, flip) => {
         const bad = packed.slice();
         bad[at] = (bad[at] ?? 0) ^ flip;
-        const opened = codecs.decompress(name, bad, MOST);
-        return opened === null || opened.length <= MOST;
+        const opened = codecs.decompress(name, bad, MAX_BYTES);
+        return opened === null || opened.length <= MAX_BYTES;
       }),
       { numRuns: 1000 },
     );
@@ -77,7 +77,7 @@ describe.each(NAMES)('%s', (name) => {
 test('lz4 round-trips at every level', () => {
   fc.assert(
     fc.property(contents, fc.integer({ min: 1, max: 17 }), (bytes, level) => {
-      const opened = codecs.decompress('lz4', codecs.compress('lz4', bytes, level), MOST);
+      const opened = codecs.decompress('lz4', codecs.compress('lz4', bytes, level), MAX_BYTES);
       expect(opened !== null && bytesEqual(opened, bytes)).toBe(true);
     }),
     { numRuns: 300 },
@@ -95,7 +95,7 @@ describe('container formats', () => {
 
   test('reads unframed snappy', () => {
     const framed = codecs.compress('snappy', TEXT.subarray(0, 1000), null);
-    expect(codecs.decompress('snappy', framed.slice(20), MOST)).toEqual(TEXT.subarray(0, 1000));
+    expect(codecs.decompress('snappy', framed.slice(20), MAX_BYTES)).toEqual(TEXT.subarray(0, 1000));
   });
 
   test('lz4 stores incompressible blocks raw and ends blocks as the format requires', () => {

@@ -33,26 +33,26 @@ function levelOf(level: number | null): 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 {
  * `maxBytes`.
  */
 export function decompressGzip(bytes: Uint8Array, maxBytes: number): Uint8Array | null {
-  const bodyAt = bodyOf(bytes);
+  const bodyAt = bodyOffset(bytes);
   if (bodyAt === null || bytes.length < bodyAt + TRAILER_BYTES) return null;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const sizeBytes = view.getUint32(bytes.length - 4, true);
   if (sizeBytes > maxBytes) return null;
   // The buffer has one spare byte, so that excess data is detected.
-  const opened = attempt(() =>
+  const decompressed = tryDecompress(() =>
     inflateSync(bytes.subarray(bodyAt, bytes.length - TRAILER_BYTES), { out: new Uint8Array(sizeBytes + 1) }),
   );
   if (
-    opened === null ||
-    opened.length !== sizeBytes ||
-    crc32(opened) !== view.getUint32(bytes.length - TRAILER_BYTES, true)
+    decompressed === null ||
+    decompressed.length !== sizeBytes ||
+    crc32(decompressed) !== view.getUint32(bytes.length - TRAILER_BYTES, true)
   )
     return null;
-  return opened;
+  return decompressed;
 }
 
 /** Returns null if the decompression library throws on invalid input. */
-export function attempt(open: () => Uint8Array): Uint8Array | null {
+export function tryDecompress(open: () => Uint8Array): Uint8Array | null {
   try {
     return open();
   } catch {
@@ -61,7 +61,7 @@ export function attempt(open: () => Uint8Array): Uint8Array | null {
 }
 
 /** Returns the offset of the deflated data, or null if the input is not a gzip member. */
-function bodyOf(bytes: Uint8Array): number | null {
+function bodyOffset(bytes: Uint8Array): number | null {
   if (bytes.length < HEADER.length || HEADER.slice(0, 3).some((byte, i) => bytes[i] !== byte)) return null;
   const flags = bytes[3] ?? 0;
   if (flags > 31) return null;

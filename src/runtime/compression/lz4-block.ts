@@ -6,7 +6,7 @@ const MIN_MATCH = 4;
 /** The last match must start at least this many bytes before the end, and the last bytes must be literals. */
 const LAST_MATCH_BYTES = 12;
 const LAST_LITERALS = 5;
-const MOST_DISTANCE = 65_535;
+const MAX_DISTANCE = 65_535;
 const HASH_BITS = 14;
 /** The search step grows after every 2^SKIP_TRIGGER consecutive misses. */
 const SKIP_TRIGGER = 6;
@@ -31,7 +31,7 @@ export function compressLz4Block(source: Uint8Array, target: Uint8Array): number
     const slot = hashAt(source, at);
     const candidate = table[slot] ?? -1;
     table[slot] = at;
-    if (candidate < 0 || at - candidate > MOST_DISTANCE || wordAt(source, candidate) !== word) {
+    if (candidate < 0 || at - candidate > MAX_DISTANCE || wordAt(source, candidate) !== word) {
       at += misses++ >> SKIP_TRIGGER;
       continue;
     }
@@ -117,7 +117,7 @@ function findMatch(finder: MatchFinder, at: number): Match {
   const lengthLimit = source.length - LAST_LITERALS;
   let best = NO_MATCH;
   let candidate = heads[hashAt(source, at)] ?? -1;
-  for (let left = finder.attempts; left > 0 && candidate >= 0 && at - candidate <= MOST_DISTANCE; left--) {
+  for (let left = finder.attempts; left > 0 && candidate >= 0 && at - candidate <= MAX_DISTANCE; left--) {
     // A candidate can only be longer if it also matches at the end of the best match.
     if (source[candidate + best.length] === source[at + best.length]) {
       let length = 0;

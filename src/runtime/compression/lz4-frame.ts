@@ -13,7 +13,7 @@ const STORED = 0x80000000;
 /** Kafka's default level selects the fast compressor; all other levels select high compression (Lz4Compression). */
 const FAST_LEVEL = 9;
 /** Higher levels behave like this one (LZ4HC_CLEVEL_MAX). */
-const GREATEST_LEVEL = 12;
+const MAX_LEVEL = 12;
 
 export function compressLz4(bytes: Uint8Array, level: number | null): Uint8Array {
   const parts: Uint8Array[] = [Uint8Array.of(...MAGIC, FLAGS, BLOCK_DESCRIPTOR, HEADER_CHECKSUM)];
@@ -23,7 +23,7 @@ export function compressLz4(bytes: Uint8Array, level: number | null): Uint8Array
     const isFast = level === null || level === FAST_LEVEL;
     const sizeBytes = isFast
       ? compressLz4Block(block, target)
-      : compressLz4BlockHigh(block, target, 1 << (Math.min(level, GREATEST_LEVEL) - 1));
+      : compressLz4BlockHigh(block, target, 1 << (Math.min(level, MAX_LEVEL) - 1));
     // Incompressible blocks are stored raw.
     if (sizeBytes >= block.length) parts.push(sizeWord((block.length | STORED) >>> 0), block);
     else parts.push(sizeWord(sizeBytes), target.subarray(0, sizeBytes));
@@ -68,7 +68,7 @@ export function decompressLz4(bytes: Uint8Array, maxBytes: number): Uint8Array |
     const end = at + sizeBytes;
     if (sizeBytes > header.blockBytes || end > bytes.length) return null;
     const stored = bytes.subarray(at, end);
-    const block = word >= STORED ? stored : openBlock(stored, Math.min(header.blockBytes, maxBytes - total));
+    const block = word >= STORED ? stored : decompressBlock(stored, Math.min(header.blockBytes, maxBytes - total));
     if (block === null) return null;
     at = end;
     if (header.blockChecksums) {
@@ -82,8 +82,8 @@ export function decompressLz4(bytes: Uint8Array, maxBytes: number): Uint8Array |
   return at + (header.contentChecksum ? 4 : 0) === bytes.length ? concatBytes(blocks) : null;
 }
 
-function openBlock(stored: Uint8Array, roomBytes: number): Uint8Array | null {
-  const target = new Uint8Array(roomBytes);
+function decompressBlock(stored: Uint8Array, capacityBytes: number): Uint8Array | null {
+  const target = new Uint8Array(capacityBytes);
   const end = decompressLz4Block(stored, target, 0);
   return end < 0 ? null : target.subarray(0, end);
 }

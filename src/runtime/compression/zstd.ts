@@ -3,7 +3,7 @@ import { Decompress } from 'fzstd';
 /** The frame magic number in little-endian order. */
 const MAGIC = [0x28, 0xb5, 0x2f, 0xfd] as const;
 /** The default window size limit of zstd decoders, which Kafka also uses. */
-const MOST_WINDOW_BYTES = 128 * 1024 * 1024;
+const MAX_WINDOW_BYTES = 128 * 1024 * 1024;
 
 class TooLarge extends Error {}
 
@@ -11,7 +11,7 @@ class TooLarge extends Error {}
 export function decompressZstd(bytes: Uint8Array, maxBytes: number): Uint8Array | null {
   if (MAGIC.some((byte, i) => bytes[i] !== byte)) return null;
   const window = windowBytes(bytes);
-  if (window === null || window > MOST_WINDOW_BYTES) return null;
+  if (window === null || window > MAX_WINDOW_BYTES) return null;
   const parts: Uint8Array[] = [];
   let total = 0;
   let complete = false;

@@ -4,24 +4,24 @@ import { valuesOf } from '../../projection/metrics/history.ts';
 import { committedSeries, offsetSeries, seriesOf } from '../../projection/metrics/jmx.ts';
 import { countBelow } from '../../projection/packed-list.ts';
 import { configRows } from '../../projection/configs/config-rows.ts';
-import type { Evidence } from './evidence.ts';
-import type { ReadingFunction } from './functions.ts';
-import { missingOf } from './partitions.ts';
+import type { EvaluationContext } from './evaluation-context.ts';
+import type { ExpressionFunction } from './functions.ts';
+import { countMissingRecords } from './partitions.ts';
 import type { Value } from './value.ts';
 
 /** Expression functions for producers, consumers, groups and their metrics. */
 export const CLIENT_FUNCTIONS = {
-  acknowledged: ofProducer((one) => one.acknowledgedCount),
-  failed: ofProducer((one) => one.failedCount),
-  waiting: ofProducer((one) => one.waitingRecordCount),
-  inFlight: ofProducer((one) => one.inFlightCount),
-  producerError: ofProducer((one) => one.lastError),
-  missing: { least: 1, most: 1, read: (evidence, [client]) => missingOf(evidence, client) },
-  shrunkTo: ofCompression((one) => one.compressedBytes / one.recordBytes),
-  codecMicros: ofCompression((one) => one.cpuUs / (one.recordBytes / 1024)),
-  processed: ofConsumer((one) => one.application?.processedCount ?? null),
-  work: ofConsumer((one) => one.application.processingMs),
-  assigned: ofConsumer((one) => one.positions.map(({ key }) => key)),
+  acknowledged: producerFunction((one) => one.acknowledgedCount),
+  failed: producerFunction((one) => one.failedCount),
+  waiting: producerFunction((one) => one.waitingRecordCount),
+  inFlight: producerFunction((one) => one.inFlightCount),
+  producerError: producerFunction((one) => one.lastError),
+  missing: { least: 1, most: 1, read: (evidence, [client]) => countMissingRecords(evidence, client) },
+  shrunkTo: compressionFunction((one) => one.compressedBytes / one.recordBytes),
+  codecMicros: compressionFunction((one) => one.cpuUs / (one.recordBytes / 1024)),
+  processed: consumerFunction((one) => one.application?.processedCount ?? null),
+  work: consumerFunction((one) => one.application.processingMs),
+  assigned: consumerFunction((one) => one.positions.map(({ key }) => key)),
   position: {
     least: 2,
     most: 2,
@@ -38,10 +38,10 @@ export const CLIENT_FUNCTIONS = {
       return value === null || value === '' || Number.isNaN(Number(value)) ? value : Number(value);
     },
   },
-  members: ofGroup((one) => one.members.length),
-  idle: ofGroup((one) => one.members.filter(({ assignment }) => assignment.length === 0).length),
-  generation: ofGroup((one) => one.generationId),
-  groupState: ofGroup((one) => one.state),
+  members: groupFunction((one) => one.members.length),
+  idle: groupFunction((one) => one.members.filter(({ assignment }) => assignment.length === 0).length),
+  generation: groupFunction((one) => one.generationId),
+  groupState: groupFunction((one) => one.state),
   lag: {
     least: 1,
     most: 2,
@@ -53,7 +53,7 @@ export const CLIENT_FUNCTIONS = {
   peakLag: {
     least: 1,
     most: 1,
-    read: (evidence, given) => ofGroup((group) => peakLagOf(evidence, group)).read(evidence, given),
+    read: (evidence, given) => groupFunction((group) => peakLagOf(evidence, group)).read(evidence, given),
   },
   committed: {
     least: 2,
@@ -71,13 +71,16 @@ export const CLIENT_FUNCTIONS = {
       return value ?? null;
     },
   },
-} satisfies Readonly<Record<string, ReadingFunction>>;
+} satisfies Readonly<Record<string, ExpressionFunction>>;
 
 /**
  * Returns the group's highest lag since the lesson opened, including now. As in `lag`, a partition without a committed
  * offset has no lag.
  */
-function peakLagOf({ metrics: recorded, openedUs, view }: Evidence, { groupId, offsets, lag }: GroupView): number {
+function peakLagOf(
+  { metrics: recorded, openedUs, view }: EvaluationContext,
+  { groupId, offsets, lag }: GroupView,
+): number {
   const metrics = recorded();
   const [from, to] = [
     countBelow(metrics.timesUs, Number, openedUs),
@@ -94,7 +97,7 @@ function peakLagOf({ metrics: recorded, openedUs, view }: Evidence, { groupId, o
   return Math.max(lag, ...lags);
 }
 
-function ofProducer(read: (producer: ProducerView) => Value): ReadingFunction {
+function producerFunction(read: (producer: ProducerView) => Value): ExpressionFunction {
   return {
     least: 1,
     most: 1,
@@ -107,13 +110,13 @@ function ofProducer(read: (producer: ProducerView) => Value): ReadingFunction {
 }
 
 /** Defines a function of a producer's compression statistics, which is null until something has been compressed. */
-function ofCompression(read: (compression: CompressionView) => number): ReadingFunction {
-  return ofProducer(({ compression }) =>
+function compressionFunction(read: (compression: CompressionView) => number): ExpressionFunction {
+  return producerFunction(({ compression }) =>
     compression === null || compression.recordBytes === 0 ? null : read(compression),
   );
 }
 
-function ofConsumer(read: (consumer: ConsumerView) => Value): ReadingFunction {
+function consumerFunction(read: (consumer: ConsumerView) => Value): ExpressionFunction {
   return {
     least: 1,
     most: 1,
@@ -125,7 +128,7 @@ function ofConsumer(read: (consumer: ConsumerView) => Value): ReadingFunction {
   };
 }
 
-function ofGroup(read: (group: GroupView) => Value): ReadingFunction {
+function groupFunction(read: (group: GroupView) => Value): ExpressionFunction {
   return {
     least: 1,
     most: 1,

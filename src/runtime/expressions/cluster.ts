@@ -1,6 +1,6 @@
 import { FEATURES } from '../../engine/protocol/features.ts';
 import type { BrokerView, ProcessView, View } from '../../projection/view.ts';
-import type { ReadingFunction } from './functions.ts';
+import type { ExpressionFunction } from './functions.ts';
 
 /** Expression functions for machines and the cluster. */
 export const CLUSTER_FUNCTIONS = {
@@ -61,7 +61,7 @@ export const CLUSTER_FUNCTIONS = {
   isDiskFull: { least: 1, most: 1, read: ({ view }, [host]) => isFull(view.brokers.find((one) => one.host === host)) },
   truncation: { least: 0, most: 0, read: ({ view }) => view.run.features.truncation ?? FEATURES.truncation },
   lost: { least: 0, most: 0, read: ({ lostCount }) => lostCount },
-} satisfies Readonly<Record<string, ReadingFunction>>;
+} satisfies Readonly<Record<string, ExpressionFunction>>;
 
 /** A disk with less free space than this counts as full. */
 const PAGE_BYTES = 4096;

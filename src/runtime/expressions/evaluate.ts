@@ -1,11 +1,11 @@
 import { unreachable } from '../../engine/kernel/assert.ts';
-import type { Evidence } from './evidence.ts';
+import type { EvaluationContext } from './evaluation-context.ts';
 import type { Expression, Operator } from './expression.ts';
 import { functionOf } from './functions.ts';
 import { isEqual, isList, type Scalar, type Value } from './value.ts';
 
 /** Evaluates an expression at one time in a run. */
-export function evaluate(expression: Expression, evidence: Evidence): Value {
+export function evaluate(expression: Expression, evidence: EvaluationContext): Value {
   switch (expression.kind) {
     case 'value':
       return expression.value;
@@ -17,8 +17,8 @@ export function evaluate(expression: Expression, evidence: Evidence): Value {
       return evaluate(expression.of, evidence.opening());
     case 'call': {
       const { read } = functionOf(expression.name);
-      const given = expression.given.map((one) => evaluate(one, evidence));
-      return given.every((one) => one !== null) ? read(evidence, given) : null;
+      const args = expression.given.map((one) => evaluate(one, evidence));
+      return args.every((one) => one !== null) ? read(evidence, args) : null;
     }
     case 'unary': {
       const value = evaluate(expression.of, evidence);
@@ -26,7 +26,7 @@ export function evaluate(expression: Expression, evidence: Evidence): Value {
       return typeof value === 'number' ? -value : null;
     }
     case 'binary':
-      return binary(expression.operator, evaluate(expression.left, evidence), () =>
+      return evaluateBinary(expression.operator, evaluate(expression.left, evidence), () =>
         evaluate(expression.right, evidence),
       );
     default:
@@ -35,11 +35,11 @@ export function evaluate(expression: Expression, evidence: Evidence): Value {
 }
 
 /** Returns true only if the expression evaluates to true; an unknown value counts as false. */
-export function holds(expression: Expression, evidence: Evidence): boolean {
+export function holds(expression: Expression, evidence: EvaluationContext): boolean {
   return evaluate(expression, evidence) === true;
 }
 
-function binary(operator: Operator, left: Value, rightOf: () => Value): Value {
+function evaluateBinary(operator: Operator, left: Value, rightOf: () => Value): Value {
   if (operator === '&&') return left === true && rightOf() === true;
   if (operator === '||') return left === true || rightOf() === true;
   const right = rightOf();
@@ -47,10 +47,10 @@ function binary(operator: Operator, left: Value, rightOf: () => Value): Value {
   if (operator === '==') return isEqual(left, right);
   if (operator === '!=') return !isEqual(left, right);
   if (typeof left !== 'number' || typeof right !== 'number') return null;
-  return calculated(operator, left, right);
+  return applyNumericOperator(operator, left, right);
 }
 
-function calculated(
+function applyNumericOperator(
   operator: Exclude<Operator, '&&' | '||' | '==' | '!='>,
   left: number,
   right: number,

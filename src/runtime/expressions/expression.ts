@@ -1,6 +1,6 @@
 import jsep from 'jsep';
 import { FUNCTIONS, functionOf, isFunctionName, type FunctionName } from './functions.ts';
-import { patternIn } from './pattern.ts';
+import { parseEventPattern } from './pattern.ts';
 import type { Scalar } from './value.ts';
 
 /** A parsed and validated expression. Every function and event that it names exists. */
@@ -18,14 +18,14 @@ export type Operator = (typeof OPERATORS)[number];
 export type ParsedExpression =
   { readonly ok: true; readonly expression: Expression } | { readonly ok: false; readonly reason: string };
 
-const MOST_CHARS = 500;
+const MAX_CHARS = 500;
 
 /** Parses an untrusted expression and validates its function names, argument counts, event types and event fields. */
 export function parseExpression(source: string): ParsedExpression {
-  if (source.length > MOST_CHARS)
-    return { ok: false, reason: `is ${source.length} characters long, at most ${MOST_CHARS} are allowed` };
+  if (source.length > MAX_CHARS)
+    return { ok: false, reason: `is ${source.length} characters long, at most ${MAX_CHARS} are allowed` };
   try {
-    return { ok: true, expression: checked(jsep(source) as jsep.CoreExpression) };
+    return { ok: true, expression: toExpression(jsep(source) as jsep.CoreExpression) };
   } catch (error) {
     return {
       ok: false,
@@ -36,75 +36,80 @@ export function parseExpression(source: string): ParsedExpression {
 
 /** Parses and caches a trusted expression. Throws if it is invalid. */
 export function expressionOf(source: string): Expression {
-  const known = KNOWN.get(source);
+  const known = CACHE.get(source);
   if (known !== undefined) return known;
   const parsed = parseExpression(source);
   if (!parsed.ok) throw new Error(parsed.reason);
-  KNOWN.set(source, parsed.expression);
+  CACHE.set(source, parsed.expression);
   return parsed.expression;
 }
 
-const KNOWN = new Map<string, Expression>();
+const CACHE = new Map<string, Expression>();
 
-class NoExpression extends Error {}
+class InvalidExpressionError extends Error {}
 
-function checked(node: jsep.CoreExpression): Expression {
+function toExpression(node: jsep.CoreExpression): Expression {
   switch (node.type) {
     case 'Literal':
       return { kind: 'value', value: scalar(node.value) };
     case 'ArrayExpression':
-      return { kind: 'list', items: node.elements.map((item) => checkedPart(item)) };
+      return { kind: 'list', items: node.elements.map((item) => toOperand(item)) };
     case 'UnaryExpression':
-      if (node.operator !== '-' && node.operator !== '!') throw new NoExpression(`${node.operator} means nothing here`);
-      return { kind: 'unary', operator: node.operator, of: checkedPart(node.argument) };
+      if (node.operator !== '-' && node.operator !== '!')
+        throw new InvalidExpressionError(`${node.operator} means nothing here`);
+      return { kind: 'unary', operator: node.operator, of: toOperand(node.argument) };
     case 'BinaryExpression': {
       const operator = OPERATORS.find((one) => one === node.operator);
       if (operator === undefined)
-        throw new NoExpression(`${node.operator} means nothing here; known are ${OPERATORS.join(' ')}`);
-      return { kind: 'binary', operator, left: checkedPart(node.left), right: checkedPart(node.right) };
+        throw new InvalidExpressionError(`${node.operator} means nothing here; known are ${OPERATORS.join(' ')}`);
+      return { kind: 'binary', operator, left: toOperand(node.left), right: toOperand(node.right) };
     }
     case 'CallExpression':
       return call(node);
     case 'Identifier':
-      throw new NoExpression(`${node.name} is no value; texts stand in quotes, functions have parentheses`);
+      throw new InvalidExpressionError(`${node.name} is no value; texts stand in quotes, functions have parentheses`);
     case 'Compound':
-      throw new NoExpression(node.body.length === 0 ? 'nothing stands here' : 'this is more than one expression');
+      throw new InvalidExpressionError(
+        node.body.length === 0 ? 'nothing stands here' : 'this is more than one expression',
+      );
     default:
-      throw new NoExpression('only values, lists, functions and operators may stand here');
+      throw new InvalidExpressionError('only values, lists, functions and operators may stand here');
   }
 }
 
-function checkedPart(node: jsep.Expression | null): Expression {
-  if (node === null) throw new NoExpression('something is missing between commas');
-  return checked(node as jsep.CoreExpression);
+function toOperand(node: jsep.Expression | null): Expression {
+  if (node === null) throw new InvalidExpressionError('something is missing between commas');
+  return toExpression(node as jsep.CoreExpression);
 }
 
 function scalar(value: unknown): Scalar {
   if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return value;
-  throw new NoExpression('null is what no comparison holds with; ask otherwise');
+  throw new InvalidExpressionError('null is what no comparison holds with; ask otherwise');
 }
 
 function call(node: jsep.CallExpression): Expression {
   const { name } = node.callee;
-  if (typeof name !== 'string') throw new NoExpression('only functions may be called');
-  const given = node.arguments.map(checkedPart);
+  if (typeof name !== 'string') throw new InvalidExpressionError('only functions may be called');
+  const given = node.arguments.map(toOperand);
   if (name === 'opening') {
     const [of] = given;
-    if (of === undefined || given.length !== 1) throw new NoExpression('opening(x) is given one thing');
+    if (of === undefined || given.length !== 1) throw new InvalidExpressionError('opening(x) is given one thing');
     return { kind: 'opening', of };
   }
   if (!isFunctionName(name))
-    throw new NoExpression(`there is no function ${name}; known are ${Object.keys(FUNCTIONS).join(', ')}, opening`);
+    throw new InvalidExpressionError(
+      `there is no function ${name}; known are ${Object.keys(FUNCTIONS).join(', ')}, opening`,
+    );
   const { least, most, pattern } = functionOf(name);
   if (given.length < least || given.length > most)
-    throw new NoExpression(
+    throw new InvalidExpressionError(
       `${name}() is given ${given.length} things; it takes ${least === most ? least : `${least} to ${most}`}`,
     );
   for (const one of given.slice(0, pattern ?? 0)) {
     if (one.kind !== 'value' || typeof one.value !== 'string')
-      throw new NoExpression(`${name}() is given an event as text in quotes`);
-    const problem = patternIn(one.value);
-    if (typeof problem === 'string') throw new NoExpression(problem);
+      throw new InvalidExpressionError(`${name}() is given an event as text in quotes`);
+    const problem = parseEventPattern(one.value);
+    if (typeof problem === 'string') throw new InvalidExpressionError(problem);
   }
   return { kind: 'call', name, given };
 }

@@ -1,7 +1,7 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import type { Evidence } from './evidence.ts';
-import type { ReadingFunction } from './functions.ts';
+import type { EvaluationContext } from './evaluation-context.ts';
+import type { ExpressionFunction } from './functions.ts';
 
 /** The work that a new controller did for the partitions that its predecessor left leaderless. */
 interface Failover {
@@ -17,15 +17,15 @@ interface Failover {
  * can trigger them in any order.
  */
 export const FAILOVER_FUNCTIONS = {
-  failoverMs: ofFailover('tookMs'),
-  failoverLeaders: ofFailover('leaderCount'),
-  failoverPartitions: ofFailover('partitionCount'),
-} satisfies Readonly<Record<string, ReadingFunction>>;
+  failoverMs: failoverFunction('tookMs'),
+  failoverLeaders: failoverFunction('leaderCount'),
+  failoverPartitions: failoverFunction('partitionCount'),
+} satisfies Readonly<Record<string, ExpressionFunction>>;
 
 /** No event marks the end of a failover, so it counts as finished after this long without a leader election. */
 const SETTLED_US = 1_000_000;
 
-function ofFailover(field: keyof Failover): ReadingFunction {
+function failoverFunction(field: keyof Failover): ExpressionFunction {
   return {
     least: 1,
     most: 2,
@@ -41,12 +41,14 @@ function ofFailover(field: keyof Failover): ReadingFunction {
 /**
  * Returns the failover that follows a controller election, or null if it is still in progress or elected no leaders.
  */
-function failoverFrom(evidence: Evidence, elected: TraceRecord): Failover | null {
-  const byIt = (type: string): readonly TraceRecord[] =>
+function failoverFrom(evidence: EvaluationContext, elected: TraceRecord): Failover | null {
+  const eventsOfEpoch = (type: string): readonly TraceRecord[] =>
     evidence.happened(type).filter((record) => epochOf(record) === epochOf(elected));
   // Ignore elections caused by brokers that fail or start later.
-  const untilUs = Math.min(...['BrokerFailureHandled', 'BrokerStartupHandled'].flatMap(byIt).map(({ id }) => id.atUs));
-  const chosen = byIt('LeaderElected').filter(
+  const untilUs = Math.min(
+    ...['BrokerFailureHandled', 'BrokerStartupHandled'].flatMap(eventsOfEpoch).map(({ id }) => id.atUs),
+  );
+  const chosen = eventsOfEpoch('LeaderElected').filter(
     ({ id, event }) => id.atUs <= untilUs && event.type === 'LeaderElected' && event.strategy === 'offline',
   );
   const doneUs = chosen.at(-1)?.id.atUs;
@@ -62,7 +64,7 @@ function epochOf({ event }: TraceRecord): number | null {
   return 'controllerEpoch' in event ? event.controllerEpoch : null;
 }
 
-function partitionCountAt(evidence: Evidence, atUs: InstantUs): number {
+function partitionCountAt(evidence: EvaluationContext, atUs: InstantUs): number {
   const counts = new Map<string, number>(
     evidence.opening().view.topics.map(({ topic, partitionCount }) => [topic, partitionCount]),
   );

@@ -1,19 +1,19 @@
-import type { Evidence } from './evidence.ts';
+import type { EvaluationContext } from './evaluation-context.ts';
 import { CLIENT_FUNCTIONS } from './clients.ts';
 import { CLUSTER_FUNCTIONS } from './cluster.ts';
 import { FAILOVER_FUNCTIONS } from './failover.ts';
-import { HAPPENED_FUNCTIONS } from './happened.ts';
+import { EVENT_FUNCTIONS } from './events.ts';
 import { PARTITION_FUNCTIONS } from './partitions.ts';
 import { isList, type Scalar, type Value } from './value.ts';
 
 /** A function that expressions can call. */
-export interface ReadingFunction {
+export interface ExpressionFunction {
   readonly least: number;
   readonly most: number;
   /** The number of leading arguments that are event patterns (see `pattern.ts`). */
   readonly pattern?: number;
   /** The arguments are never null, because a call with a null argument evaluates to null. */
-  readonly read: (evidence: Evidence, given: readonly (Scalar | readonly Scalar[])[]) => Value;
+  readonly read: (evidence: EvaluationContext, given: readonly (Scalar | readonly Scalar[])[]) => Value;
 }
 
 const VALUE_FUNCTIONS = {
@@ -32,7 +32,7 @@ const VALUE_FUNCTIONS = {
     read: (_, [x, digits = 0]) =>
       numbers(x, digits, (value, places) => Math.round(value * 10 ** places) / 10 ** places),
   },
-} satisfies Readonly<Record<string, ReadingFunction>>;
+} satisfies Readonly<Record<string, ExpressionFunction>>;
 
 function numbers(a: Value | undefined, b: Value | undefined, of: (a: number, b: number) => number): Value {
   return typeof a === 'number' && typeof b === 'number' ? of(a, b) : null;
@@ -42,14 +42,14 @@ export const FUNCTIONS = {
   ...PARTITION_FUNCTIONS,
   ...CLUSTER_FUNCTIONS,
   ...CLIENT_FUNCTIONS,
-  ...HAPPENED_FUNCTIONS,
+  ...EVENT_FUNCTIONS,
   ...FAILOVER_FUNCTIONS,
   ...VALUE_FUNCTIONS,
-} satisfies Readonly<Record<string, ReadingFunction>>;
+} satisfies Readonly<Record<string, ExpressionFunction>>;
 
 export type FunctionName = keyof typeof FUNCTIONS;
 
-export function functionOf(name: FunctionName): ReadingFunction {
+export function functionOf(name: FunctionName): ExpressionFunction {
   return FUNCTIONS[name];
 }
 

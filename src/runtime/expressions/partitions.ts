@@ -1,23 +1,23 @@
 import { listPaths, type FileImage } from '../../engine/kernel/files.ts';
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import { readOffsetCheckpoint } from '../../engine/log/checkpoint-files.ts';
-import { recordsOfReplica, type StoredRecord } from '../../projection/facts.ts';
+import { recordsOfReplica, type StoredRecord } from '../../projection/world-queries.ts';
 import type { PartitionView, ReplicaView } from '../../projection/view.ts';
-import type { Evidence } from './evidence.ts';
-import type { ReadingFunction } from './functions.ts';
+import type { EvaluationContext } from './evaluation-context.ts';
+import type { ExpressionFunction } from './functions.ts';
 import type { Value } from './value.ts';
 
 /** Expression functions for a partition, which is named like `orders-0`. */
 export const PARTITION_FUNCTIONS = {
-  leader: ofPartition((one) => one.leader ?? -1),
-  leaderEpoch: ofPartition((one) => (one.leader === null ? null : one.leaderEpoch)),
-  isr: ofPartition((one) => one.isr),
-  replicas: ofPartition((one) => one.replicas),
-  highWatermark: ofReplica((one) => one.highWatermark),
-  logEndOffset: ofReplica((one) => one.logEndOffset),
-  logStartOffset: ofReplica((one) => one.logStartOffset),
-  lastStableOffset: ofReplica((one) => one.lastStableOffset),
-  flushedOffset: ofReplica((one) => one.flushedOffset),
+  leader: partitionFunction((one) => one.leader ?? -1),
+  leaderEpoch: partitionFunction((one) => (one.leader === null ? null : one.leaderEpoch)),
+  isr: partitionFunction((one) => one.isr),
+  replicas: partitionFunction((one) => one.replicas),
+  highWatermark: replicaFunction((one) => one.highWatermark),
+  logEndOffset: replicaFunction((one) => one.logEndOffset),
+  logStartOffset: replicaFunction((one) => one.logStartOffset),
+  lastStableOffset: replicaFunction((one) => one.lastStableOffset),
+  flushedOffset: replicaFunction((one) => one.flushedOffset),
   believedLeader: {
     least: 2,
     most: 2,
@@ -61,11 +61,11 @@ export const PARTITION_FUNCTIONS = {
     read: (evidence, [key, broker]) =>
       segmentsOf(evidence, key, broker)?.reduce((sum, file) => sum + file.sizeBytes, 0) ?? null,
   },
-} satisfies Readonly<Record<string, ReadingFunction>>;
+} satisfies Readonly<Record<string, ExpressionFunction>>;
 
-type Given = Value | undefined;
+type Argument = Value | undefined;
 
-function ofPartition(read: (partition: PartitionView) => Value): ReadingFunction {
+function partitionFunction(read: (partition: PartitionView) => Value): ExpressionFunction {
   return {
     least: 1,
     most: 1,
@@ -77,7 +77,7 @@ function ofPartition(read: (partition: PartitionView) => Value): ReadingFunction
 }
 
 /** Defines a function of the replica on the broker in the second argument, which defaults to the leader. */
-function ofReplica(read: (replica: ReplicaView) => Value): ReadingFunction {
+function replicaFunction(read: (replica: ReplicaView) => Value): ExpressionFunction {
   return {
     least: 1,
     most: 2,
@@ -88,7 +88,7 @@ function ofReplica(read: (replica: ReplicaView) => Value): ReadingFunction {
   };
 }
 
-function replicaOf({ view }: Evidence, key: Given, broker: Given): ReplicaView | undefined {
+function replicaOf({ view }: EvaluationContext, key: Argument, broker: Argument): ReplicaView | undefined {
   const brokerId = broker ?? view.partitions.find((one) => one.key === key)?.leader;
   return view.brokers.find((one) => one.brokerId === brokerId)?.replicas.find((one) => one.key === key);
 }
@@ -98,17 +98,17 @@ function replicaOf({ view }: Evidence, key: Given, broker: Given): ReplicaView |
  * Returns null while one of the partitions is leaderless. Records sent with acks=0 have no offset and are matched by
  * value.
  */
-export function missingOf(evidence: Evidence, client: Given): number | null {
-  const told = evidence
+export function countMissingRecords(evidence: EvaluationContext, client: Argument): number | null {
+  const acknowledgments = evidence
     .happened('RecordsAcknowledged')
     .flatMap(({ event }) => (event.type === 'RecordsAcknowledged' && event.client === client ? [event] : []));
   const logs = new Map<string, ReadonlyMap<number, string | null>>();
-  for (const key of new Set(told.map(({ topic, partition }) => `${topic}-${partition}`))) {
+  for (const key of new Set(acknowledgments.map(({ topic, partition }) => `${topic}-${partition}`))) {
     const leader = evidence.view.partitions.find((one) => one.key === key)?.leader ?? -1;
     if (leader < 0) return null;
     logs.set(key, new Map(recordsOf(evidence, key, leader).map(({ offset, value }) => [offset, value])));
   }
-  return told.reduce((sum, { topic, partition, baseOffset, values }) => {
+  return acknowledgments.reduce((sum, { topic, partition, baseOffset, values }) => {
     const log = logs.get(`${topic}-${partition}`) ?? new Map<number, string | null>();
     const isKept = (value: string, i: number): boolean =>
       baseOffset < 0 ? [...log.values()].includes(value) : log.get(baseOffset + i) === value;
@@ -116,13 +116,13 @@ export function missingOf(evidence: Evidence, client: Given): number | null {
   }, 0);
 }
 
-function recordsOf({ view, world }: Evidence, key: Given, broker: Given): readonly StoredRecord[] {
+function recordsOf({ view, world }: EvaluationContext, key: Argument, broker: Argument): readonly StoredRecord[] {
   const brokerId = broker ?? view.partitions.find((one) => one.key === key)?.leader;
   return typeof brokerId === 'number' && typeof key === 'string' ? (recordsOfReplica(world, brokerId, key) ?? []) : [];
 }
 
 /** Returns the `.log` files of a replica in any of the broker's log directories. */
-function segmentsOf({ view, world }: Evidence, key: Given, broker: Given): readonly FileImage[] | null {
+function segmentsOf({ view, world }: EvaluationContext, key: Argument, broker: Argument): readonly FileImage[] | null {
   const host = view.brokers.find((one) => one.brokerId === broker)?.host;
   const cache = world.runners.find((one) => one.environment.spec.host === host)?.state.disk.cache;
   if (cache === undefined || typeof key !== 'string') return null;

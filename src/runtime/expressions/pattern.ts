@@ -1,12 +1,12 @@
 import type { EventPattern, PatternValue } from '../../engine/world/claim.ts';
 import { traceFieldsOf } from '../../projection/trace-fields.ts';
-import { patternProblem } from '../../scenario/format/parse-claim.ts';
+import { validatePattern } from '../../scenario/format/parse-claim.ts';
 
 /**
  * Parses an event pattern such as `LeaderElected topic=orders partition=0`. Returns an error message if it is invalid.
  */
-export function patternIn(source: string): EventPattern | string {
-  const known = KNOWN.get(source);
+export function parseEventPattern(source: string): EventPattern | string {
+  const known = CACHE.get(source);
   if (known !== undefined) return known;
   const [event = '', ...fields] = source.split(' ').filter((word) => word !== '');
   const kinds = traceFieldsOf(event) ?? {};
@@ -20,10 +20,10 @@ export function patternIn(source: string): EventPattern | string {
     where[name] = kind === 'number' || kind === 'numbers' ? Number(text) : kind === 'flag' ? text === 'true' : text;
   }
   const pattern = { event, where };
-  const problem = patternProblem(pattern);
+  const problem = validatePattern(pattern);
   if (problem !== null) return `${JSON.stringify(source)}: ${problem.path}: ${problem.reason}`;
-  KNOWN.set(source, pattern);
+  CACHE.set(source, pattern);
   return pattern;
 }
 
-const KNOWN = new Map<string, EventPattern>();
+const CACHE = new Map<string, EventPattern>();

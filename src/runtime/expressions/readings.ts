@@ -1,8 +1,8 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { View } from '../../projection/view.ts';
-import { RunReader } from './run-reader.ts';
+import { RunEvaluator } from './run-evaluator.ts';
 import type { Value } from './value.ts';
-import type { ShownLine } from '../history/shown-line.ts';
+import type { BranchView } from '../history/branch-view.ts';
 
 /** A subscription to the values of expressions (see `lessons/README.md`). */
 export interface ReadingsWatch {
@@ -20,7 +20,7 @@ export interface Readings {
 /** Evaluates one subscription's expressions on the displayed branch. */
 export class WatchedReadings {
   private readonly watch: ReadingsWatch;
-  private reader: RunReader | null = null;
+  private reader: RunEvaluator | null = null;
   private told: string | null = null;
 
   constructor(watch: ReadingsWatch) {
@@ -28,14 +28,14 @@ export class WatchedReadings {
   }
 
   /** Returns the current values, or null if they are unchanged or the view is before the subscription's start time. */
-  next(shown: ShownLine, view: View): Readings | null {
+  next(shown: BranchView, view: View): Readings | null {
     const { expressions, openedUs } = this.watch;
     if (view.nowUs < openedUs) return null;
-    if (this.reader?.shown !== shown) this.reader = new RunReader(shown, openedUs);
+    if (this.reader?.shown !== shown) this.reader = new RunEvaluator(shown, openedUs);
     const values = this.reader.read(expressions, view);
-    const said = `${view.nowUs === openedUs}${JSON.stringify(values)}`;
-    if (said === this.told) return null;
-    this.told = said;
+    const serialized = `${view.nowUs === openedUs}${JSON.stringify(values)}`;
+    if (serialized === this.told) return null;
+    this.told = serialized;
     return { values, atUs: view.nowUs };
   }
 }

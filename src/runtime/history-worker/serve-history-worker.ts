@@ -1,9 +1,9 @@
 import { codecsFor, loadCodecs } from '../compression/load-codecs.ts';
-import { namesZstd } from '../compression/names-zstd.ts';
+import { mentionsZstd } from '../compression/mentions-zstd.ts';
 import { serveHistory } from '../workers/history.ts';
 import type { FromHistory, Port, ToHistory } from '../workers/messages.ts';
 import type { FromViewPort, ToHistoryWorker, ToViewPort } from '../api/messages.ts';
-import { RunShow } from './show-run.ts';
+import { RunPublisher } from './run-publisher.ts';
 import { portOf } from '../workers/worker-port.ts';
 
 /** The parts of the Worker scope that the history Worker uses. */
@@ -30,22 +30,22 @@ export function serveHistoryWorker({ answer, die }: HistoryScope): (message: ToH
     }
     channels = [message.conductor, message.view];
     const conductor = portOf<FromHistory, ToHistory>(message.conductor, () => message.conductor.close());
-    const show = new RunShow(portOf<FromViewPort, ToViewPort>(message.view, () => message.view.close()));
+    const show = new RunPublisher(portOf<FromViewPort, ToViewPort>(message.view, () => message.view.close()));
     // The channel buffers messages until a listener is attached.
     codecsFor({ usesZstd: false })
-      .then((codecs) => serveHistory(withZstdInTime(conductor, die), show, codecs))
+      .then((codecs) => serveHistory(withLazyZstd(conductor, die), show, codecs))
       .catch(die);
   };
 }
 
 /** Wraps a port so that a message that mentions zstd, and all later messages, wait until zstd is loaded. */
-function withZstdInTime(port: Port<FromHistory, ToHistory>, die: HistoryScope['die']): Port<FromHistory, ToHistory> {
+function withLazyZstd(port: Port<FromHistory, ToHistory>, die: HistoryScope['die']): Port<FromHistory, ToHistory> {
   let queue: Promise<void> | null = null;
   return {
     ...port,
     onMessage: (handle) =>
       port.onMessage((message) => {
-        const isNamed = message.type !== 'advance' && message.type !== 'mark' && namesZstd(message);
+        const isNamed = message.type !== 'advance' && message.type !== 'mark' && mentionsZstd(message);
         if (queue === null && !isNamed) return handle(message);
         const last = (queue ?? Promise.resolve()).then(async () => {
           if (isNamed) await loadCodecs();

@@ -1,12 +1,12 @@
 import type { World } from '../../engine/world/world-state.ts';
 import type { ClientsWatch } from '../../projection/clients/panel-view.ts';
-import { projectClients, type ClientsImage } from '../../projection/clients/project-clients.ts';
+import { projectClients, type ClientsSnapshot } from '../../projection/clients/project-clients.ts';
 import type { ControllersWatch } from '../../projection/controller/controller-view.ts';
-import { projectControllers, type ControllersImage } from '../../projection/controller/project-controllers.ts';
+import { projectControllers, type ControllersSnapshot } from '../../projection/controller/project-controllers.ts';
 import { filesSignature, projectFiles, readFilesOf, type FilesWatch } from '../../projection/disk/files-view.ts';
 import { metricsSince } from '../../projection/metrics/metrics-since.ts';
-import { projectZnodes, type ZnodesImage } from '../../projection/znodes/project-znodes.ts';
-import { flowPanel, type Past } from './flow-panel.ts';
+import { projectZnodes, type ZnodesSnapshot } from '../../projection/znodes/project-znodes.ts';
+import { flowPanel, type HistoryAccess } from './flow-panel.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import type { Recorded } from '../history/recorded-run.ts';
 
@@ -21,20 +21,20 @@ export interface WatchedPanels {
   /** Resets the state last sent to the panels, for use when the run changes. */
   readonly forget: () => void;
   /** Resends the metric series in full, because a seek may remove samples. */
-  readonly forgetSamples: () => void;
+  readonly resetSamples: () => void;
 }
 
 export function watchedPanels(
   post: (message: FromViewPort) => void,
   recorded: () => Recorded,
-  past: Past,
+  past: HistoryAccess,
 ): WatchedPanels {
   const flow = flowPanel(post, past);
   let files: { readonly watch: FilesWatch; readonly shown: string | null } | null = null;
-  let znodes: { readonly host: string; readonly image: ZnodesImage | null } | null = null;
-  let controllers: { readonly watch: ControllersWatch; readonly image: ControllersImage | null } | null = null;
+  let znodes: { readonly host: string; readonly image: ZnodesSnapshot | null } | null = null;
+  let controllers: { readonly watch: ControllersWatch; readonly image: ControllersSnapshot | null } | null = null;
 
-  let clients: { readonly watch: ClientsWatch; readonly image: ClientsImage | null } | null = null;
+  let clients: { readonly watch: ClientsWatch; readonly image: ClientsSnapshot | null } | null = null;
   let metrics: { readonly series: readonly string[]; readonly known: number } | null = null;
 
   const showFiles = (world: World): void => {
@@ -73,7 +73,7 @@ export function watchedPanels(
     metrics = { ...metrics, known: delta.from + delta.timesUs.length };
     post({ type: 'metrics', delta });
   };
-  const forgetSamples = (): void => {
+  const resetSamples = (): void => {
     if (metrics !== null) metrics = { ...metrics, known: 0 };
   };
   return {
@@ -117,8 +117,8 @@ export function watchedPanels(
       if (znodes !== null) znodes = { ...znodes, image: null };
       if (controllers !== null) controllers = { ...controllers, image: null };
       if (clients !== null) clients = { ...clients, image: null };
-      forgetSamples();
+      resetSamples();
     },
-    forgetSamples,
+    resetSamples,
   };
 }

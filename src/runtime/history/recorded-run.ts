@@ -1,34 +1,34 @@
-import type { Breach, Forfeit, Loss } from '../../engine/invariants/invariant.ts';
+import type { InvariantViolation, PermittedLoss, Loss } from '../../engine/invariants/invariant.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
-import { isTold } from '../../engine/world/markers.ts';
+import { isNotable } from '../../engine/world/markers.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import type { Line } from './line.ts';
+import type { BranchHistory } from './branch-history.ts';
 import {
-  newClientsMemory,
-  rememberBatch,
-  rememberTrace,
+  newClientsHistory,
+  recordSentBatch,
+  recordClientTrace,
   sentBatches,
-  type ClientsMemory,
+  type ClientsHistory,
   type SentBatch,
-} from '../../projection/clients/memory.ts';
-import { LateRecorder } from '../../projection/metrics/late-recorder.ts';
-import { withTold } from '../../projection/narration/told-events.ts';
-import { newToldOnce } from '../../projection/narration/told-once.ts';
+} from '../../projection/clients/clients-history.ts';
+import { BackfillRecorder } from '../../projection/metrics/backfill-recorder.ts';
+import { appendToEventLog } from '../../projection/narration/event-log.ts';
+import { newEventDeduplicator } from '../../projection/narration/event-deduplicator.ts';
 import { countBelow, PackedList } from '../../projection/packed-list.ts';
 import { SentCounts } from '../../projection/sent-counts.ts';
 import type { EventView } from '../../projection/view.ts';
-import { LateChecker } from './late-checker.ts';
+import { CatchUpChecker } from './catch-up-checker.ts';
 
 /** The data recorded up to the displayed time, which a view needs in addition to the world. */
 export interface Recorded {
   readonly events: readonly EventView[];
-  readonly breaches: readonly Breach[];
-  readonly metrics: Pick<LateRecorder, 'soFar' | 'whole'>;
+  readonly violations: readonly InvariantViolation[];
+  readonly metrics: Pick<BackfillRecorder, 'soFar' | 'whole'>;
   /** Samples after this time must not be displayed. */
   readonly untilUs: InstantUs;
   /** Computed on demand. */
-  readonly clients: () => ClientsMemory;
+  readonly clients: () => ClientsHistory;
 }
 
 /**
@@ -38,45 +38,45 @@ export interface Recorded {
 export class RecordedRun {
   events: readonly EventView[] = [];
   readonly sentCounts: SentCounts;
-  private readonly checker: LateChecker;
-  private readonly told = newToldOnce();
-  private readonly metrics: LateRecorder;
+  private readonly checker: CatchUpChecker;
+  private readonly told = newEventDeduplicator();
+  private readonly metrics: BackfillRecorder;
   /** The client history, computed as far as it has been requested or packed. */
-  private edge = nothingRemembered();
+  private edge = emptyClientsSnapshot();
   private readonly records = new PackedList<TraceRecord>(BLOCK_ITEMS);
-  private readonly mostRecords: number;
+  private readonly maxRecords: number;
   /** The time from which `records` is complete. */
-  private wholeFromUs: InstantUs = 0;
+  private completeFromUs: InstantUs = 0;
   /** All user-visible records since the start of the run. */
-  private readonly toldRecords: TraceRecord[] = [];
+  private readonly visibleRecords: TraceRecord[] = [];
   private readonly batches = new PackedList<SentBatch>(BLOCK_ITEMS);
-  private past: PastMemory | null = null;
+  private past: ClientsSnapshot | null = null;
 
   /**
    * `from` is the recording of the parent branch, whose history this one shares. A branch that starts at time zero is
    * first displayed at `shownUs`.
    */
-  constructor(line: Line, from: RecordedRun | null, shownUs: InstantUs = 0, mostRecords = MOST_RECORDS) {
-    this.mostRecords = from?.mostRecords ?? mostRecords;
+  constructor(line: BranchHistory, from: RecordedRun | null, shownUs: InstantUs = 0, maxRecords = MAX_RECORDS) {
+    this.maxRecords = from?.maxRecords ?? maxRecords;
     const { nowUs } = line.world;
     this.sentCounts = from?.sentCounts.fork(nowUs) ?? new SentCounts();
     if (from === null) {
-      this.metrics = LateRecorder.fromZero(line.again(), shownUs);
-      this.checker = new LateChecker(line, null);
+      this.metrics = BackfillRecorder.fromZero(line.again(), shownUs);
+      this.checker = new CatchUpChecker(line, null);
       return;
     }
     this.events = from.before(nowUs).events;
     this.records = from.records.prefix(from.records.countBelow(timeOfRecord, nowUs));
     this.batches = from.batches.prefix(from.batches.countBelow(timeOfBatch, nowUs));
-    this.toldRecords = from.toldBefore(nowUs).slice();
-    this.wholeFromUs = Math.min(from.wholeFromUs, nowUs);
-    for (const { event } of this.toldRecords) this.told.isNews(event);
-    this.checker = new LateChecker(line, {
+    this.visibleRecords = from.visibleRecordsBefore(nowUs).slice();
+    this.completeFromUs = Math.min(from.completeFromUs, nowUs);
+    for (const { event } of this.visibleRecords) this.told.isFirstReport(event);
+    this.checker = new CatchUpChecker(line, {
       records: this.records.prefix(this.records.length),
-      fromUs: this.wholeFromUs,
-      breaches: from.before(nowUs).breaches,
+      fromUs: this.completeFromUs,
+      violations: from.before(nowUs).violations,
       losses: from.losses(),
-      forfeits: from.forfeits().filter(({ at }) => at.atUs < nowUs),
+      permittedLosses: from.permittedLosses().filter(({ at }) => at.atUs < nowUs),
     });
     this.metrics = from.metrics.fork(line.again(), nowUs);
   }
@@ -98,18 +98,18 @@ export class RecordedRun {
   traced(record: TraceRecord, world: World): void {
     this.checker.take(record);
     this.records.push(record);
-    if (this.forgetOldest(this.records, this.mostRecords)) this.wholeFromUs = this.records.at(0)?.id.atUs ?? 0;
+    if (this.dropOldest(this.records, this.maxRecords)) this.completeFromUs = this.records.at(0)?.id.atUs ?? 0;
     this.metrics.traced(record);
-    if (!isTold(record)) return;
-    this.toldRecords.push(record);
-    if (this.told.isNews(record.event)) this.events = withTold(this.events, record, world.commands);
+    if (!isNotable(record)) return;
+    this.visibleRecords.push(record);
+    if (this.told.isFirstReport(record.event)) this.events = appendToEventLog(this.events, record, world.commands);
   }
 
   sent(world: World, packets: readonly Packet[]): void {
     this.metrics.sent(world, packets);
     this.sentCounts.count(packets);
     for (const batch of sentBatches(world, packets)) this.batches.push(batch);
-    this.forgetOldest(this.batches, MOST_BATCHES);
+    this.dropOldest(this.batches, MAX_BATCHES);
   }
 
   sample(world: World): void {
@@ -126,16 +126,16 @@ export class RecordedRun {
   }
 
   /** Releases the data that was cached for seeking. */
-  forgetPast(): void {
+  clearPastCache(): void {
     this.past = null;
-    this.records.letGo();
-    this.batches.letGo();
+    this.records.endDrag();
+    this.batches.endDrag();
   }
 
-  atEdge(): Recorded {
+  atHead(): Recorded {
     return {
       events: this.events,
-      breaches: this.checker.breaches(),
+      violations: this.checker.violations(),
       metrics: this.metrics,
       untilUs: Infinity,
       clients: () => (this.edge = this.rememberUntil(this.edge, Infinity)).memory,
@@ -149,7 +149,7 @@ export class RecordedRun {
         0,
         countBelow(this.events, (event) => event.atUs, atUs),
       ),
-      breaches: this.checker.breaches().filter((breach) => breach.at.atUs < atUs),
+      violations: this.checker.violations().filter((breach) => breach.at.atUs < atUs),
       metrics: this.metrics,
       untilUs: atUs,
       clients: () => this.clientsBefore(atUs),
@@ -157,7 +157,7 @@ export class RecordedRun {
   }
 
   /** Drops the oldest items in bulk once the limit is exceeded by a quarter. */
-  private forgetOldest(items: PackedList<unknown>, most: number): boolean {
+  private dropOldest(items: PackedList<unknown>, most: number): boolean {
     if (items.length < most * 1.25) return false;
     const { memory } = this.rememberUntil(this.edge, Infinity);
     items.drop(items.length - most);
@@ -170,8 +170,8 @@ export class RecordedRun {
     return this.checker.losses();
   }
 
-  forfeits(): readonly Forfeit[] {
-    return this.checker.forfeits();
+  permittedLosses(): readonly PermittedLoss[] {
+    return this.checker.permittedLosses();
   }
 
   /** Returns the retained trace records in `[fromUs, untilUs)`. */
@@ -183,43 +183,43 @@ export class RecordedRun {
   }
 
   /** Returns the user-visible records before `atUs`, in order. */
-  toldBefore(atUs: InstantUs): readonly TraceRecord[] {
-    return this.toldRecords.slice(0, countBelow(this.toldRecords, timeOfRecord, atUs));
+  visibleRecordsBefore(atUs: InstantUs): readonly TraceRecord[] {
+    return this.visibleRecords.slice(0, countBelow(this.visibleRecords, timeOfRecord, atUs));
   }
 
   /** Each backward seek rereads from the start, so the records stay unpacked until the view returns to the head. */
-  private clientsBefore(atUs: InstantUs): ClientsMemory {
+  private clientsBefore(atUs: InstantUs): ClientsHistory {
     const { past } = this;
     this.records.holdUnpacked();
     this.batches.holdUnpacked();
-    this.past = this.rememberUntil(past !== null && past.atUs <= atUs ? past : nothingRemembered(), atUs);
+    this.past = this.rememberUntil(past !== null && past.atUs <= atUs ? past : emptyClientsSnapshot(), atUs);
     return this.past.memory;
   }
 
-  private rememberUntil(from: PastMemory, atUs: InstantUs): PastMemory {
+  private rememberUntil(from: ClientsSnapshot, atUs: InstantUs): ClientsSnapshot {
     const record = this.records.countBelow(timeOfRecord, atUs);
     const batch = Math.max(from.batch, this.batches.countBelow(timeOfBatch, atUs));
-    for (const one of this.records.slice(from.record, record)) rememberTrace(from.memory, one);
-    for (const one of this.batches.slice(from.batch, batch)) rememberBatch(from.memory, one);
+    for (const one of this.records.slice(from.record, record)) recordClientTrace(from.memory, one);
+    for (const one of this.batches.slice(from.batch, batch)) recordSentBatch(from.memory, one);
     return { atUs, memory: from.memory, record, batch };
   }
 }
 
 /** The client history up to a time, with the number of records and batches that it covers. */
-interface PastMemory {
+interface ClientsSnapshot {
   readonly atUs: InstantUs;
-  readonly memory: ClientsMemory;
+  readonly memory: ClientsHistory;
   readonly record: number;
   readonly batch: number;
 }
 
-function nothingRemembered(): PastMemory {
-  return { atUs: 0, memory: newClientsMemory(), record: 0, batch: 0 };
+function emptyClientsSnapshot(): ClientsSnapshot {
+  return { atUs: 0, memory: newClientsHistory(), record: 0, batch: 0 };
 }
 
 /** This covers more than an hour of the default scenario. Busier runs retain a shorter client history. */
-const MOST_RECORDS = 200_000;
-const MOST_BATCHES = 40_000;
+const MAX_RECORDS = 200_000;
+const MAX_BATCHES = 40_000;
 /** Packing a block of this size takes a few milliseconds. */
 const BLOCK_ITEMS = 1000;
 

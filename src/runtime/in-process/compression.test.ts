@@ -4,7 +4,7 @@ import { batchesBetween } from '../../engine/log/read.ts';
 import { codecOf, recordCount } from '../../engine/protocol/record-batch.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { recordsOfReplica } from '../../projection/facts.ts';
+import { recordsOfReplica } from '../../projection/world-queries.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { newPlayer, playUntil } from './player.ts';
 

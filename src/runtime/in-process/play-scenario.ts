@@ -1,4 +1,4 @@
-import type { Breach, Loss } from '../../engine/invariants/invariant.ts';
+import type { InvariantViolation, Loss } from '../../engine/invariants/invariant.ts';
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { World } from '../../engine/world/world-state.ts';
@@ -6,10 +6,10 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { hashOf, newPlayer, playUntil, type Player } from './player.ts';
 import { projectView } from '../../projection/cluster/project.ts';
 import type { View } from '../../projection/view.ts';
-import { eventsOf, momentsOf, type Evidence } from '../../scenario/claims/evidence.ts';
-import { judge } from '../../scenario/claims/judge.ts';
-import type { Judgement } from '../../scenario/claims/judgement.ts';
-import { isExpected, refusedCommands, type RefusedCommand } from '../../scenario/claims/refused-commands.ts';
+import { eventsOf, claimTimes, type ClaimContext } from '../../scenario/claims/claim-context.ts';
+import { evaluateClaim } from '../../scenario/claims/evaluate-claim.ts';
+import type { ClaimResult } from '../../scenario/claims/claim-result.ts';
+import { isExpected, rejectedCommands, type RejectedCommand } from '../../scenario/claims/rejected-commands.ts';
 
 export interface PlayOptions {
   readonly seed?: number;
@@ -18,20 +18,20 @@ export interface PlayOptions {
   readonly onTrace?: (record: TraceRecord, world: World) => void;
 }
 
-export interface JudgedClaim {
+export interface EvaluatedClaim {
   readonly claim: Claim;
   /** Null if the run ended before the claim's time. */
-  readonly judgement: Judgement | null;
+  readonly verdict: ClaimResult | null;
 }
 
 /** The result of playing a scenario to its end. */
 export interface ScenarioRun {
   readonly untilMs: number;
   /** In the scenario's order. */
-  readonly claims: readonly JudgedClaim[];
+  readonly claims: readonly EvaluatedClaim[];
   /** Rejected commands that no claim expects. */
-  readonly unexpected: readonly RefusedCommand[];
-  readonly breaches: readonly Breach[];
+  readonly unexpected: readonly RejectedCommand[];
+  readonly violations: readonly InvariantViolation[];
   /** Records lost because faults exceeded the durability guarantee. They are reported but do not fail the run. */
   readonly losses: readonly Loss[];
   readonly traceHash: string;
@@ -46,8 +46,8 @@ export interface ScenarioRun {
  */
 export function passed(run: ScenarioRun): boolean {
   return (
-    run.claims.every(({ judgement }) => judgement?.holds === true) &&
-    run.breaches.length === 0 &&
+    run.claims.every(({ verdict }) => verdict?.holds === true) &&
+    run.violations.length === 0 &&
     run.unexpected.length === 0
   );
 }
@@ -63,41 +63,41 @@ export function playScenario(scenario: Scenario, options: PlayOptions = {}): Sce
     options.onTrace?.(record, world);
   };
   const player = newPlayer(scenario, { ...(options.seed === undefined ? {} : { seed: options.seed }), onTrace });
-  const judgements = new Map<Claim, Judgement>();
+  const judgements = new Map<Claim, ClaimResult>();
   const views = new Map<number, View>();
-  for (const ms of [...new Set(claims.flatMap(momentsOf))].filter((one) => one <= untilMs).sort((a, b) => a - b)) {
+  for (const ms of [...new Set(claims.flatMap(claimTimes))].filter((one) => one <= untilMs).sort((a, b) => a - b)) {
     playUntil(player, ms);
-    const evidence = evidenceOf(player, { trace, views });
+    const evidence = claimContextOf(player, { trace, views });
     views.set(ms, evidence.view);
-    for (const claim of claims) if (claim.atMs === ms) judgements.set(claim, judge(claim, evidence));
+    for (const claim of claims) if (claim.atMs === ms) judgements.set(claim, evaluateClaim(claim, evidence));
   }
   playUntil(player, untilMs);
   return {
     untilMs,
-    claims: claims.map((claim) => ({ claim, judgement: judgements.get(claim) ?? null })),
-    unexpected: refusedCommands({ refusals: player.refusals, trace, world: player.world }).filter(
+    claims: claims.map((claim) => ({ claim, verdict: judgements.get(claim) ?? null })),
+    unexpected: rejectedCommands({ refusals: player.refusals, trace, world: player.world }).filter(
       (one) => !isExpected(one, claims),
     ),
-    breaches: player.checker.ghosts.breaches,
-    losses: player.checker.ghosts.losses,
+    violations: player.checker.checkerState.violations,
+    losses: player.checker.checkerState.losses,
     traceHash: hashOf(player),
     stepCount: player.world.stepCount,
     world: player.world,
   };
 }
 
-function evidenceOf(
+function claimContextOf(
   player: Player,
   run: { readonly trace: readonly TraceRecord[]; readonly views: ReadonlyMap<number, View> },
-): Evidence {
+): ClaimContext {
   const { world, checker, refusals } = player;
-  const view = projectView({ world, ghosts: checker.ghosts, events: [] });
+  const view = projectView({ world, checkerState: checker.checkerState, events: [] });
   return {
     world,
     view,
     refusals,
     trace: run.trace,
-    ghosts: checker.ghosts,
+    checkerState: checker.checkerState,
     viewAt: (ms) => {
       const earlier = run.views.get(ms);
       if (earlier === undefined) throw new Error(`no view was kept at ${ms} ms`);

@@ -1,4 +1,4 @@
-import type { Refusal } from '../../scenario/claims/evidence.ts';
+import type { CommandRejection } from '../../scenario/claims/claim-context.ts';
 import { codecs } from '../compression/loaded-codecs.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { newChecker, observe, type Checker } from '../../engine/invariants/checker.ts';
@@ -15,7 +15,7 @@ export interface Player {
   /** The scenario's commands that have not been issued yet, in time order. */
   readonly pending: TimedCommand[];
   /** The commands that the world rejected, with time and reason. */
-  readonly refusals: Refusal[];
+  readonly refusals: CommandRejection[];
   readonly options: PlayerOptions;
 }
 
@@ -54,10 +54,10 @@ export function playUntil(player: Player, untilMs: number): void {
 }
 
 /** Issues a command now. A rejection is recorded and returned. */
-export function give(player: Player, command: Command): Refusal | null {
+export function give(player: Player, command: Command): CommandRejection | null {
   const outcome = issueCommand(player.world, command);
   if (outcome.ok) return null;
-  const refusal: Refusal = { atUs: player.world.nowUs, command, reason: outcome.reason };
+  const refusal: CommandRejection = { atUs: player.world.nowUs, command, reason: outcome.reason };
   player.refusals.push(refusal);
   return refusal;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
-import { Branches, type BranchLine } from './branches.ts';
+import { Branches, type BranchState } from './branches.ts';
 
 const kill = (id: number, atUs: number, machine: string): IssuedCommand => ({
   id,
@@ -12,15 +12,15 @@ const kill = (id: number, atUs: number, machine: string): IssuedCommand => ({
  * Builds a run played to 60. The script killed b1 at 10, the user killed b2 at 30 and b3 at 50, and a scripted command
  * is pending at 70.
  */
-function lived(): Branches {
+function playedBranches(): Branches {
   const commands = [kill(0, 10, 'b1'), kill(1, 30, 'b2'), kill(2, 50, 'b3')];
   const pending = [{ atUs: 70, command: { type: 'start', machine: 'b1' } as const }];
-  const first: BranchLine = {
+  const first: BranchState = {
     id: 0,
     parent: null,
     forkUs: 0,
     name: '',
-    edgeUs: 60,
+    headUs: 60,
     commands,
     sharedCount: 0,
     pending,
@@ -31,13 +31,13 @@ function lived(): Branches {
 
 describe('branches of a run', () => {
   test('a fork drops later commands but keeps the pending script', () => {
-    const branches = lived();
+    const branches = playedBranches();
     const line = branches.forkAt(40);
     expect(line).toMatchObject({
       id: 1,
       parent: 0,
       forkUs: 40,
-      edgeUs: 40,
+      headUs: 40,
       sharedCount: 2,
       scriptFromUs: 60,
       pending: [{ atUs: 70 }],
@@ -51,13 +51,13 @@ describe('branches of a run', () => {
   });
 
   test("undo selects the user's last command, never a scripted one", () => {
-    const branches = lived();
-    expect(branches.lastOwn()).toMatchObject({ atUs: 50 });
+    const branches = playedBranches();
+    expect(branches.lastUserCommand()).toMatchObject({ atUs: 50 });
     branches.begin(branches.forkAt(50));
-    branches.undoing({ from: 0, made: 1 });
+    branches.pushUndo({ from: 0, made: 1 });
     branches.begin(branches.forkAt(30));
-    branches.undoing({ from: 1, made: 2 });
-    expect(branches.lastOwn()).toBeNull();
+    branches.pushUndo({ from: 1, made: 2 });
+    expect(branches.lastUserCommand()).toBeNull();
     expect(branches.status()).toMatchObject({ canUndo: false, canRedo: true });
     expect([branches.redo(), branches.redo(), branches.redo()]).toEqual([
       { from: 1, made: 2 },
@@ -67,10 +67,10 @@ describe('branches of a run', () => {
   });
 
   test('deletes a branch with its descendants, but never the open branch or its ancestors', () => {
-    const branches = lived();
+    const branches = playedBranches();
     for (const atUs of [40, 45]) {
       const line = branches.forkAt(atUs);
-      branches.begin({ ...line, edgeUs: 55 });
+      branches.begin({ ...line, headUs: 55 });
     }
     expect(branches.subtree(1)).toEqual([]);
     branches.goTo(0);

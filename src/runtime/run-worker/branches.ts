@@ -3,16 +3,16 @@ import type { Command } from '../../engine/world/command.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import type { BranchId, TimeStatus } from '../api/time.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
-import { isAmong, stillToCome } from '../api/script.ts';
+import { includesCommand, pendingCommands } from '../api/script.ts';
 
 /** A branch's commands since time zero, and the point where it forks from its parent. */
-export interface BranchLine {
+export interface BranchState {
   readonly id: BranchId;
   readonly parent: BranchId | null;
   readonly forkUs: InstantUs;
   name: string;
   /** The latest simulated time of the branch. */
-  edgeUs: InstantUs;
+  headUs: InstantUs;
   /** All issued commands, beginning with those shared with the parent. */
   readonly commands: IssuedCommand[];
   readonly sharedCount: number;
@@ -22,7 +22,7 @@ export interface BranchLine {
 }
 
 /** An undo that can be redone. */
-export interface Undone {
+export interface UndoEntry {
   /** The branch that was open before the undo. */
   readonly from: BranchId;
   /** The branch that the undo created, or null once it has been deleted. */
@@ -30,7 +30,7 @@ export interface Undone {
 }
 
 /** Undo skips read-only commands and page reloads. */
-const CHANGES_NOTHING: ReadonlySet<Command['type']> = new Set([
+const NOT_UNDOABLE: ReadonlySet<Command['type']> = new Set([
   'siteReload',
   'listTopics',
   'listOffsets',
@@ -44,23 +44,23 @@ const CHANGES_NOTHING: ReadonlySet<Command['type']> = new Set([
  * fork, whether from the user or the script. Pending scripted commands run in every branch, and undo never removes one.
  */
 export class Branches {
-  private readonly lines: BranchLine[];
+  private readonly lines: BranchState[];
   private openId: BranchId;
   /** The redo stack, most recent last. */
-  private undone: Undone[] = [];
+  private undone: UndoEntry[] = [];
   private readonly script: readonly SharedCommand[];
 
-  constructor(lines: readonly BranchLine[], openId: BranchId, script: readonly SharedCommand[]) {
+  constructor(lines: readonly BranchState[], openId: BranchId, script: readonly SharedCommand[]) {
     this.lines = lines.slice();
     this.openId = openId;
     this.script = script;
   }
 
-  get open(): BranchLine {
+  get open(): BranchState {
     return this.line(this.openId);
   }
 
-  line(id: BranchId): BranchLine {
+  line(id: BranchId): BranchState {
     const line = this.lines.find((one) => one.id === id);
     if (line === undefined) throw new Error(`There is no branch ${id}.`);
     return line;
@@ -74,7 +74,7 @@ export class Branches {
    * Returns a fork of the open branch at `atUs` without registering it. If `atUs` precedes the open branch's own fork,
    * the parent is an ancestor.
    */
-  forkAt(atUs: InstantUs): BranchLine {
+  forkAt(atUs: InstantUs): BranchState {
     const { open } = this;
     let parent = open;
     while (parent.parent !== null && atUs <= parent.forkUs) parent = this.line(parent.parent);
@@ -84,23 +84,23 @@ export class Branches {
       parent: parent.id,
       forkUs: atUs,
       name: '',
-      edgeUs: atUs,
+      headUs: atUs,
       commands,
       sharedCount: commands.length,
       pending: open.pending.slice(),
       // A command due exactly at the head may still be pending.
-      scriptFromUs: Math.min(Math.max(open.edgeUs, open.scriptFromUs), (open.pending[0]?.atUs ?? Infinity) - 1),
+      scriptFromUs: Math.min(Math.max(open.headUs, open.scriptFromUs), (open.pending[0]?.atUs ?? Infinity) - 1),
     };
   }
 
   /** Like `forkAt`, but the script resumes from `atUs` as it did in the parent branch. */
-  forkWithScriptAt(atUs: InstantUs): BranchLine {
+  forkWithScriptAt(atUs: InstantUs): BranchState {
     const line = this.forkAt(atUs);
     const withScript = { ...line, scriptFromUs: this.line(line.parent ?? 0).scriptFromUs };
-    return { ...withScript, pending: stillToCome(this.script, withScript) };
+    return { ...withScript, pending: pendingCommands(this.script, withScript) };
   }
 
-  begin(line: BranchLine): void {
+  begin(line: BranchState): void {
     this.lines.push(line);
     this.openId = line.id;
   }
@@ -110,32 +110,32 @@ export class Branches {
   }
 
   /** Clears the redo stack after the user issues a command. */
-  forgetUndone(): void {
+  clearRedoStack(): void {
     this.undone = [];
   }
 
   /** Returns the user's last undoable command in the open branch, or null. */
-  lastOwn(): IssuedCommand | null {
+  lastUserCommand(): IssuedCommand | null {
     return (
       this.open.commands.findLast(
-        (issued) => !CHANGES_NOTHING.has(issued.command.type) && !isAmong(this.script, issued),
+        (issued) => !NOT_UNDOABLE.has(issued.command.type) && !includesCommand(this.script, issued),
       ) ?? null
     );
   }
 
-  undoing(undone: Undone): void {
+  pushUndo(undone: UndoEntry): void {
     this.undone.push(undone);
   }
 
   /** Pops the most recent undo. */
-  redo(): Undone | null {
+  redo(): UndoEntry | null {
     return this.undone.pop() ?? null;
   }
 
   /** Returns whether the branch has no name, no user commands and no children. */
   isUntouched(id: BranchId): boolean {
     const line = this.line(id);
-    return line.name === '' && this.firstOwn(line) === null && !this.lines.some((one) => one.parent === id);
+    return line.name === '' && this.firstUserCommand(line) === null && !this.lines.some((one) => one.parent === id);
   }
 
   /**
@@ -165,16 +165,16 @@ export class Branches {
     return {
       openBranch: this.openId,
       branches: this.lines.map((line) => {
-        const { id, parent, forkUs, edgeUs, name } = line;
-        return { id, parent, forkUs, edgeUs, name, firstCommand: parent === null ? null : this.firstOwn(line) };
+        const { id, parent, forkUs, headUs, name } = line;
+        return { id, parent, forkUs, headUs, name, firstCommand: parent === null ? null : this.firstUserCommand(line) };
       }),
-      canUndo: this.lastOwn() !== null,
+      canUndo: this.lastUserCommand() !== null,
       canRedo: this.undone.length > 0,
     };
   }
 
   /** Returns the branch's first user command. Scripted commands do not distinguish a branch. */
-  private firstOwn({ commands, sharedCount }: BranchLine): Command | null {
-    return commands.slice(sharedCount).find((issued) => !isAmong(this.script, issued))?.command ?? null;
+  private firstUserCommand({ commands, sharedCount }: BranchState): Command | null {
+    return commands.slice(sharedCount).find((issued) => !includesCommand(this.script, issued))?.command ?? null;
   }
 }

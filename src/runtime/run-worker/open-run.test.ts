@@ -14,7 +14,7 @@ import { portPair } from '../workers/test-ports.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
 import { historyPort } from './history-port.ts';
-import type { FromRunWorker, GivenRun, RunChoice, ToRunWorker } from '../api/messages.ts';
+import type { FromRunWorker, RunRequest, RunChoice, ToRunWorker } from '../api/messages.ts';
 import { serveRun } from './serve-run.ts';
 import { spawnMachine } from './spawn-workers.ts';
 
@@ -26,7 +26,7 @@ vi.stubGlobal('navigator', {
 beforeEach(() => void vi.stubGlobal('indexedDB', new IDBFactory()));
 
 const MOMENT_US = 40_000_000;
-const given: GivenRun = {
+const given: RunRequest = {
   scenario: firstLook,
   seed: 1,
   script: 'replaced',
@@ -90,7 +90,7 @@ async function opened(choice: RunChoice, slow: (host: string) => boolean = () =>
         await new Promise((resolve) => setTimeout(resolve));
       }
     },
-    seated: () =>
+    workersReady: () =>
       heard((message) => message.type === 'failed' || (message.type === 'status' && message.status.host === 'workers')),
     shared: async (past: { atUs: number; hash: string } | null = null): Promise<SharedRun | null> => {
       page.post({ type: 'share', request: ++request, past });
@@ -103,7 +103,7 @@ async function opened(choice: RunChoice, slow: (host: string) => boolean = () =>
 test('resumes at the opening time if reloaded before any disk is written', async () => {
   await opened(linkWith());
   const again = await opened(RELOAD, () => false);
-  expect(await again.seated()).toMatchObject({ status: { storage: 'indexeddb', storageReason: null } });
+  expect(await again.workersReady()).toMatchObject({ status: { storage: 'indexeddb', storageReason: null } });
   expect(await again.shared()).toMatchObject({ momentUs: MOMENT_US });
 });
 
@@ -111,7 +111,7 @@ test('keeps the state of a machine whose disk was not written before a reload', 
   const first = await opened(linkWith(), (host) => host !== 'b1');
   await vi.waitUntil(() => first.booted.includes('b1'), 20_000);
   const again = await opened(RELOAD, () => false);
-  expect(await again.seated()).toMatchObject({ status: { storage: 'indexeddb', storageReason: null } });
+  expect(await again.workersReady()).toMatchObject({ status: { storage: 'indexeddb', storageReason: null } });
   const untilUs = MOMENT_US + 5_000_000;
   again.page.post({ type: 'runTo', atUs: untilUs });
   while (((await again.shared())?.momentUs ?? untilUs) < untilUs) await again.frames(1);
@@ -128,7 +128,7 @@ test('resumes at the paused time if the run was paused before its machines boote
   await first.frames(11);
   first.page.post({ type: 'pause' });
   first.letBoot();
-  await first.seated();
+  await first.workersReady();
   expect(await (await opened(RELOAD, () => false)).shared()).toMatchObject({ momentUs: MOMENT_US });
 });
 
@@ -139,7 +139,7 @@ test('issues queued commands in memory if storage fails during boot', async () =
   run.page.post({ type: 'command', request: 1, command: own.command, pastUs: null });
   await run.frames(1);
   run.letBoot('full');
-  expect(await run.seated()).toMatchObject({ status: { storage: 'memory', storageReason: 'full' } });
+  expect(await run.workersReady()).toMatchObject({ status: { storage: 'memory', storageReason: 'full' } });
   expect(await run.shared()).toMatchObject({ commands: [own] });
 });
 

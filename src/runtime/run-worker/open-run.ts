@@ -1,42 +1,42 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { Conductor, type OpenedRun, type RunFailure } from '../workers/conductor.ts';
 import type { FromHistory, Port, ToHistory } from '../workers/messages.ts';
-import { StorageError, type StorageProblem } from '../storage/contract.ts';
+import { StorageError, type StorageFailure } from '../storage/contract.ts';
 import { openRuns } from '../storage/open-runs.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import { Branches } from './branches.ts';
-import { Keeping, type KeptRun } from './keeping.ts';
-import type { GivenRun, ToRunWorker } from '../api/messages.ts';
+import { RunPersistence, type PersistedRun } from './run-persistence.ts';
+import type { RunRequest, ToRunWorker } from '../api/messages.ts';
 import { newRun, planOf, type Plan } from './plan-run.ts';
 import { spawnMachine } from './spawn-workers.ts';
 
-const MARK_EVERY_US = 250_000;
+const SYNC_POINT_INTERVAL_US = 250_000;
 
 /** A run that is open or being opened. */
-export interface Live {
+export interface LiveRun {
   readonly conductor: Conductor;
-  readonly given: GivenRun;
+  readonly given: RunRequest;
   readonly branches: Branches;
   /** The time that the replay link targets if opening fails. Null once the run is open. */
   openingUs: InstantUs | null;
-  readonly keeping: Keeping;
+  readonly persistence: RunPersistence;
 }
 
 export interface OpenEvents {
   /** Called when the run cannot continue. */
-  failed(run: Live, failure: RunFailure): void;
+  failed(run: LiveRun, failure: RunFailure): void;
   /** Called after a storage failure, once the run continues in memory. */
-  movedToMemory(run: Live): void;
+  movedToMemory(run: LiveRun): void;
 }
 
 export interface Opened {
-  readonly live: Live;
+  readonly live: LiveRun;
   readonly hash: string;
   readonly resumed: boolean;
   /** Commands that were rejected during the replay. */
   readonly passedOver: readonly SharedCommand[];
   /** Resolves when every machine runs in its Worker; until then time does not advance. */
-  readonly seated: Promise<void>;
+  readonly workersReady: Promise<void>;
 }
 
 /** Opens the chosen run in IndexedDB if possible, otherwise in memory with a reason for the user. */
@@ -49,32 +49,32 @@ export async function openRun(
   const { plan } = kept;
   /** The pending fallback to memory, if any. */
   let moving: Promise<void> | null = null;
-  const keeping = new Keeping(kept, () => {
-    moving = conductor.reseat().then(() => events.movedToMemory(live));
+  const persistence = new RunPersistence(kept, () => {
+    moving = conductor.restartWorkers().then(() => events.movedToMemory(live));
     // The conductor reports any failure.
     moving.catch(() => undefined);
   });
   const conductor = new Conductor({
     history,
     spawn: spawnMachine,
-    journal: keeping.journal,
-    storageOf: (host) => keeping.storageOf(host),
-    markEveryUs: MARK_EVERY_US,
+    journal: persistence.journal,
+    storageOf: (host) => persistence.storageOf(host),
+    syncPointIntervalUs: SYNC_POINT_INTERVAL_US,
     failed: (failure) => {
-      if (failure.problem !== null && keeping.storage === 'indexeddb') keeping.toMemory(failure.problem);
+      if (failure.problem !== null && persistence.storage === 'indexeddb') persistence.toMemory(failure.problem);
       else events.failed(live, failure);
     },
   });
   const branches = new Branches(plan.branches, plan.open.branch, plan.script);
-  const live: Live = { conductor, given: plan.given, branches, openingUs: plan.atUs, keeping };
+  const live: LiveRun = { conductor, given: plan.given, branches, openingUs: plan.atUs, persistence };
   // The run is open halfway through its boot: once it is replayed and written down, and before the machines start.
-  const halfway = awaited<OpenedRun>();
+  const halfway = withResolvers<OpenedRun>();
   const prepare = async (replayed: OpenedRun): Promise<void> => {
-    await writeDown(keeping, plan, replayed);
+    await journalReplay(persistence, plan, replayed);
     halfway.resolve(replayed);
   };
-  const seated = bootRun(conductor, plan, { prepare, movingToMemory: () => moving });
-  seated.catch(halfway.reject);
+  const workersReady = bootRun(conductor, plan, { prepare, movingToMemory: () => moving });
+  workersReady.catch(halfway.reject);
   const replayed = await halfway.promise;
   branches.open.commands.splice(0, Infinity, ...replayed.commands);
   live.openingUs = null;
@@ -83,7 +83,7 @@ export async function openRun(
     hash: replayed.hash,
     resumed: plan.runId !== null,
     passedOver: withoutIssued(plan.commands, replayed.commands),
-    seated,
+    workersReady,
   };
 }
 
@@ -107,14 +107,14 @@ async function bootRun(
   await movingToMemory();
 }
 
-async function writeDown({ journal }: Keeping, plan: Plan, replayed: OpenedRun): Promise<void> {
+async function journalReplay({ journal }: RunPersistence, plan: Plan, replayed: OpenedRun): Promise<void> {
   await journal.appendCommands(replayed.commands.slice(plan.journalled));
   // Record the opening time, in case of a reload or branch switch before any disk is written.
   if (plan.runId === null) await journal.mark({ atUs: plan.atUs, flushSequences: {} });
 }
 
 /** A substitute for `Promise.withResolvers`, which Node 20 lacks. */
-function awaited<T>(): {
+function withResolvers<T>(): {
   readonly promise: Promise<T>;
   readonly resolve: (value: T) => void;
   readonly reject: (error: unknown) => void;
@@ -136,8 +136,8 @@ function withoutIssued(given: readonly SharedCommand[], issued: readonly SharedC
   });
 }
 
-async function prepareRun(message: Extract<ToRunWorker, { type: 'open' }>): Promise<KeptRun> {
-  const inMemory = async (problem: StorageProblem['kind'] | null): Promise<KeptRun> => ({
+async function prepareRun(message: Extract<ToRunWorker, { type: 'open' }>): Promise<PersistedRun> {
+  const inMemory = async (problem: StorageFailure['kind'] | null): Promise<PersistedRun> => ({
     store: null,
     plan: await planOf(message.choice, null),
     runId: null,

@@ -1,7 +1,7 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { destroyMachineDatabases } from '../storage/open-runs.ts';
 import {
-  OPENED_AS_IT_WAS,
+  INITIAL_OPEN_BRANCH,
   type OpenBranch,
   type RunId,
   type RunsStore,
@@ -9,21 +9,21 @@ import {
 } from '../storage/runs-contract.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
-import type { BranchLine } from './branches.ts';
-import type { GivenRun, RunChoice } from '../api/messages.ts';
-import { commandsOf, commandsUpToMoment, scriptOf, sharedOf, stillToCome } from '../api/script.ts';
-import { edgeOf, findLeftBehind } from './stored-run.ts';
+import type { BranchState } from './branches.ts';
+import type { RunRequest, RunChoice } from '../api/messages.ts';
+import { commandsOf, commandsUpToOpening, scriptOf, toSharedCommand, pendingCommands } from '../api/script.ts';
+import { headOf, findResumableRun } from './stored-run.ts';
 
 /** The initial state of a run, either resumed from storage or taken from a request. */
 export interface Plan {
-  readonly given: GivenRun;
+  readonly given: RunRequest;
   /** The commands that the run issues automatically. */
   readonly script: readonly SharedCommand[];
   /** The commands of the branch to open. */
   readonly commands: readonly SharedCommand[];
   readonly atUs: InstantUs;
   /** All branches. The open one gets its commands from the replay. */
-  readonly branches: readonly BranchLine[];
+  readonly branches: readonly BranchState[];
   readonly open: OpenBranch;
   /** Null for a new run. */
   readonly runId: RunId | null;
@@ -37,12 +37,12 @@ export interface Plan {
 }
 
 export async function planOf(choice: RunChoice, store: RunsStore | null): Promise<Plan> {
-  if (choice.kind === 'given') return planOfGiven(choice);
-  const left = store === null ? null : await findLeftBehind(store, ENGINE_VERSION);
-  if (left === null) return planOfGiven(choice.otherwise);
-  if (left === 'other-engine') return { ...planOfGiven(choice.otherwise), afterOtherEngine: true };
+  if (choice.kind === 'given') return planOfRequest(choice);
+  const left = store === null ? null : await findResumableRun(store, ENGINE_VERSION);
+  if (left === null) return planOfRequest(choice.otherwise);
+  if (left === 'other-engine') return { ...planOfRequest(choice.otherwise), afterOtherEngine: true };
   const { run, open } = left.stored;
-  const given: GivenRun = {
+  const given: RunRequest = {
     scenario: run.scenario,
     seed: run.seed,
     script: 'played',
@@ -51,7 +51,7 @@ export async function planOf(choice: RunChoice, store: RunsStore | null): Promis
     traceHash: null,
     branch: null,
   };
-  const script = run.script ?? run.scenario.commands.map(sharedOf);
+  const script = run.script ?? run.scenario.commands.map(toSharedCommand);
   const lived = left.branch.commands.map((issued): SharedCommand => ({ atUs: issued.atUs, command: issued.command }));
   return {
     given,
@@ -64,23 +64,23 @@ export async function planOf(choice: RunChoice, store: RunsStore | null): Promis
     commands: [...lived, { atUs: left.atUs, command: left.reload }],
     open,
     branches: left.stored.branches.map((stored) =>
-      lineOf(stored, script, stored.branch === open.branch ? left.atUs : edgeOf(stored)),
+      restoreBranch(stored, script, stored.branch === open.branch ? left.atUs : headOf(stored)),
     ),
   };
 }
 
-function lineOf(
+function restoreBranch(
   { branch, parent, forkUs, name, scriptFromUs, commands, commandCount }: StoredBranch,
   script: readonly SharedCommand[],
-  edgeUs: InstantUs,
-): BranchLine {
-  const pending = stillToCome(script, { edgeUs, scriptFromUs, commands });
+  headUs: InstantUs,
+): BranchState {
+  const pending = pendingCommands(script, { headUs, scriptFromUs, commands });
   return {
     id: branch,
     parent,
     forkUs,
     name,
-    edgeUs,
+    headUs,
     commands: commands.slice(),
     sharedCount: commandCount,
     pending,
@@ -88,25 +88,25 @@ function lineOf(
   };
 }
 
-function planOfGiven(given: GivenRun): Plan {
+function planOfRequest(given: RunRequest): Plan {
   return {
     given,
     script: scriptOf(given),
-    commands: commandsUpToMoment(given),
+    commands: commandsUpToOpening(given),
     branches: [
       {
         id: 0,
         parent: null,
         forkUs: 0,
         name: '',
-        edgeUs: given.momentUs,
+        headUs: given.momentUs,
         commands: [],
         sharedCount: 0,
         pending: commandsOf(given).filter((one) => one.atUs > given.momentUs),
         scriptFromUs: 0,
       },
     ],
-    open: OPENED_AS_IT_WAS,
+    open: INITIAL_OPEN_BRANCH,
     atUs: given.momentUs,
     runId: null,
     journalled: 0,
@@ -116,7 +116,7 @@ function planOfGiven(given: GivenRun): Plan {
 }
 
 /** Persists a new run and deletes the oldest ones. */
-export async function newRun(store: RunsStore, given: GivenRun): Promise<RunId> {
+export async function newRun(store: RunsStore, given: RunRequest): Promise<RunId> {
   const { run, forgotten } = await store.createRun({
     engineVersion: ENGINE_VERSION,
     seed: given.seed,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { issueCommand, newWorld } from '../../engine/world/world.ts';
-import { Line } from '../history/line.ts';
-import { newClientsMemory, rememberPackets, rememberTrace } from '../../projection/clients/memory.ts';
+import { BranchHistory } from '../history/branch-history.ts';
+import { newClientsHistory, recordClientPackets, recordClientTrace } from '../../projection/clients/clients-history.ts';
 import type { MetricsHistory } from '../../projection/metrics/history.ts';
 import { SAMPLE_US } from '../../projection/metrics/recorder.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
@@ -11,18 +11,18 @@ import { RecordedRun } from '../history/recorded-run.ts';
 const SECOND_US = 1_000_000;
 
 /** Creates a recorded branch, plus an incrementally built client history for comparison. */
-function recording(line: Line, from: RecordedRun | null, shownUs = 0, mostRecords?: number) {
+function recording(line: BranchHistory, from: RecordedRun | null, shownUs = 0, maxRecords?: number) {
   const { world } = line;
-  const recorded = new RecordedRun(line, from, shownUs, mostRecords);
-  const clients = newClientsMemory();
+  const recorded = new RecordedRun(line, from, shownUs, maxRecords);
+  const clients = newClientsHistory();
   const sink = {
     trace: (record: TraceRecord): void => {
       recorded.traced(record, world);
-      rememberTrace(clients, record);
+      recordClientTrace(clients, record);
     },
     packets: (packets: readonly Packet[]): void => {
       recorded.sent(world, packets);
-      rememberPackets(clients, world, packets);
+      recordClientPackets(clients, world, packets);
     },
   };
   const runTo = (seconds: number): void => {
@@ -36,7 +36,7 @@ function recording(line: Line, from: RecordedRun | null, shownUs = 0, mostRecord
 }
 
 function playedFor(seconds: number, openedAtSeconds: number) {
-  const run = recording(new Line(newWorld(firstLook)), null, openedAtSeconds * SECOND_US);
+  const run = recording(new BranchHistory(newWorld(firstLook)), null, openedAtSeconds * SECOND_US);
   run.runTo(seconds);
   return run;
 }
@@ -51,9 +51,9 @@ function rounded({ first, timesUs, series }: MetricsHistory): unknown {
 }
 
 test('a run opened at 80 s has the same metrics as one watched from the start', () => {
-  const watched = playedFor(90, 0).recorded.atEdge().metrics.whole();
+  const watched = playedFor(90, 0).recorded.atHead().metrics.whole();
   expect(watched.timesUs).toHaveLength(180);
-  expect(rounded(playedFor(90, 80).recorded.atEdge().metrics.whole())).toEqual(rounded(watched));
+  expect(rounded(playedFor(90, 80).recorded.atHead().metrics.whole())).toEqual(rounded(watched));
 });
 
 test.each([40, 85])('a branch forked at %d s has the same metrics in both cases', (forkSeconds) => {
@@ -61,7 +61,7 @@ test.each([40, 85])('a branch forked at %d s has the same metrics in both cases'
     const { line, recorded } = playedFor(90, openedAt);
     const branch = recording(line.fork(forkSeconds * SECOND_US), recorded);
     branch.runTo(forkSeconds + 5);
-    return branch.recorded.atEdge().metrics.whole();
+    return branch.recorded.atHead().metrics.whole();
   });
   expect(opened?.timesUs).toHaveLength(2 * (forkSeconds + 5));
   expect(opened && rounded(opened)).toEqual(watched && rounded(watched));
@@ -69,17 +69,17 @@ test.each([40, 85])('a branch forked at %d s has the same metrics in both cases'
 
 test('returns the complete client history on every request', () => {
   const { recorded, clients, runTo } = playedFor(25, 0);
-  expect(recorded.atEdge().clients()).toEqual(clients);
+  expect(recorded.atHead().clients()).toEqual(clients);
   runTo(35);
   expect(recorded.before(28 * SECOND_US).clients()).not.toEqual(clients);
-  expect(recorded.atEdge().clients()).toEqual(clients);
+  expect(recorded.atHead().clients()).toEqual(clients);
 });
 
 test('packing preserves records, metrics and client history, also in a branch', () => {
   const [loose, packed] = [playedFor(260, 0), playedFor(260, 0)];
   for (let i = 0; i < 50; i++) packed.recorded.pack();
   expect(
-    Array.from(packed.recorded.atEdge().metrics.whole().series.values(), (values) => values.looseCount).filter(
+    Array.from(packed.recorded.atHead().metrics.whole().series.values(), (values) => values.looseCount).filter(
       (count) => count >= 480,
     ),
   ).toEqual([]);
@@ -89,9 +89,9 @@ test('packing preserves records, metrics and client history, also in a branch', 
     while (!branch.recorded.hasCaughtUp()) branch.recorded.catchUp();
     return [recorded, branch.recorded].map((one) => ({
       records: one.recordsBetween(20 * SECOND_US, 250 * SECOND_US),
-      metrics: rounded(one.atEdge().metrics.whole()),
+      metrics: rounded(one.atHead().metrics.whole()),
       clients: one.before(90 * SECOND_US).clients(),
-      clientsNow: one.atEdge().clients(),
+      clientsNow: one.atHead().clients(),
     }));
   });
   expect(toldOfPacked).toEqual(told);
@@ -100,8 +100,8 @@ test('packing preserves records, metrics and client history, also in a branch', 
 test.each([60, 190])(
   'a branch forked at %d s checks its full history once, despite evicted and packed records',
   (forkSeconds) => {
-    const [whole, thinned] = [undefined, 1200].map((mostRecords) => {
-      const run = recording(new Line(newWorld(firstLook)), null, 0, mostRecords);
+    const [whole, thinned] = [undefined, 1200].map((maxRecords) => {
+      const run = recording(new BranchHistory(newWorld(firstLook)), null, 0, maxRecords);
       for (let seconds = 10; seconds <= 200; seconds += 10) {
         run.runTo(seconds);
         run.recorded.pack();
@@ -116,7 +116,7 @@ test.each([60, 190])(
       return {
         hasBeginning: run.recorded.recordsBetween(0, 70 * SECOND_US).length > 0,
         losses: branch.recorded.losses(),
-        breaches: branch.recorded.atEdge().breaches,
+        violations: branch.recorded.atHead().violations,
       };
     });
     expect(whole?.losses).not.toEqual([]);

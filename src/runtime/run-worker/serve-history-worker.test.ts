@@ -3,9 +3,9 @@ import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
 import type { FromHistory } from '../workers/messages.ts';
 import { seriesOf } from '../../projection/metrics/jmx.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
-import { givenRun } from '../api/given-run.ts';
+import { toRunRequest } from '../api/run-request.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
-import { commandsUpToMoment } from '../api/script.ts';
+import { commandsUpToOpening } from '../api/script.ts';
 import { serveHistoryWorker } from '../history-worker/serve-history-worker.ts';
 
 vi.mock('@hpcc-js/wasm-zstd', () => ({ Zstd: { load: () => Promise.reject(new Error('no network')) } }));
@@ -39,7 +39,7 @@ function newHistory() {
     const open = async (link: string): Promise<void> => {
       const decoded = decodeLink(link);
       if (!decoded.ok) throw new Error(decoded.reason);
-      const run = givenRun(decoded.run);
+      const run = toRunRequest(decoded.run);
       const { scenario, seed, momentUs: atUs } = run;
       conductor.port1.postMessage({
         type: 'open',
@@ -47,7 +47,7 @@ function newHistory() {
         line: 0,
         scenario,
         seed,
-        commands: commandsUpToMoment(run),
+        commands: commandsUpToOpening(run),
         atUs,
       });
       await vi.waitUntil(() => told.length > 0 || deaths.length > 0, 20_000);

@@ -3,11 +3,11 @@ import { portPair } from '../workers/test-ports.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { Branches } from './branches.ts';
-import type { FromRunWorker, GivenRun, ToRunWorker } from '../api/messages.ts';
+import type { FromRunWorker, RunRequest, ToRunWorker } from '../api/messages.ts';
 import { planOf } from './plan-run.ts';
 import { serveRun } from './serve-run.ts';
 
-const given: GivenRun = {
+const given: RunRequest = {
   scenario: firstLook,
   seed: 1,
   script: 'played',
@@ -22,17 +22,17 @@ vi.mock('./open-run.ts', () => ({
   openRun: async () => {
     const { branches, script, atUs } = await planOf({ kind: 'given', ...given }, null);
     const conductor = { nowUs: atUs, settled: () => Promise.resolve(), goTo: () => Promise.resolve({ ok: true }) };
-    const keeping = {
+    const persistence = {
       storage: 'memory',
       reason: null,
       arrived: () => Promise.reject(new Error('no such branch is kept')),
     };
     return {
-      live: { conductor, keeping, given, branches: new Branches(branches, 0, script), openingUs: null },
+      live: { conductor, persistence, given, branches: new Branches(branches, 0, script), openingUs: null },
       hash: '',
       resumed: false,
       passedOver: [],
-      seated: Promise.resolve(),
+      workersReady: Promise.resolve(),
     };
   },
 }));
@@ -45,7 +45,7 @@ async function served(early: readonly ToRunWorker[] = []) {
   serveRun(worker);
   for (const message of early) page.post(message);
   const historyPort = new MessageChannel().port1;
-  page.post({ type: 'open', choice: { kind: 'given', ...given, standsStill: true }, historyPort, inMemory: true }, [
+  page.post({ type: 'open', choice: { kind: 'given', ...given, startsPaused: true }, historyPort, inMemory: true }, [
     historyPort,
   ]);
   await vi.waitUntil(() => told.some(({ type }) => type === 'opened'));

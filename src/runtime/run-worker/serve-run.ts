@@ -1,6 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
-import type { EventsOf } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../engine/world/markers.ts';
 import type { RunFailure } from '../workers/conductor.ts';
 import type { Port } from '../workers/messages.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
@@ -8,65 +8,65 @@ import type { SessionFailure } from '../api/session.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { historyPort } from './history-port.ts';
 import type { FromRunWorker, RunChoice, RunStatus, ToRunWorker } from '../api/messages.ts';
-import { openRun, type Live } from './open-run.ts';
-import { Pace } from './pace.ts';
-import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, undo } from './travel.ts';
+import { openRun, type LiveRun } from './open-run.ts';
+import { PlaybackClock } from './playback-clock.ts';
+import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, undo } from './switch-branch.ts';
 
 const HORIZON_US = 120_000_000;
-const LINK_PATIENCE_MS = 3000;
+const LINK_TIMEOUT_MS = 3000;
 
 /** Implements the run Worker. */
 export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
-  let live: Live | null = null;
-  let failureTold = false;
+  let live: LiveRun | null = null;
+  let failureReported = false;
   let host: RunStatus['host'] = 'in-process';
   /** Requests that arrived before the run was open. They are handled as soon as it is. */
   const early: CommandMessage[] = [];
   let earlyPlay: boolean | null = null;
   const history = historyPort();
-  const tell = (): void => {
+  const postStatus = (): void => {
     if (live !== null) port.post({ type: 'status', status: statusOf({ run: live, pace }, host) });
   };
-  const pace = new Pace({
+  const pace = new PlaybackClock({
     nowUs: () => live?.conductor.nowUs ?? 0,
     advance: async (toUs) => (live === null ? undefined : advance(live, toUs)),
-    changed: tell,
-    hasStopped: () => failureTold,
+    changed: postStatus,
+    hasStopped: () => failureReported,
     isStarting: () => host !== 'workers',
   });
-  const failed = (run: Live, failure: RunFailure): void => {
+  const failed = (run: LiveRun, failure: RunFailure): void => {
     pace.play(false);
-    failureTold = true;
+    failureReported = true;
     void withReplay(run, failure).then((told) => port.post({ type: 'failed', failure: told }));
   };
   const refuse = ({ request }: CommandMessage): void =>
     port.post({ type: 'commandDone', request, outcome: { ok: false, reason: 'The cluster did not start.' } });
   const notOpened = (error: unknown): void => {
-    if (!failureTold)
+    if (!failureReported)
       port.post({
         type: 'failed',
         failure: { kind: 'assertion', where: 'start', message: messageOf(error), atUs: 0, replayLink: null },
       });
-    failureTold = true;
+    failureReported = true;
     for (const message of early.splice(0)) refuse(message);
   };
   const open = async (message: Extract<ToRunWorker, { type: 'open' }>): Promise<void> => {
     const opened = await openRun(message, history.over(message.historyPort), {
       failed,
-      movedToMemory: tell,
+      movedToMemory: postStatus,
     });
-    const { live: run, hash, resumed, passedOver, seated } = opened;
+    const { live: run, hash, resumed, passedOver, workersReady } = opened;
     live = run;
-    pace.begin(earlyPlay ?? playsAtOnce(message.choice));
+    pace.begin(earlyPlay ?? shouldAutoplay(message.choice));
     port.post({ type: 'opened', status: statusOf({ run, pace }, host), traceHash: hash, resumed, passedOver });
     port.post({ type: 'branches', status: run.branches.status() });
     // Queue them all at once, so that no time passes between them and no later command overtakes them.
-    await Promise.all([seated, ...early.splice(0).map((command) => answerCommand(port, { run, pace }, command))]);
+    await Promise.all([workersReady, ...early.splice(0).map((command) => handleCommand(port, { run, pace }, command))]);
     host = 'workers';
-    tell();
+    postStatus();
     // Preload these modules, so that a power-off or a failure link does not wait for the network. Their users handle
     // load errors.
-    void Promise.allSettled([import('../workers/serve-dark.ts'), import('../../scenario/links/link.ts')]);
+    void Promise.allSettled([import('../workers/serve-powered-off.ts'), import('../../scenario/links/link.ts')]);
   };
 
   port.onMessage((message) => {
@@ -85,22 +85,22 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
       case 'hold':
         return pace.hold();
       case 'release':
-        return pace.release(message.playOn);
+        return pace.release(message.resumePlayback);
       case 'speed':
         return pace.setSpeed(message.speed);
       case 'close':
         void (live?.conductor.close() ?? Promise.resolve()).then(() => port.post({ type: 'closed' }));
         return;
       case 'command':
-        if (live === null) return failureTold ? refuse(message) : void early.push(message);
-        void answerCommand(port, { run: live, pace }, message);
+        if (live === null) return failureReported ? refuse(message) : void early.push(message);
+        void handleCommand(port, { run: live, pace }, message);
         return;
       default:
         if (live !== null) {
           const run = live;
           serveOpen(port, { run, pace }, message).catch((error: unknown) => {
             // Report only the first failure, because later ones are its consequences.
-            if (!failureTold)
+            if (!failureReported)
               failed(run, {
                 kind: 'assertion',
                 where: message.type,
@@ -114,19 +114,27 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   });
 }
 
-function statusOf({ run: { keeping }, pace }: Driven, host: RunStatus['host']): RunStatus {
+function statusOf({ run: { persistence }, pace }: RunContext, host: RunStatus['host']): RunStatus {
   const { playing, needsFrames, speed, reachedSpeed } = pace;
-  return { playing, needsFrames, speed, reachedSpeed, host, storage: keeping.storage, storageReason: keeping.reason };
+  return {
+    playing,
+    needsFrames,
+    speed,
+    reachedSpeed,
+    host,
+    storage: persistence.storage,
+    storageReason: persistence.reason,
+  };
 }
 
 /** Returns whether the run autoplays. Links to an exact time and lessons open paused. */
-function playsAtOnce(choice: RunChoice): boolean {
-  return choice.kind !== 'given' || (choice.traceHash === null && choice.standsStill !== true);
+function shouldAutoplay(choice: RunChoice): boolean {
+  return choice.kind !== 'given' || (choice.traceHash === null && choice.startsPaused !== true);
 }
 
-interface Driven {
-  readonly run: Live;
-  readonly pace: Pace;
+interface RunContext {
+  readonly run: LiveRun;
+  readonly pace: PlaybackClock;
 }
 
 type OpenMessage = Exclude<
@@ -137,7 +145,11 @@ type OpenMessage = Exclude<
 >;
 
 /** Handles the messages that require an open run. */
-async function serveOpen(port: Port<FromRunWorker, ToRunWorker>, driven: Driven, message: OpenMessage): Promise<void> {
+async function serveOpen(
+  port: Port<FromRunWorker, ToRunWorker>,
+  driven: RunContext,
+  message: OpenMessage,
+): Promise<void> {
   const { run, pace } = driven;
   switch (message.type) {
     case 'stepToNextEvent':
@@ -149,15 +161,15 @@ async function serveOpen(port: Port<FromRunWorker, ToRunWorker>, driven: Driven,
     case 'share':
       return share(port, run, message);
     case 'branch':
-      return travel(port, driven, { playOn: true, go: () => beginBranch(run, message.atUs, null) });
+      return switchBranch(port, driven, { resumePlayback: true, go: () => beginBranch(run, message.atUs, null) });
     case 'openBranch':
-      return travel(port, driven, { playOn: false, go: () => openBranch(run, message.id) });
+      return switchBranch(port, driven, { resumePlayback: false, go: () => openBranch(run, message.id) });
     case 'compare':
       return compare(run, message.id);
     case 'undo':
-      return travel(port, driven, { playOn: false, go: () => undo(run) });
+      return switchBranch(port, driven, { resumePlayback: false, go: () => undo(run) });
     case 'redo':
-      return travel(port, driven, { playOn: false, go: () => redo(run) });
+      return switchBranch(port, driven, { resumePlayback: false, go: () => redo(run) });
     case 'renameBranch':
       await renameBranch(run, message.id, message.name);
       return port.post({ type: 'branches', status: run.branches.status() });
@@ -167,22 +179,22 @@ async function serveOpen(port: Port<FromRunWorker, ToRunWorker>, driven: Driven,
   }
 }
 
-interface Travel {
-  readonly playOn: boolean;
+interface BranchSwitch {
+  readonly resumePlayback: boolean;
   readonly go: () => Promise<{ readonly ok: boolean }>;
 }
 
 /** Switches to another branch and notifies the page of the outcome. An exception during the switch ends the run. */
-async function travel(
+async function switchBranch(
   port: Port<FromRunWorker, ToRunWorker>,
-  { run, pace }: Driven,
-  { playOn, go }: Travel,
+  { run, pace }: RunContext,
+  { resumePlayback, go }: BranchSwitch,
 ): Promise<void> {
   let arrived = false;
   try {
     // Wait for queued commands first, because the latest one is the one to undo.
     arrived = (await pace.travel(() => run.conductor.settled().then(go))).ok;
-    if (arrived) pace.play(playOn);
+    if (arrived) pace.play(resumePlayback);
   } finally {
     port.post({ type: 'branches', status: run.branches.status() });
     port.post({ type: 'travelled', arrived });
@@ -192,7 +204,7 @@ async function travel(
 /** Sends the run up to the displayed time with its trace hash. A failed run has no hash. */
 async function share(
   port: Port<FromRunWorker, ToRunWorker>,
-  run: Live,
+  run: LiveRun,
   { request, past }: Extract<ToRunWorker, { type: 'share' }>,
 ): Promise<void> {
   const at = past ?? (await run.conductor.hashes().catch(() => ({ atUs: run.conductor.nowUs, hash: null })));
@@ -200,19 +212,19 @@ async function share(
 }
 
 /** Returns the time just after the next notable event or scripted command. */
-async function nextEventOf(run: Live, of: EventsOf): Promise<InstantUs | null> {
+async function nextEventOf(run: LiveRun, of: EventFilter): Promise<InstantUs | null> {
   const atUs = await run.conductor.findNext(HORIZON_US, of);
   const next = run.branches.open.pending[0];
   return of.kind === 'any' && next !== undefined && next.atUs < (atUs ?? Infinity) ? next.atUs + 1 : atUs;
 }
 
 /** Converts a failure for the page and adds a link that replays up to it. */
-async function withReplay(run: Live, failure: RunFailure): Promise<SessionFailure> {
+async function withReplay(run: LiveRun, failure: RunFailure): Promise<SessionFailure> {
   const atUs = run.openingUs ?? failure.atUs;
   const shared = runUpTo(run, atUs, null);
   // The link encoder is large and loaded lazily. If it does not load in time, the failure is reported without a link.
   const encoded = import('../../scenario/links/link.ts').then(({ encodeLink }) => encodeLink(shared)).catch(() => null);
-  const link = await Promise.race([encoded, new Promise<null>((giveUp) => setTimeout(giveUp, LINK_PATIENCE_MS, null))]);
+  const link = await Promise.race([encoded, new Promise<null>((giveUp) => setTimeout(giveUp, LINK_TIMEOUT_MS, null))]);
   return {
     kind: failure.kind,
     where: failure.where,
@@ -225,25 +237,25 @@ async function withReplay(run: Live, failure: RunFailure): Promise<SessionFailur
 type CommandMessage = Extract<ToRunWorker, { type: 'command' }>;
 
 /** Issues a command and sends the outcome. A command in the past creates a branch first. */
-async function answerCommand(
+async function handleCommand(
   port: Port<FromRunWorker, ToRunWorker>,
-  { run, pace }: Driven,
+  { run, pace }: RunContext,
   { request, command, pastUs }: CommandMessage,
 ): Promise<void> {
-  const give = async (): Promise<CommandDone['outcome']> => {
+  const issue = async (): Promise<CommandDone['outcome']> => {
     const begun = pastUs === null ? { ok: true as const } : await beginBranch(run, pastUs, command);
-    return begun.ok ? giveCommand(run, command) : begun;
+    return begun.ok ? issueToRun(run, command) : begun;
   };
-  const outcome = await (pastUs === null ? give() : pace.travel(give)).catch((error: unknown) => ({
+  const outcome = await (pastUs === null ? issue() : pace.travel(issue)).catch((error: unknown) => ({
     ok: false as const,
     reason: messageOf(error),
   }));
-  if (outcome.ok) run.branches.forgetUndone();
+  if (outcome.ok) run.branches.clearRedoStack();
   if (outcome.ok && pastUs !== null) pace.play(true);
   port.post({ type: 'commandDone', request, outcome });
   port.post({ type: 'branches', status: run.branches.status() });
   if (pastUs !== null) port.post({ type: 'travelled', arrived: outcome.ok });
-  if (outcome.ok) pace.showDone();
+  if (outcome.ok) pace.nudgeIfPaused();
 }
 
 function messageOf(error: unknown): string {
@@ -251,21 +263,21 @@ function messageOf(error: unknown): string {
 }
 
 /** Runs to `targetUs` and issues the scripted commands at their times. */
-async function advance(run: Live, targetUs: InstantUs): Promise<void> {
+async function advance(run: LiveRun, targetUs: InstantUs): Promise<void> {
   const { pending } = run.branches.open;
   for (;;) {
     const next = pending[0];
     if (next === undefined || next.atUs > targetUs) return run.conductor.advanceTo(targetUs);
     await run.conductor.advanceTo(next.atUs);
     // The command stays pending until it is issued, so that a link made in the meantime includes it.
-    await giveCommand(run, next.command);
+    await issueToRun(run, next.command);
     pending.shift();
   }
 }
 
 type CommandDone = Extract<FromRunWorker, { type: 'commandDone' }>;
 
-async function giveCommand(run: Live, command: Command): Promise<CommandDone['outcome']> {
+async function issueToRun(run: LiveRun, command: Command): Promise<CommandDone['outcome']> {
   const outcome = await run.conductor.command(command);
   if (!outcome.ok) return outcome;
   run.branches.open.commands.push(outcome.issued);
@@ -273,7 +285,7 @@ async function giveCommand(run: Live, command: Command): Promise<CommandDone['ou
 }
 
 /** Returns a shareable run that opens at the given time and contains all issued and pending commands. */
-function runUpTo(run: Live, momentUs: InstantUs, traceHash: string | null): SharedRun {
+function runUpTo(run: LiveRun, momentUs: InstantUs, traceHash: string | null): SharedRun {
   const { scenario, seed, branch } = run.given;
   const { open } = run.branches;
   const commands = [...open.commands.map(({ atUs, command }) => ({ atUs, command })), ...open.pending];

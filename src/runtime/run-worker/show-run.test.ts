@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
 import { issueCommand, newWorld } from '../../engine/world/world.ts';
-import { Line } from '../history/line.ts';
+import { BranchHistory } from '../history/branch-history.ts';
 import { applyDelta } from '../../projection/apply-delta.ts';
 import { messagesOf } from '../../projection/messages.ts';
-import { EMPTY_VIEW, SENT_STRETCH_US } from '../../projection/view.ts';
+import { EMPTY_VIEW, SENT_BUCKET_US } from '../../projection/view.ts';
 import { createTraffic } from '../../app/store/traffic.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
-import { RunShow } from '../history-worker/show-run.ts';
+import { RunPublisher } from '../history-worker/run-publisher.ts';
 
 test('clears the previous compared branch when another is selected', () => {
   let beside = EMPTY_VIEW;
@@ -15,11 +15,11 @@ test('clears the previous compared branch when another is selected', () => {
     if (message.type === 'compared')
       beside = message.compared === null ? EMPTY_VIEW : applyDelta(beside, message.compared.delta);
   };
-  const show = new RunShow({ post, onMessage: () => undefined, close: () => undefined });
+  const show = new RunPublisher({ post, onMessage: () => undefined, close: () => undefined });
   const [cut, whole, open] = [
-    new Line(newWorld(firstLook)),
-    new Line(newWorld(firstLook)),
-    new Line(newWorld(firstLook)),
+    new BranchHistory(newWorld(firstLook)),
+    new BranchHistory(newWorld(firstLook)),
+    new BranchHistory(newWorld(firstLook)),
   ];
   issueCommand(cut.world, { type: 'cutLink', from: 'b1', to: 'b2' });
   for (const line of [cut, whole, open]) {
@@ -41,24 +41,24 @@ function watchedShow() {
     page.view = applyDelta(page.view, message.delta);
     page.traffic.take(message.sent);
   };
-  const show = new RunShow({
+  const show = new RunPublisher({
     post,
     onMessage: (listener) => void page.ask.mockImplementation(listener),
     close: () => undefined,
   });
-  const play = (line: Line, untilUs: number): void => {
+  const play = (line: BranchHistory, untilUs: number): void => {
     line.run(untilUs, { packets: (packets) => show.sent(line.world, packets) });
     page.ask({ type: 'want' });
     show.advanced();
   };
   const swell = (): number[] =>
-    Array.from({ length: 20_000_000 / SENT_STRETCH_US }, (_, i) => page.traffic.counts()[i] ?? 0);
+    Array.from({ length: 20_000_000 / SENT_BUCKET_US }, (_, i) => page.traffic.counts()[i] ?? 0);
   return { page, show, play, swell };
 }
 
 test("reports the open branch's message counts regardless of polling frequency", () => {
   const [seldom, often] = [watchedShow(), watchedShow()];
-  const [line, twin] = [new Line(newWorld(firstLook)), new Line(newWorld(firstLook))];
+  const [line, twin] = [new BranchHistory(newWorld(firstLook)), new BranchHistory(newWorld(firstLook))];
   seldom.show.opened(line, null);
   seldom.play(line, 20_000_000);
   often.show.opened(twin, null);
@@ -77,7 +77,7 @@ test("reports the open branch's message counts regardless of polling frequency",
 
 test('sends omitted messages as soon as the page subscribes to them', () => {
   const { page, show, play } = watchedShow();
-  const line = new Line(newWorld(firstLook));
+  const line = new BranchHistory(newWorld(firstLook));
   show.opened(line, null);
   page.ask({ type: 'watchMessages', which: 'ofAdmins' });
   play(line, 20_000_000);

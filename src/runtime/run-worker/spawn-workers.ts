@@ -1,5 +1,5 @@
 import type { FromMachine, Port, ToMachine } from '../workers/messages.ts';
-import { deathOf, portOf } from '../workers/worker-port.ts';
+import { crashMessageOf, portOf } from '../workers/worker-port.ts';
 
 /** Starts the Worker of a machine. */
 export function spawnMachine(host: string): Port<ToMachine, FromMachine> {
@@ -8,7 +8,7 @@ export function spawnMachine(host: string): Port<ToMachine, FromMachine> {
     name: `machine ${host}`,
   });
   const port = portOf<ToMachine, FromMachine>(worker, () => worker.terminate());
-  return withDeath(port, worker, (message) => ({
+  return withCrashMessage(port, worker, (message) => ({
     type: 'failed',
     kind: 'assertion',
     problem: null,
@@ -21,17 +21,17 @@ export function spawnMachine(host: string): Port<ToMachine, FromMachine> {
  * Turns the Worker's `error` event into a message on the port. A listener that is added after the crash still receives
  * it.
  */
-function withDeath<Out, In>(port: Port<Out, In>, worker: Worker, died: (message: string) => In): Port<Out, In> {
-  let tell: ((message: In) => void) | null = null;
+function withCrashMessage<Out, In>(port: Port<Out, In>, worker: Worker, died: (message: string) => In): Port<Out, In> {
+  let listener: ((message: In) => void) | null = null;
   let death: In | null = null;
   worker.addEventListener('error', (event) => {
-    death = died(deathOf(event));
-    tell?.(death);
+    death = died(crashMessageOf(event));
+    listener?.(death);
   });
   return {
     ...port,
     onMessage: (handle) => {
-      tell = handle;
+      listener = handle;
       port.onMessage(handle);
       if (death !== null) queueMicrotask(() => (death === null ? undefined : handle(death)));
     },

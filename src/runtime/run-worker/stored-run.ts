@@ -2,12 +2,12 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { buildCluster } from '../../engine/world/cluster.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { leftPosition } from '../storage/device-keeper.ts';
+import { readPersistedPosition } from '../storage/disk-writer.ts';
 import { machineDatabaseName, type RunsStore, type StoredBranch, type StoredRun } from '../storage/runs-contract.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 
 /** The progress of a persisted run and of each machine's device. */
-export interface LeftBehind {
+export interface ResumableRun {
   readonly stored: StoredRun;
   /** The branch that was open. */
   readonly branch: StoredBranch;
@@ -19,10 +19,10 @@ export interface LeftBehind {
 }
 
 /** Returns the latest persisted run if it can be resumed, or `other-engine` if another engine version saved it. */
-export async function findLeftBehind(
+export async function findResumableRun(
   store: RunsStore,
   engineVersion: number,
-): Promise<LeftBehind | 'other-engine' | null> {
+): Promise<ResumableRun | 'other-engine' | null> {
   const newest = (await store.listRuns())[0];
   if (newest === undefined) return null;
   if (newest.engineVersion !== engineVersion) return 'other-engine';
@@ -31,14 +31,14 @@ export async function findLeftBehind(
   if (stored === null || branch === undefined) return null;
   const flushSequences: Record<string, number> = {};
   const evicted: string[] = [];
-  let atUs = edgeOf(branch);
+  let atUs = headOf(branch);
   for (const host of hostsOf(
     stored.run.scenario,
     branch.commands.map((issued) => issued.command),
   )) {
     const marked = branch.mark?.flushSequences[host];
     // A sync point is written only after the flushes that it lists are durable.
-    const left = await leftPosition(machineDatabaseName(newest.id, host, stored.open.disks), marked ?? 0);
+    const left = await readPersistedPosition(machineDatabaseName(newest.id, host, stored.open.disks), marked ?? 0);
     if (left === null) return null;
     // The disk was never written. Omitting the machine keeps its replayed state, whereas flush 0 would mean an empty
     // disk.
@@ -51,7 +51,7 @@ export async function findLeftBehind(
 }
 
 /** Returns the head of a branch according to its journal. */
-export function edgeOf({ mark, commands, forkUs }: StoredBranch): InstantUs {
+export function headOf({ mark, commands, forkUs }: StoredBranch): InstantUs {
   return Math.max(forkUs, mark?.atUs ?? 0, commands[commands.length - 1]?.atUs ?? 0);
 }
 

@@ -62,7 +62,7 @@ export interface DeviceStore {
 }
 
 /** Why storage is unavailable. It is shown to the user, who can continue in memory. */
-export type StorageProblem =
+export type StorageFailure =
   /** Another tab holds an older version of the database open. */
   | { readonly kind: 'blocked'; readonly message: string }
   | { readonly kind: 'quota'; readonly message: string }
@@ -76,14 +76,14 @@ export type StorageProblem =
 
 /** A failure of the browser's storage, not of the simulated cluster. It stops the run. */
 export class StorageError extends Error {
-  readonly problem: StorageProblem;
+  readonly problem: StorageFailure;
 
-  constructor(problem: StorageProblem) {
+  constructor(problem: StorageFailure) {
     super(problem.message);
     this.name = 'StorageError';
     this.problem = problem;
   }
 }
 
-export type Opened<Store> =
-  { readonly ok: true; readonly store: Store } | { readonly ok: false; readonly problem: StorageProblem };
+export type OpenResult<Store> =
+  { readonly ok: true; readonly store: Store } | { readonly ok: false; readonly problem: StorageFailure };

@@ -29,13 +29,13 @@ export function deviceWritesOf(changes: readonly PathChange[]): DeviceWrite[] {
   return writes;
 }
 
-function isRename(gone: PathChange, come: PathChange): boolean {
+function isRename(removed: PathChange, added: PathChange): boolean {
   return (
-    gone.after === null &&
-    gone.before !== null &&
-    come.after !== null &&
-    gone.path !== come.path &&
-    continues(gone.before, come.after)
+    removed.after === null &&
+    removed.before !== null &&
+    added.after !== null &&
+    removed.path !== added.path &&
+    continues(removed.before, added.after)
   );
 }
 

@@ -22,8 +22,8 @@ export const DISK_CASES: readonly DiskCase[] = [
     title: 'a new device is empty, at flush 0',
     async run(harness, fresh) {
       const disk = await harness.open(fresh());
-      same(await disk.position(), { flushSequence: 0, atUs: 0 });
-      same(await disk.load(), { files: [], flushSequence: 0, atUs: 0 });
+      assertJsonEqual(await disk.position(), { flushSequence: 0, atUs: 0 });
+      assertJsonEqual(await disk.load(), { files: [], flushSequence: 0, atUs: 0 });
       await disk.close();
     },
   },
@@ -42,11 +42,14 @@ export const DISK_CASES: readonly DiskCase[] = [
       );
       await disk.close();
       const again = await harness.open(name);
-      same(await again.position(), { flushSequence: 3, atUs: 3000 });
+      assertJsonEqual(await again.position(), { flushSequence: 3, atUs: 3000 });
       const image = await again.load();
-      same([image.flushSequence, image.atUs], [3, 3000]);
-      same(plain(image), { 'a/log': { bytes: [9], sizeBytes: 1 }, b: { bytes: [1, 2, 3], sizeBytes: 4096 } });
-      same(
+      assertJsonEqual([image.flushSequence, image.atUs], [3, 3000]);
+      assertJsonEqual(plain(image), {
+        'a/log': { bytes: [9], sizeBytes: 1 },
+        b: { bytes: [1, 2, 3], sizeBytes: 4096 },
+      });
+      assertJsonEqual(
         image.files.map((file) => file.path),
         ['a/log', 'b'],
       );
@@ -64,13 +67,13 @@ export const DISK_CASES: readonly DiskCase[] = [
         ]),
       );
       await disk.commit(batch(2, [{ op: 'append', path: 'index', bytes: bytes(5) }]));
-      same(plain(await disk.load()), { index: { bytes: [1, 2, 3, 4, 5], sizeBytes: 10_485_760 } });
+      assertJsonEqual(plain(await disk.load()), { index: { bytes: [1, 2, 3, 4, 5], sizeBytes: 10_485_760 } });
       await disk.commit(batch(3, [{ op: 'resize', path: 'index', sizeBytes: 2 }]));
       await disk.commit(batch(4, [{ op: 'append', path: 'index', bytes: bytes(7) }]));
-      same(plain(await disk.load()), { index: { bytes: [1, 2, 7], sizeBytes: 3 } });
+      assertJsonEqual(plain(await disk.load()), { index: { bytes: [1, 2, 7], sizeBytes: 3 } });
       await disk.commit(batch(5, [{ op: 'resize', path: 'index', sizeBytes: 0 }]));
       await disk.commit(batch(6, [{ op: 'append', path: 'index', bytes: bytes(9) }]));
-      same(plain(await disk.load()), { index: { bytes: [9], sizeBytes: 1 } });
+      assertJsonEqual(plain(await disk.load()), { index: { bytes: [9], sizeBytes: 1 } });
       await disk.close();
     },
   },
@@ -91,7 +94,7 @@ export const DISK_CASES: readonly DiskCase[] = [
           { op: 'delete', path: 'nowhere' },
         ]),
       );
-      same(plain(await disk.load()), { checkpoint: { bytes: [2, 2], sizeBytes: 2 } });
+      assertJsonEqual(plain(await disk.load()), { checkpoint: { bytes: [2, 2], sizeBytes: 2 } });
       await disk.close();
     },
   },
@@ -101,9 +104,9 @@ export const DISK_CASES: readonly DiskCase[] = [
       const disk = await harness.open(fresh());
       await disk.commit(batch(5, [{ op: 'put', path: 'f', bytes: bytes(5) }]));
       await disk.commit(batch(8, [{ op: 'put', path: 'f', bytes: bytes(8) }]));
-      same(await disk.imageAt(5), null);
+      assertJsonEqual(await disk.imageAt(5), null);
       const latest = await disk.imageAt(8);
-      same(latest === null ? null : plain(latest), { f: { bytes: [8], sizeBytes: 1 } });
+      assertJsonEqual(latest === null ? null : plain(latest), { f: { bytes: [8], sizeBytes: 1 } });
       await disk.close();
     },
   },
@@ -112,8 +115,8 @@ export const DISK_CASES: readonly DiskCase[] = [
     async run(harness, fresh) {
       const disk = await harness.open(fresh());
       await disk.close();
-      same(await refusal(disk.commit(batch(1, []))), { name: 'StorageError', kind: 'lost' });
-      same(await refusal(disk.load()), { name: 'StorageError', kind: 'lost' });
+      assertJsonEqual(await rejectionOf(disk.commit(batch(1, []))), { name: 'StorageError', kind: 'lost' });
+      assertJsonEqual(await rejectionOf(disk.load()), { name: 'StorageError', kind: 'lost' });
     },
   },
   {
@@ -124,7 +127,7 @@ export const DISK_CASES: readonly DiskCase[] = [
       await disk.commit(batch(1, [{ op: 'put', path: 'f', bytes: bytes(5) }]));
       await disk.destroy();
       const again = await harness.open(name);
-      same(plain(await again.load()), {});
+      assertJsonEqual(plain(await again.load()), {});
       await again.close();
     },
   },
@@ -135,7 +138,7 @@ export const DISK_CASES: readonly DiskCase[] = [
       await Promise.all(
         [0, 1, 2, 3, 4, 5].map((n) => disk.commit(batch(n + 1, [{ op: 'append', path: 'log', bytes: bytes(n) }]))),
       );
-      same(plain(await disk.load()), { log: { bytes: [0, 1, 2, 3, 4, 5], sizeBytes: 6 } });
+      assertJsonEqual(plain(await disk.load()), { log: { bytes: [0, 1, 2, 3, 4, 5], sizeBytes: 6 } });
       await disk.close();
     },
   },
@@ -146,7 +149,7 @@ export const DISK_CASES: readonly DiskCase[] = [
       const reused = bytes(1, 2, 3);
       await disk.commit(batch(1, [{ op: 'append', path: 'log', bytes: reused }]));
       reused.fill(0);
-      same(plain(await disk.load()), { log: { bytes: [1, 2, 3], sizeBytes: 3 } });
+      assertJsonEqual(plain(await disk.load()), { log: { bytes: [1, 2, 3], sizeBytes: 3 } });
       await disk.close();
     },
   },
@@ -174,7 +177,7 @@ export const DISK_CASES: readonly DiskCase[] = [
 async function followModel(
   harness: DiskHarness,
   name: string,
-  steps: readonly { readonly writes: readonly DrawnWrite[]; readonly reopen: boolean }[],
+  steps: readonly { readonly writes: readonly GeneratedWrite[]; readonly reopen: boolean }[],
 ): Promise<void> {
   let disk = await harness.open(name);
   const model: Model = {};
@@ -186,7 +189,7 @@ async function followModel(
     await disk.close();
     disk = await harness.open(name);
   }
-  demandSame(await disk.load(), model);
+  assertMatchesModel(await disk.load(), model);
   await disk.destroy();
 }
 
@@ -208,8 +211,9 @@ async function failsAt(harness: DiskHarness, name: string, at: number): Promise<
   const again = await harness.open(name);
   const image = await again.load();
   await again.close();
-  same(image.flushSequence, failed ? 1 : 2);
-  if (failed) same(plain(image), { index: { bytes: [3], sizeBytes: 1 }, log: { bytes: [1, 2], sizeBytes: 2 } });
+  assertJsonEqual(image.flushSequence, failed ? 1 : 2);
+  if (failed)
+    assertJsonEqual(plain(image), { index: { bytes: [3], sizeBytes: 1 }, log: { bytes: [1, 2], sizeBytes: 2 } });
   return failed;
 }
 
@@ -252,11 +256,11 @@ function applyNaively(model: Model, write: DeviceWrite): void {
 }
 
 /** A generated write. Its content is a length and a first byte, which keeps counterexamples readable. */
-type DrawnWrite =
+type GeneratedWrite =
   | { readonly op: 'append' | 'put'; readonly path: string; readonly lengthBytes: number; readonly firstByte: number }
   | Exclude<DeviceWrite, { op: 'append' | 'put' }>;
 
-function realWrite(write: DrawnWrite): DeviceWrite {
+function realWrite(write: GeneratedWrite): DeviceWrite {
   if (!('lengthBytes' in write)) return write;
   return {
     op: write.op,
@@ -266,7 +270,7 @@ function realWrite(write: DrawnWrite): DeviceWrite {
 }
 
 /** Generates mostly small writes, and occasionally ones that cross an extent boundary. */
-function writeArbitrary(): fc.Arbitrary<DrawnWrite> {
+function writeArbitrary(): fc.Arbitrary<GeneratedWrite> {
   const path = fc.constantFrom('a', 'orders-0/00000000000000000000.log', 'orders-0/00000000000000000000.index', 'z');
   const lengthBytes = fc.oneof(
     { weight: 6, arbitrary: fc.nat(300) },
@@ -289,8 +293,8 @@ function writeArbitrary(): fc.Arbitrary<DrawnWrite> {
   );
 }
 
-function demandSame(image: DeviceImage, model: Model): void {
-  same(
+function assertMatchesModel(image: DeviceImage, model: Model): void {
+  assertJsonEqual(
     image.files.map(({ path, sizeBytes }) => ({ path, sizeBytes })),
     Object.keys(model)
       .toSorted()
@@ -320,12 +324,12 @@ function bytes(...values: number[]): Uint8Array {
 }
 
 /** Asserts equality by JSON, so field order matters. */
-function same(actual: unknown, expected: unknown): void {
+function assertJsonEqual(actual: unknown, expected: unknown): void {
   const [got, wanted] = [JSON.stringify(actual), JSON.stringify(expected)];
   assert(got === wanted, `${wanted}, got ${got}`);
 }
 
-async function refusal(call: Promise<unknown>): Promise<{ name: string; kind: string } | null> {
+async function rejectionOf(call: Promise<unknown>): Promise<{ name: string; kind: string } | null> {
   try {
     await call;
     return null;

@@ -7,11 +7,11 @@ import {
   type DeviceImage,
   type DevicePosition,
   type DeviceStore,
-  type Opened,
+  type OpenResult,
 } from './contract.ts';
-import { openDatabase, type Watched } from './open-database.ts';
+import { openDatabase, type WatchedDatabase } from './open-database.ts';
 import { acceptPlan, emptyInodeTable, planBatch, type BatchPlan, type InodeTable } from './row-plan.ts';
-import { Serial } from './serial.ts';
+import { SerialQueue } from './serial-queue.ts';
 
 /**
  * Version 2 finds extents by inode number; version 1 listed them in the inode. Data from older versions is discarded.
@@ -43,15 +43,15 @@ interface StateRow {
 }
 
 type Database = IDBPDatabase<DiskSchema>;
-type Writing = IDBPTransaction<DiskSchema, ('inodes' | 'extents' | 'state')[], 'readwrite'>;
-type Reading = IDBPTransaction<DiskSchema, ('inodes' | 'extents' | 'state')[]>;
+type WriteTransaction = IDBPTransaction<DiskSchema, ('inodes' | 'extents' | 'state')[], 'readwrite'>;
+type ReadTransaction = IDBPTransaction<DiskSchema, ('inodes' | 'extents' | 'state')[]>;
 const STORES: ('inodes' | 'extents' | 'state')[] = ['inodes', 'extents', 'state'];
 /** An append changes no inode, and a transaction over fewer stores is cheaper. */
-const BYTES_ONLY: ('inodes' | 'extents' | 'state')[] = ['extents', 'state'];
+const APPEND_STORES: ('inodes' | 'extents' | 'state')[] = ['extents', 'state'];
 const EMPTY_STATE: StateRow = { flushSequence: 0, atUs: 0, nextIno: 1, fileCount: 0, dataBytes: 0 };
 
 /** Opens, or creates, the database of one machine's device. */
-export async function openIndexedDbDisk(name: string, branch = 0): Promise<Opened<DeviceStore>> {
+export async function openIndexedDbDisk(name: string, branch = 0): Promise<OpenResult<DeviceStore>> {
   const opened = await openDatabase<DiskSchema>((callbacks) =>
     openDB<DiskSchema>(name, SCHEMA_VERSION, {
       ...callbacks,
@@ -73,11 +73,11 @@ class IndexedDbDisk implements DeviceStore {
   private readonly name: string;
   private readonly branch: number;
   private readonly database: Database;
-  private readonly serial = new Serial();
+  private readonly serial = new SerialQueue();
   /** The table as of the last commit; null until first read. */
   private table: InodeTable | null = null;
 
-  constructor(name: string, branch: number, watched: Watched<Database>) {
+  constructor(name: string, branch: number, watched: WatchedDatabase<Database>) {
     this.name = name;
     this.branch = branch;
     this.database = watched.database;
@@ -106,7 +106,7 @@ class IndexedDbDisk implements DeviceStore {
     return this.serial.run(async () => {
       const table = this.table ?? (await this.readTable());
       const plan = planBatch(table, batch.writes);
-      const transaction = this.database.transaction(plan.entries.length > 0 ? STORES : BYTES_ONLY, 'readwrite', {
+      const transaction = this.database.transaction(plan.entries.length > 0 ? STORES : APPEND_STORES, 'readwrite', {
         durability: batch.durability,
       });
       await settled(this.write(transaction, plan, batch), transaction.done);
@@ -128,7 +128,7 @@ class IndexedDbDisk implements DeviceStore {
    * Requests in a transaction run in order and are not awaited individually. A failure aborts the transaction, which
    * reports the cause.
    */
-  private async write(transaction: Writing, plan: BatchPlan, batch: DeviceBatch): Promise<void> {
+  private async write(transaction: WriteTransaction, plan: BatchPlan, batch: DeviceBatch): Promise<void> {
     try {
       for (const { ino, end } of plan.cuts) await this.cutExtents(transaction, ino, end);
       const stores = unwrap(transaction);
@@ -157,7 +157,7 @@ class IndexedDbDisk implements DeviceStore {
   }
 
   /** Removes a file's stored bytes from `end` on, and shortens the row that contains `end`. */
-  private async cutExtents(transaction: Writing, ino: number, end: number): Promise<void> {
+  private async cutExtents(transaction: WriteTransaction, ino: number, end: number): Promise<void> {
     const extents = transaction.objectStore('extents');
     // No row starts before zero, and IndexedDB rejects an empty key range.
     const before =
@@ -176,9 +176,9 @@ class IndexedDbDisk implements DeviceStore {
 
   /** Reads the inode table for a write that precedes any load. Only the last extent of each file is read. */
   private async readTable(): Promise<InodeTable> {
-    const transaction: Reading = this.database.transaction(STORES, 'readonly');
+    const transaction: ReadTransaction = this.database.transaction(STORES, 'readonly');
     const [rows, stored] = await Promise.all([
-      transaction.objectStore('inodes').getAll(this.wholeBranch()),
+      transaction.objectStore('inodes').getAll(this.branchRange()),
       transaction.objectStore('state').get([this.branch]),
     ]);
     const state = stateOf(stored);
@@ -198,7 +198,7 @@ class IndexedDbDisk implements DeviceStore {
     const transaction = this.database.transaction(STORES, 'readonly');
     const extents = transaction.objectStore('extents');
     const [rows, stored] = await Promise.all([
-      transaction.objectStore('inodes').getAll(this.wholeBranch()),
+      transaction.objectStore('inodes').getAll(this.branchRange()),
       transaction.objectStore('state').get([this.branch]),
     ]);
     const state = stateOf(stored);
@@ -215,7 +215,7 @@ class IndexedDbDisk implements DeviceStore {
   }
 
   /** Arrays sort after numbers and strings, so this range covers every key of the branch. */
-  private wholeBranch(): IDBKeyRange {
+  private branchRange(): IDBKeyRange {
     return IDBKeyRange.bound([this.branch], [this.branch, []]);
   }
 
@@ -282,7 +282,7 @@ async function settled(work: Promise<void>, done: Promise<void>): Promise<void> 
   throw failures.find((error) => !(error instanceof DOMException && error.name === 'AbortError')) ?? failures[0];
 }
 
-function abort(transaction: Writing): void {
+function abort(transaction: WriteTransaction): void {
   try {
     transaction.abort();
   } catch {

@@ -1,25 +1,25 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import { assert } from '../../engine/kernel/assert.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
-import { StorageError, type Opened } from './contract.ts';
-import { openDatabase, type Watched } from './open-database.ts';
+import { StorageError, type OpenResult } from './contract.ts';
+import { openDatabase, type WatchedDatabase } from './open-database.ts';
 import {
   FIRST_BRANCH,
-  GREATEST_RUN_COUNT,
-  OPENED_AS_IT_WAS,
-  demandNext,
-  type BranchFacts,
+  MAX_RUN_COUNT,
+  INITIAL_OPEN_BRANCH,
+  assertConsecutiveIds,
+  type BranchInfo,
   type BranchOfRun,
   type BranchRow,
   type OpenBranch,
   type RunId,
-  type RunMark,
+  type SyncPoint,
   type RunRecord,
   type RunsStore,
   type StoredBranch,
   type StoredRun,
 } from './runs-contract.ts';
-import { Serial } from './serial.ts';
+import { SerialQueue } from './serial-queue.ts';
 
 const SCHEMA_VERSION = 1;
 export const RUNS_DATABASE = 'highwater-runs';
@@ -32,7 +32,7 @@ interface RunsSchema extends DBSchema {
   /** [run, branch, n] */
   commands: { key: [number, number, number]; value: IssuedCommand };
   /** [run, branch] */
-  marks: { key: [number, number]; value: RunMark };
+  marks: { key: [number, number]; value: SyncPoint };
 }
 
 /** A missing `open` means the root branch with its initial disks. */
@@ -43,7 +43,7 @@ type StoreName = 'runs' | 'branches' | 'commands' | 'marks';
 const STORES: StoreName[] = ['runs', 'branches', 'commands', 'marks'];
 
 /** Opens or creates the runs database. The caller must hold the lock that excludes other tabs. */
-export async function openIndexedDbRuns(name: string = RUNS_DATABASE): Promise<Opened<RunsStore>> {
+export async function openIndexedDbRuns(name: string = RUNS_DATABASE): Promise<OpenResult<RunsStore>> {
   const opened = await openDatabase<RunsSchema>((callbacks) =>
     openDB<RunsSchema>(name, SCHEMA_VERSION, {
       ...callbacks,
@@ -58,9 +58,9 @@ export async function openIndexedDbRuns(name: string = RUNS_DATABASE): Promise<O
 
 class IndexedDbRuns implements RunsStore {
   private readonly database: Database;
-  private readonly serial = new Serial();
+  private readonly serial = new SerialQueue();
 
-  constructor(watched: Watched<Database>) {
+  constructor(watched: WatchedDatabase<Database>) {
     this.database = watched.database;
     watched.onLost((error) => this.serial.fail(error));
   }
@@ -79,7 +79,7 @@ class IndexedDbRuns implements RunsStore {
         .objectStore('branches')
         .add({ run: id, branch: 0, parent: null, commandCount: 0, ...FIRST_BRANCH }, [id, 0]);
       const ids = await transaction.objectStore('runs').getAllKeys();
-      const forgotten = ids.slice(0, Math.max(0, ids.length - GREATEST_RUN_COUNT));
+      const forgotten = ids.slice(0, Math.max(0, ids.length - MAX_RUN_COUNT));
       for (const old of forgotten) await removeRun((store) => transaction.objectStore(store), old);
       await transaction.done;
       return { run: { id, ...row }, forgotten };
@@ -119,7 +119,7 @@ class IndexedDbRuns implements RunsStore {
         const mark = marks[markKeys.findIndex((key) => key[1] === branch.branch)] ?? null;
         return { ...FIRST_BRANCH, ...branch, commands: commandsOf(branches, commands, branch.branch), mark };
       });
-      return { run: recordOf(id, row), open: row.open ?? OPENED_AS_IT_WAS, branches: stored };
+      return { run: recordOf(id, row), open: row.open ?? INITIAL_OPEN_BRANCH, branches: stored };
     });
   }
 
@@ -128,28 +128,29 @@ class IndexedDbRuns implements RunsStore {
       const transaction = this.database.transaction(['branches', 'commands'], 'readwrite', { durability: 'strict' });
       const commands = transaction.objectStore('commands');
       const row = await transaction.objectStore('branches').get([at.run, at.branch]);
-      if (row === undefined) throw runForgotten(at);
+      if (row === undefined) throw runEvictedError(at);
       const own = await commands.count(startsWith(at.run, at.branch));
-      demandNext(issued, row.commandCount + own);
+      assertConsecutiveIds(issued, row.commandCount + own);
       await Promise.all([...issued.map((one) => commands.add(one, [at.run, at.branch, one.id])), transaction.done]);
     });
   }
 
-  putMark(at: BranchOfRun, mark: RunMark): Promise<void> {
+  putSyncPoint(at: BranchOfRun, mark: SyncPoint): Promise<void> {
     return this.serial.run(async () => {
       const transaction = this.database.transaction(['branches', 'marks'], 'readwrite', { durability: 'relaxed' });
-      if ((await transaction.objectStore('branches').getKey([at.run, at.branch])) === undefined) throw runForgotten(at);
+      if ((await transaction.objectStore('branches').getKey([at.run, at.branch])) === undefined)
+        throw runEvictedError(at);
       await transaction.objectStore('marks').put(mark, [at.run, at.branch]);
       await transaction.done;
     });
   }
 
-  fork(from: BranchOfRun, commandCount: number, facts: BranchFacts): Promise<BranchOfRun> {
+  fork(from: BranchOfRun, commandCount: number, facts: BranchInfo): Promise<BranchOfRun> {
     return this.serial.run(async () => {
       const transaction = this.database.transaction(['branches', 'commands'], 'readwrite', { durability: 'strict' });
       const branches = transaction.objectStore('branches');
       const parent = await branches.get([from.run, from.branch]);
-      if (parent === undefined) throw runForgotten(from);
+      if (parent === undefined) throw runEvictedError(from);
       const total =
         parent.commandCount + (await transaction.objectStore('commands').count(startsWith(from.run, from.branch)));
       assert(commandCount >= 0 && commandCount <= total, `a branch of at most ${total} commands, got ${commandCount}`);
@@ -165,7 +166,7 @@ class IndexedDbRuns implements RunsStore {
     return this.serial.run(async () => {
       const transaction = this.database.transaction('branches', 'readwrite', { durability: 'relaxed' });
       const row = await transaction.store.get([at.run, at.branch]);
-      if (row === undefined) throw runForgotten(at);
+      if (row === undefined) throw runEvictedError(at);
       await transaction.store.put({ ...row, name }, [at.run, at.branch]);
       await transaction.done;
     });
@@ -188,7 +189,7 @@ class IndexedDbRuns implements RunsStore {
     return this.serial.run(async () => {
       const transaction = this.database.transaction('runs', 'readwrite', { durability: 'strict' });
       const row = await transaction.store.get(run);
-      if (row === undefined) throw runForgotten({ run, branch: open.branch });
+      if (row === undefined) throw runEvictedError({ run, branch: open.branch });
       await transaction.store.put({ ...row, open }, run);
       await transaction.done;
     });
@@ -243,6 +244,6 @@ function commandsOf(branches: readonly BranchRow[], rows: readonly CommandRow[],
   return commands;
 }
 
-function runForgotten(at: BranchOfRun): StorageError {
+function runEvictedError(at: BranchOfRun): StorageError {
   return new StorageError({ kind: 'lost', message: `Run ${at.run} has been forgotten.` });
 }

@@ -40,7 +40,7 @@ export class MemoryDisk implements DeviceStore {
   }
 
   async load(): Promise<DeviceImage> {
-    this.demandOpen();
+    this.assertOpen();
     const { files, flushSequence, atUs } = this.device;
     return {
       files: mapEntries(files).map(([path, file]) => ({
@@ -54,19 +54,19 @@ export class MemoryDisk implements DeviceStore {
   }
 
   async position(): Promise<DevicePosition> {
-    this.demandOpen();
+    this.assertOpen();
     return { flushSequence: this.device.flushSequence, atUs: this.device.atUs };
   }
 
   async commit(batch: DeviceBatch): Promise<void> {
-    this.demandOpen();
+    this.assertOpen();
     this.device.files = batch.writes.reduce(applyWrite, this.device.files);
     this.device.flushSequence = batch.flushSequence;
     this.device.atUs = batch.atUs;
   }
 
   async imageAt(flushSequence: number): Promise<DeviceImage | null> {
-    this.demandOpen();
+    this.assertOpen();
     return this.device.flushSequence === flushSequence ? this.load() : null;
   }
 
@@ -79,7 +79,7 @@ export class MemoryDisk implements DeviceStore {
     Object.assign(this.device, newMemoryDevice());
   }
 
-  private demandOpen(): void {
+  private assertOpen(): void {
     if (!this.open) throw new StorageError({ kind: 'lost', message: 'This disk has been closed.' });
   }
 }

@@ -3,14 +3,14 @@ import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import { StorageError } from './contract.ts';
 import {
   FIRST_BRANCH,
-  GREATEST_RUN_COUNT,
-  OPENED_AS_IT_WAS,
-  demandNext,
-  type BranchFacts,
+  MAX_RUN_COUNT,
+  INITIAL_OPEN_BRANCH,
+  assertConsecutiveIds,
+  type BranchInfo,
   type BranchOfRun,
   type OpenBranch,
   type RunId,
-  type RunMark,
+  type SyncPoint,
   type RunRecord,
   type RunsStore,
   type StoredRun,
@@ -20,9 +20,9 @@ interface MemoryBranch {
   readonly branch: number;
   readonly parent: number | null;
   readonly commandCount: number;
-  facts: BranchFacts;
+  facts: BranchInfo;
   readonly commands: IssuedCommand[];
-  mark: RunMark | null;
+  mark: SyncPoint | null;
 }
 
 interface MemoryRun {
@@ -51,24 +51,24 @@ export class MemoryRuns implements RunsStore {
   }
 
   async createRun(run: Omit<RunRecord, 'id'>): Promise<{ run: RunRecord; forgotten: readonly RunId[] }> {
-    this.demandOpen();
+    this.assertOpen();
     const created: RunRecord = structuredClone({ ...run, id: this.content.nextId++ });
     this.content.runs.push({
       run: created,
       branches: [newBranch({ branch: 0, parent: null }, [], FIRST_BRANCH)],
-      open: OPENED_AS_IT_WAS,
+      open: INITIAL_OPEN_BRANCH,
     });
-    const forgotten = this.content.runs.splice(0, this.content.runs.length - GREATEST_RUN_COUNT);
+    const forgotten = this.content.runs.splice(0, this.content.runs.length - MAX_RUN_COUNT);
     return { run: created, forgotten: forgotten.map((old) => old.run.id) };
   }
 
   async listRuns(): Promise<readonly RunRecord[]> {
-    this.demandOpen();
+    this.assertOpen();
     return this.content.runs.map((stored) => stored.run).reverse();
   }
 
   async loadRun(id: RunId): Promise<StoredRun | null> {
-    this.demandOpen();
+    this.assertOpen();
     const stored = this.content.runs.find((one) => one.run.id === id);
     if (stored === undefined) return null;
     return structuredClone({
@@ -80,15 +80,15 @@ export class MemoryRuns implements RunsStore {
 
   async appendCommands(at: BranchOfRun, issued: readonly IssuedCommand[]): Promise<void> {
     const { commands } = this.branchAt(at);
-    demandNext(issued, commands.length);
+    assertConsecutiveIds(issued, commands.length);
     commands.push(...structuredClone(issued));
   }
 
-  async putMark(at: BranchOfRun, mark: RunMark): Promise<void> {
+  async putSyncPoint(at: BranchOfRun, mark: SyncPoint): Promise<void> {
     this.branchAt(at).mark = structuredClone(mark);
   }
 
-  async fork(from: BranchOfRun, commandCount: number, facts: BranchFacts): Promise<BranchOfRun> {
+  async fork(from: BranchOfRun, commandCount: number, facts: BranchInfo): Promise<BranchOfRun> {
     const parent = this.branchAt(from);
     assert(
       commandCount >= 0 && commandCount <= parent.commands.length,
@@ -118,7 +118,7 @@ export class MemoryRuns implements RunsStore {
   }
 
   async deleteRun(id: RunId): Promise<void> {
-    this.demandOpen();
+    this.assertOpen();
     this.content.runs = this.content.runs.filter((one) => one.run.id !== id);
   }
 
@@ -133,13 +133,13 @@ export class MemoryRuns implements RunsStore {
   }
 
   private branchAt(at: BranchOfRun): MemoryBranch {
-    this.demandOpen();
+    this.assertOpen();
     const branch = this.runOf(at.run).branches.find((one) => one.branch === at.branch);
     if (branch === undefined) throw new StorageError({ kind: 'lost', message: `Run ${at.run} has been forgotten.` });
     return branch;
   }
 
-  private demandOpen(): void {
+  private assertOpen(): void {
     if (!this.open) throw new StorageError({ kind: 'lost', message: 'The list of runs has been closed.' });
   }
 }
@@ -147,7 +147,7 @@ export class MemoryRuns implements RunsStore {
 function newBranch(
   place: Pick<MemoryBranch, 'branch' | 'parent'>,
   commands: IssuedCommand[],
-  facts: BranchFacts,
+  facts: BranchInfo,
 ): MemoryBranch {
   return { ...place, commandCount: commands.length, facts, commands, mark: null };
 }

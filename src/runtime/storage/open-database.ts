@@ -1,37 +1,37 @@
 import type { IDBPDatabase, OpenDBCallbacks } from 'idb';
-import { StorageError, type Opened } from './contract.ts';
-import { problemOf } from './problem.ts';
+import { StorageError, type OpenResult } from './contract.ts';
+import { toStorageFailure } from './storage-failure.ts';
 
 /** An open database with a notification for connection loss. */
-export interface Watched<Database> {
+export interface WatchedDatabase<Database> {
   readonly database: Database;
   /** Calls the listener at most once, and immediately if the connection is already lost. */
   onLost(told: (error: StorageError) => void): void;
 }
 
 /** In private windows and broken profiles, an open request may never complete. */
-const PATIENCE_MS = 6000;
+const OPEN_TIMEOUT_MS = 6000;
 
 /**
  * Opens a database. Returns an error value if IndexedDB is missing, denied, blocked by another tab or does not respond.
  */
 export function openDatabase<Schema>(
   open: (callbacks: OpenDBCallbacks<Schema>) => Promise<IDBPDatabase<Schema>>,
-): Promise<Opened<Watched<IDBPDatabase<Schema>>>> {
+): Promise<OpenResult<WatchedDatabase<IDBPDatabase<Schema>>>> {
   if (typeof indexedDB === 'undefined')
     return Promise.resolve({
       ok: false,
       problem: { kind: 'refused', message: 'This browser offers no IndexedDB here.' },
     });
   return new Promise((resolve) => {
-    let given = false;
-    const patience = setTimeout(() => {
-      given = true;
+    let settled = false;
+    const timeout = setTimeout(() => {
+      settled = true;
       resolve({
         ok: false,
         problem: { kind: 'blocked', message: 'The browser does not answer when asked for its storage.' },
       });
-    }, PATIENCE_MS);
+    }, OPEN_TIMEOUT_MS);
     let database: IDBPDatabase<Schema> | null = null;
     let lost: StorageError | null = null;
     let told: ((error: StorageError) => void) | null = null;
@@ -42,8 +42,8 @@ export function openDatabase<Schema>(
     };
     const callbacks: OpenDBCallbacks<Schema> = {
       blocked() {
-        given = true;
-        clearTimeout(patience);
+        settled = true;
+        clearTimeout(timeout);
         resolve({
           ok: false,
           problem: {
@@ -66,9 +66,9 @@ export function openDatabase<Schema>(
       .then(() => open(callbacks))
       .then(
         (opened) => {
-          clearTimeout(patience);
+          clearTimeout(timeout);
           // The caller has already received a `blocked` error.
-          if (given) return opened.close();
+          if (settled) return opened.close();
           database = opened;
           const onLost = (listener: (error: StorageError) => void): void => {
             if (lost !== null) listener(lost);
@@ -77,8 +77,8 @@ export function openDatabase<Schema>(
           return resolve({ ok: true, store: { database: opened, onLost } });
         },
         (error: unknown) => {
-          clearTimeout(patience);
-          resolve({ ok: false, problem: problemOf(error) });
+          clearTimeout(timeout);
+          resolve({ ok: false, problem: toStorageFailure(error) });
         },
       );
   });

@@ -1,7 +1,7 @@
 import { openIndexedDbRuns, RUNS_DATABASE } from './indexed-db-runs.ts';
 import { destroyDatabase } from './indexed-db-disk.ts';
 import { MemoryRuns } from './memory-runs.ts';
-import type { Opened, StorageProblem } from './contract.ts';
+import type { OpenResult, StorageFailure } from './contract.ts';
 import { machineDatabasePrefix, type RunId, type RunsStore } from './runs-contract.ts';
 
 /** The part of the Web Locks API that is used. */
@@ -23,10 +23,10 @@ const DEFAULT_GRACE_MS = 500;
  * Opens the runs store exclusively, holding a Web Lock until the store or page closes. Fails with `otherTab` if another
  * tab holds the lock.
  */
-export async function openRuns(options: OpenRunsOptions): Promise<Opened<RunsStore>> {
+export async function openRuns(options: OpenRunsOptions): Promise<OpenResult<RunsStore>> {
   const database = options.database ?? RUNS_DATABASE;
   if (options.locks === undefined)
-    return refused('This page is not in a secure context, so it cannot keep other tabs from its storage.');
+    return storageDenied('This page is not in a secure context, so it cannot keep other tabs from its storage.');
   const release = await takeLock(options.locks, database, options.graceMs ?? DEFAULT_GRACE_MS);
   if (release === null)
     return {
@@ -44,12 +44,12 @@ export async function openRuns(options: OpenRunsOptions): Promise<Opened<RunsSto
 /** Like `openRuns`, but falls back to a memory store and returns the reason. */
 export async function openRunsOrMemory(
   options: OpenRunsOptions,
-): Promise<{ readonly store: RunsStore; readonly problem: StorageProblem | null }> {
+): Promise<{ readonly store: RunsStore; readonly problem: StorageFailure | null }> {
   const opened = await openRuns(options);
   return opened.ok ? { store: opened.store, problem: null } : { store: new MemoryRuns(), problem: opened.problem };
 }
 
-function refused(message: string): Opened<RunsStore> {
+function storageDenied(message: string): OpenResult<RunsStore> {
   return { ok: false, problem: { kind: 'refused', message } };
 }
 
@@ -75,7 +75,7 @@ function releasingOnClose(store: RunsStore, release: () => void): RunsStore {
     listRuns: () => store.listRuns(),
     loadRun: (id) => store.loadRun(id),
     appendCommands: (at, issued) => store.appendCommands(at, issued),
-    putMark: (at, mark) => store.putMark(at, mark),
+    putSyncPoint: (at, mark) => store.putSyncPoint(at, mark),
     fork: (from, commandCount, facts) => store.fork(from, commandCount, facts),
     renameBranch: (at, name) => store.renameBranch(at, name),
     deleteBranch: (at) => store.deleteBranch(at),

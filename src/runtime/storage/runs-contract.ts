@@ -17,7 +17,7 @@ export interface RunRecord {
 }
 
 /** A time at which all machines matched the history, with the flush that each device had reached. */
-export interface RunMark {
+export interface SyncPoint {
   readonly atUs: InstantUs;
   /** Keyed by host. */
   readonly flushSequences: Readonly<Record<string, number>>;
@@ -35,7 +35,7 @@ export interface StoredRun {
 }
 
 /** A persisted branch. Branch 0 is the original run. */
-export interface StoredBranch extends BranchFacts {
+export interface StoredBranch extends BranchInfo {
   readonly branch: number;
   readonly parent: number | null;
   /** The number of leading commands inherited from the parent. */
@@ -43,11 +43,11 @@ export interface StoredBranch extends BranchFacts {
   /** All commands in order, including inherited ones. */
   readonly commands: readonly IssuedCommand[];
   /** The latest sync point of this branch. */
-  readonly mark: RunMark | null;
+  readonly mark: SyncPoint | null;
 }
 
 /** The metadata of a branch. */
-export interface BranchFacts {
+export interface BranchInfo {
   readonly forkUs: InstantUs;
   /** The name chosen by the user. */
   readonly name: string;
@@ -79,12 +79,12 @@ export interface RunsStore {
    */
   appendCommands(at: BranchOfRun, issued: readonly IssuedCommand[]): Promise<void>;
   /** Replaces the branch's sync point. */
-  putMark(at: BranchOfRun, mark: RunMark): Promise<void>;
+  putSyncPoint(at: BranchOfRun, mark: SyncPoint): Promise<void>;
   /**
    * Creates a branch that shares its parent's first `commandCount` commands. Its number is one more than the highest in
    * use.
    */
-  fork(from: BranchOfRun, commandCount: number, facts: BranchFacts): Promise<BranchOfRun>;
+  fork(from: BranchOfRun, commandCount: number, facts: BranchInfo): Promise<BranchOfRun>;
   renameBranch(at: BranchOfRun, name: string): Promise<void>;
   /** Deletes a branch, which must have no children. */
   deleteBranch(at: BranchOfRun): Promise<void>;
@@ -99,10 +99,10 @@ export interface BranchOfRun {
   readonly branch: number;
 }
 
-export const GREATEST_RUN_COUNT = 20;
+export const MAX_RUN_COUNT = 20;
 
 /** The stored row of a branch. The first `commandCount` commands belong to its parent. */
-export interface BranchRow extends BranchFacts {
+export interface BranchRow extends BranchInfo {
   readonly run: RunId;
   readonly branch: number;
   readonly parent: number | null;
@@ -112,20 +112,20 @@ export interface BranchRow extends BranchFacts {
 /** The part of the store that a live run writes to. */
 export interface RunJournal {
   appendCommands(issued: readonly IssuedCommand[]): Promise<void>;
-  mark(mark: RunMark): Promise<void>;
+  mark(mark: SyncPoint): Promise<void>;
 }
 
 /** Asserts that the command ids are consecutive from `next`. */
-export function demandNext(issued: readonly IssuedCommand[], next: number): void {
+export function assertConsecutiveIds(issued: readonly IssuedCommand[], next: number): void {
   issued.forEach(({ id }, i) => assert(id === next + i, `command ${next + i} to come next, got ${id}`));
 }
 
 export function journalOf(store: RunsStore, at: BranchOfRun): RunJournal {
-  return { appendCommands: (issued) => store.appendCommands(at, issued), mark: (mark) => store.putMark(at, mark) };
+  return { appendCommands: (issued) => store.appendCommands(at, issued), mark: (mark) => store.putSyncPoint(at, mark) };
 }
 
-export const FIRST_BRANCH: BranchFacts = { forkUs: 0, name: '', scriptFromUs: 0 };
-export const OPENED_AS_IT_WAS: OpenBranch = { branch: 0, disks: 0 };
+export const FIRST_BRANCH: BranchInfo = { forkUs: 0, name: '', scriptFromUs: 0 };
+export const INITIAL_OPEN_BRANCH: OpenBranch = { branch: 0, disks: 0 };
 
 /** Returns the name of the database that holds a machine's device in a run. */
 export function machineDatabaseName(run: RunId, host: string, disks = 0): string {

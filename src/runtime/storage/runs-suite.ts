@@ -5,7 +5,7 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import {
   FIRST_BRANCH,
-  GREATEST_RUN_COUNT,
+  MAX_RUN_COUNT,
   journalOf,
   type RunRecord,
   type RunsStore,
@@ -127,7 +127,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       await store.appendCommands(trunk, [issuedCommand(3)]);
       const twig = await store.fork(branch, 3, facts);
       await store.appendCommands(twig, [issuedCommand(3, 888)]);
-      await store.putMark(branch, { atUs: 900, flushSequences: {} });
+      await store.putSyncPoint(branch, { atUs: 900, flushSequences: {} });
       const stored = await store.loadRun(run.id);
       expect(stored?.branches.map((one) => [one.branch, one.parent, one.commandCount, one.mark?.atUs ?? null])).toEqual(
         [
@@ -168,10 +168,10 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
       const store = await harness.open(freshName());
       const first = (await store.createRun(RUN)).run;
       await store.appendCommands({ run: first.id, branch: 0 }, [issuedCommand(0)]);
-      for (let i = 1; i < GREATEST_RUN_COUNT; i++) expect((await store.createRun(RUN)).forgotten).toEqual([]);
+      for (let i = 1; i < MAX_RUN_COUNT; i++) expect((await store.createRun(RUN)).forgotten).toEqual([]);
       expect((await store.createRun(RUN)).forgotten).toEqual([first.id]);
       expect(await store.loadRun(first.id)).toBeNull();
-      expect((await store.listRuns()).length).toBe(GREATEST_RUN_COUNT);
+      expect((await store.listRuns()).length).toBe(MAX_RUN_COUNT);
       await expect(store.appendCommands({ run: first.id, branch: 0 }, [issuedCommand(1)])).rejects.toMatchObject({
         name: 'StorageError',
         problem: { kind: 'lost' },

@@ -1,14 +1,14 @@
 import { assert } from '../../engine/kernel/assert.ts';
 import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
-import { combinedHash, type TraceLanes } from '../../engine/kernel/hash.ts';
-import type { Surroundings } from '../../engine/machine/contract.ts';
+import { combinedHash, type TraceHashState } from '../../engine/kernel/hash.ts';
+import type { Topology } from '../../engine/machine/contract.ts';
 import type { RunnerCheckpoint } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
-import { ANY_EVENT, type EventsOf } from '../../engine/world/markers.ts';
+import { ANY_EVENT, type EventFilter } from '../../engine/world/markers.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
-import { namesZstd } from '../compression/names-zstd.ts';
-import { StorageError, type StorageProblem } from '../storage/contract.ts';
+import { mentionsZstd } from '../compression/mentions-zstd.ts';
+import { StorageError, type StorageFailure } from '../storage/contract.ts';
 import type {
   CommandChecked,
   FromHistory,
@@ -18,7 +18,7 @@ import type {
   ToHistory,
   ToMachine,
 } from './messages.ts';
-import { MachineFailure, Seat, type BootFacts } from './seat.ts';
+import { MachineFailure, MachineWorkerHandle, type BootParams } from './machine-worker-handle.ts';
 
 /** Persists the parts of a run that must survive a page reload. */
 export interface RunJournal {
@@ -33,7 +33,7 @@ export interface ConductorOptions {
   readonly journal: RunJournal;
   storageOf(host: string): MachineStorage;
   /** The virtual time between sync points, at which hashes are also compared. */
-  readonly markEveryUs: number;
+  readonly syncPointIntervalUs: number;
   failed(failure: RunFailure): void;
 }
 
@@ -43,7 +43,7 @@ export interface RunFailure {
   readonly message: string;
   readonly atUs: InstantUs;
   /** The kind of storage failure, or null if storage is not the cause. */
-  readonly problem: StorageProblem['kind'] | null;
+  readonly problem: StorageFailure['kind'] | null;
 }
 
 /** The result of a replay, with the accepted commands in order. */
@@ -64,7 +64,7 @@ export interface OpenRun {
 }
 
 /** A branch to switch to: its number, its commands and its head. */
-export interface LineTarget {
+export interface BranchTarget {
   readonly line: number;
   readonly commands: readonly IssuedCommand[];
   readonly atUs: InstantUs;
@@ -79,19 +79,19 @@ export class Conductor {
   /** The virtual time that the machines have reached and the history has been sent to. */
   nowUs: InstantUs = 0;
   private readonly options: ConductorOptions;
-  private seats: Seat[] = [];
+  private seats: MachineWorkerHandle[] = [];
   private readonly questions = new Map<number, { resolve(message: FromHistory): void; reject(error: Error): void }>();
   private nextRequest = 1;
   private lookaheadUs = 1;
   private seed = 0;
   private epochMs = 0;
-  private surroundings: Surroundings | null = null;
-  private lastMarkUs: InstantUs = 0;
+  private surroundings: Topology | null = null;
+  private lastSyncPointUs: InstantUs = 0;
   private usesZstd = false;
   private busy: Promise<unknown> = Promise.resolve();
   private broken = false;
   /** True if the machines must be rebooted before the next operation. */
-  private mustReseat = false;
+  private mustRestartWorkers = false;
   /** Set once the history Worker has failed, even if no request was pending. */
   private historyFailure: string | null = null;
 
@@ -106,7 +106,7 @@ export class Conductor {
    */
   open(run: OpenRun, prepare: (opened: OpenedRun) => Promise<void>): Promise<OpenedRun> {
     return this.exclusively(async () => {
-      this.usesZstd = namesZstd(run.scenario, run.commands);
+      this.usesZstd = mentionsZstd(run.scenario, run.commands);
       const opened = await this.ask({
         type: 'open',
         request: this.nextRequest++,
@@ -120,14 +120,14 @@ export class Conductor {
       this.seed = run.seed;
       this.epochMs = opened.epochMs;
       this.nowUs = run.atUs;
-      this.lastMarkUs = run.atUs;
+      this.lastSyncPointUs = run.atUs;
       const replayed: OpenedRun = {
         hash: opened.hash,
         commands: opened.commands,
         hosts: opened.machines.map((machine) => machine.spec.host),
       };
       await prepare(replayed);
-      await this.seatAll(opened);
+      await this.bootAllMachines(opened);
       return replayed;
     });
   }
@@ -136,8 +136,8 @@ export class Conductor {
    * Reboots all machines from the history at the last consistent time, using the current `storageOf`. This recovers
    * from a storage failure, and queued operations run afterwards.
    */
-  reseat(): Promise<void> {
-    this.mustReseat = true;
+  restartWorkers(): Promise<void> {
+    this.mustRestartWorkers = true;
     return this.settled();
   }
 
@@ -151,7 +151,7 @@ export class Conductor {
    * there, it fails and changes nothing.
    */
   goTo(
-    target: LineTarget,
+    target: BranchTarget,
     prepare: () => Promise<void>,
   ): Promise<{ readonly ok: true } | { readonly ok: false; readonly reason: string }> {
     return this.exclusively(async () => {
@@ -160,16 +160,16 @@ export class Conductor {
       if (answer.type === 'commandChecked' && !answer.outcome.ok) return answer.outcome;
       assert(answer.type === 'opened', 'an answer to goTo');
       this.nowUs = target.atUs;
-      this.lastMarkUs = target.atUs;
+      this.lastSyncPointUs = target.atUs;
       await prepare();
-      await this.seatAll(answer, this.seats);
+      await this.bootAllMachines(answer, this.seats);
       return { ok: true };
     });
   }
 
   /** Returns the host names of all machines. */
   hosts(): readonly string[] {
-    return this.seats.map((seat) => seat.host);
+    return this.seats.map((handle) => handle.host);
   }
 
   /** Shows another branch beside the open one. */
@@ -188,7 +188,7 @@ export class Conductor {
       while (this.nowUs < untilUs && !this.broken) {
         await this.window(untilUs);
         this.options.history.post({ type: 'advance', toUs: this.nowUs });
-        await this.markIfDue();
+        await this.writeSyncPointIfDue();
       }
     });
   }
@@ -204,15 +204,15 @@ export class Conductor {
       const { outcome } = checked;
       if (!outcome.ok) return outcome;
       await this.options.journal.appendCommands([outcome.issued]);
-      this.usesZstd ||= namesZstd(command);
+      this.usesZstd ||= mentionsZstd(command);
       // The command is now part of the run, even if delivering it fails.
-      await this.handOver(outcome).catch((error: unknown) => this.failWith(error));
+      await this.deliverCommand(outcome).catch((error: unknown) => this.failWith(error));
       return { ok: true, issued: outcome.issued };
     });
   }
 
   /** Returns the time just after the next matching event, or null if there is none within the horizon. */
-  findNext(horizonUs: number, of: EventsOf = ANY_EVENT): Promise<InstantUs | null> {
+  findNext(horizonUs: number, of: EventFilter = ANY_EVENT): Promise<InstantUs | null> {
     return this.exclusively(async () => {
       const found = await this.ask({ type: 'findNext', request: this.nextRequest++, horizonUs, of });
       assert(found.type === 'foundNext', 'an answer to findNext');
@@ -221,10 +221,10 @@ export class Conductor {
   }
 
   /** Returns the current trace hash of the run and of each machine by rank. Rejects if the run has stopped. */
-  hashes(): Promise<{ readonly atUs: InstantUs; readonly lanes: readonly TraceLanes[]; readonly hash: string }> {
+  hashes(): Promise<{ readonly atUs: InstantUs; readonly lanes: readonly TraceHashState[]; readonly hash: string }> {
     return this.exclusively(async () => {
       if (this.broken) throw new Error('The run has stopped.');
-      const lanes = await Promise.all(this.seats.map((seat) => seat.lanes()));
+      const lanes = await Promise.all(this.seats.map((handle) => handle.lanes()));
       return { atUs: this.nowUs, lanes, hash: combinedHash(lanes) };
     });
   }
@@ -233,22 +233,22 @@ export class Conductor {
   async close(): Promise<void> {
     this.broken = true;
     await this.busy.catch(() => undefined);
-    for (const seat of this.seats) seat.retire();
+    for (const handle of this.seats) handle.retire();
   }
 
   private exclusively<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.busy.then(() => (this.mustReseat ? this.seatAnew().then(work) : work()));
+    const result = this.busy.then(() => (this.mustRestartWorkers ? this.rebootMachines().then(work) : work()));
     this.busy = result.catch((error: unknown) => this.failWith(error));
     return result;
   }
 
-  private async seatAnew(): Promise<void> {
-    this.mustReseat = false;
-    this.seats.forEach((seat) => seat.terminate());
+  private async rebootMachines(): Promise<void> {
+    this.mustRestartWorkers = false;
+    this.seats.forEach((handle) => handle.terminate());
     this.broken = false;
     const world = await this.ask({ type: 'checkpoint', request: this.nextRequest++ });
     assert(world.type === 'opened', 'an answer to checkpoint');
-    await this.seatAll(world);
+    await this.bootAllMachines(world);
   }
 
   private failWith(error: unknown): void {
@@ -302,7 +302,7 @@ export class Conductor {
     }
   }
 
-  private facts(): BootFacts {
+  private facts(): BootParams {
     assert(this.surroundings !== null, 'a run that is open');
     return {
       seed: this.seed,
@@ -314,13 +314,16 @@ export class Conductor {
   }
 
   /** Boots all machines, reusing the Workers in `before` that still run the same machine and terminating the rest. */
-  private async seatAll(world: Extract<FromHistory, { type: 'opened' }>, before: readonly Seat[] = []): Promise<void> {
+  private async bootAllMachines(
+    world: Extract<FromHistory, { type: 'opened' }>,
+    before: readonly MachineWorkerHandle[] = [],
+  ): Promise<void> {
     this.seats = [];
     this.surroundings = world.surroundings;
     this.lookaheadUs = world.lookaheadUs;
-    const kept = before.filter((seat) => seat.isAwake() && world.machines[seat.rank]?.spec.host === seat.host);
-    for (const seat of before) if (!kept.includes(seat)) seat.retire();
-    for (const seat of kept) this.seats[seat.rank] = seat;
+    const kept = before.filter((handle) => handle.isAwake() && world.machines[handle.rank]?.spec.host === handle.host);
+    for (const handle of before) if (!kept.includes(handle)) handle.retire();
+    for (const handle of kept) this.seats[handle.rank] = handle;
     await Promise.all(
       world.machines.map(
         (machine) => this.seats[machine.spec.rank]?.bootAgain(machine, this.facts()) ?? this.seat(machine),
@@ -329,32 +332,32 @@ export class Conductor {
   }
 
   private seat(machine: RunnerCheckpoint): Promise<void> {
-    const seat = new Seat(machine, this.options);
-    this.seats[seat.rank] = seat;
-    return seat.boot(machine, this.facts());
+    const handle = new MachineWorkerHandle(machine, this.options);
+    this.seats[handle.rank] = handle;
+    return handle.boot(machine, this.facts());
   }
 
   /** Delivers an accepted command to the affected machines. */
-  private async handOver(accepted: Extract<CommandChecked, { ok: true }>): Promise<void> {
+  private async deliverCommand(accepted: Extract<CommandChecked, { ok: true }>): Promise<void> {
     this.lookaheadUs = accepted.lookaheadUs;
     this.surroundings = accepted.surroundings;
-    for (const seat of this.seats) seat.takeSurroundings(accepted.surroundings);
+    for (const handle of this.seats) handle.setTopology(accepted.surroundings);
     if (accepted.added !== null) await this.seat(accepted.added);
-    for (const { rank, event } of accepted.events) await this.seatOf(rank).takeEvent(event, this.facts());
+    for (const { rank, event } of accepted.events) await this.handleOf(rank).takeEvent(event, this.facts());
   }
 
-  private seatOf(rank: MachineRank): Seat {
-    const seat = this.seats[rank];
-    assert(seat !== undefined, `a seat for machine ${rank}`);
-    return seat;
+  private handleOf(rank: MachineRank): MachineWorkerHandle {
+    const handle = this.seats[rank];
+    assert(handle !== undefined, `a seat for machine ${rank}`);
+    return handle;
   }
 
   private async window(untilUs: InstantUs): Promise<void> {
-    const first = this.seats.reduce((least, seat) => Math.min(least, seat.nextUs), Infinity);
+    const first = this.seats.reduce((least, handle) => Math.min(least, handle.nextUs), Infinity);
     const endUs = Math.min(untilUs, Math.max(this.nowUs + 1, first + this.lookaheadUs));
-    const due = this.seats.filter((seat) => seat.nextUs < endUs);
+    const due = this.seats.filter((handle) => handle.nextUs < endUs);
     const facts = this.facts();
-    const answers = await Promise.all(due.map((seat) => seat.runWindow(endUs, facts)));
+    const answers = await Promise.all(due.map((handle) => handle.runWindow(endUs, facts)));
     for (const answer of answers) this.route(answer, endUs);
     this.nowUs = endUs;
   }
@@ -362,16 +365,16 @@ export class Conductor {
   private route(answer: Extract<FromMachine, { type: 'windowDone' }>, endUs: InstantUs): void {
     for (const outbound of answer.packets) {
       assert(outbound.firstArrivalUs >= endUs, 'packets to arrive after the window');
-      this.seatOf(outbound.to).takePackets(outbound.buffer, outbound.firstArrivalUs);
+      this.handleOf(outbound.to).takePackets(outbound.buffer, outbound.firstArrivalUs);
     }
   }
 
-  private async markIfDue(): Promise<void> {
-    if (this.nowUs - this.lastMarkUs < this.options.markEveryUs) return;
-    this.lastMarkUs = this.nowUs;
-    this.options.history.post({ type: 'mark', lanes: await Promise.all(this.seats.map((seat) => seat.lanes())) });
+  private async writeSyncPointIfDue(): Promise<void> {
+    if (this.nowUs - this.lastSyncPointUs < this.options.syncPointIntervalUs) return;
+    this.lastSyncPointUs = this.nowUs;
+    this.options.history.post({ type: 'mark', lanes: await Promise.all(this.seats.map((handle) => handle.lanes())) });
     const flushSequences: Record<string, number> = {};
-    for (const seat of this.seats) flushSequences[seat.host] = seat.flushSequence;
+    for (const handle of this.seats) flushSequences[handle.host] = handle.flushSequence;
     await this.options.journal.mark({ atUs: this.nowUs, flushSequences });
   }
 }

@@ -4,7 +4,7 @@ import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { checkpointRunner, type RunnerCheckpoint } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { checkCommand, machineEventsOf } from '../../engine/world/commands.ts';
-import { isMarker, isOf } from '../../engine/world/markers.ts';
+import { isMarker, matchesFilter } from '../../engine/world/markers.ts';
 import {
   applyIssued,
   checkpointWorld,
@@ -16,8 +16,8 @@ import {
   type WorldSink,
 } from '../../engine/world/world.ts';
 import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
-import { Line } from '../history/line.ts';
-import { KEEPING_LIMITS, newMoments, thin } from '../history/moments.ts';
+import { BranchHistory } from '../history/branch-history.ts';
+import { CHECKPOINT_LIMITS, newCheckpoints, evictToFit } from '../history/checkpoints.ts';
 import type { CommandChecked, FromHistory, Port, ToHistory } from './messages.ts';
 
 /**
@@ -29,7 +29,7 @@ export interface HistoryObserver {
    * Announces the branch that later calls refer to. `from` is the branch it was forked from, or null if it starts at
    * time zero or was opened before. A branch that starts at time zero is first displayed at `shownUs`.
    */
-  opened(line: Line, from: Line | null, shownUs?: InstantUs): void;
+  opened(line: BranchHistory, from: BranchHistory | null, shownUs?: InstantUs): void;
   traced(record: TraceRecord): void;
   advanced(world: World): void;
   /** Called with all packets as the machines send them. */
@@ -38,7 +38,10 @@ export interface HistoryObserver {
   readonly samples?: { readonly everyUs: InstantUs; take(world: World): void };
   failed(message: string): void;
   /** Sets the branch shown beside the open one. Null ends the comparison. */
-  compared?(line: Line | null, upcoming: readonly { readonly atUs: InstantUs; readonly command: Command }[]): void;
+  compared?(
+    line: BranchHistory | null,
+    upcoming: readonly { readonly atUs: InstantUs; readonly command: Command }[],
+  ): void;
 }
 
 const FIND_STEP_US = 250_000;
@@ -48,26 +51,26 @@ const FIND_STEP_US = 250_000;
  * committed. It validates commands, and at each sync point compares every machine's hash with that of its Worker.
  */
 export function serveHistory(port: Port<FromHistory, ToHistory>, observer: HistoryObserver, codecs: Codecs): void {
-  let line: Line | null = null;
+  let line: BranchHistory | null = null;
   /** The branches that can be resumed, by number. */
-  let lines = new Map<number, Line>();
+  let lines = new Map<number, BranchHistory>();
   const sink = {
     trace: (record: TraceRecord): void => observer.traced(record),
     packets: (packets: readonly Packet[]): void => observer.sent?.(running(), packets),
   };
-  const open = (): Line => needed(line);
+  const open = (): BranchHistory => requireOpenBranch(line);
   const running = (): World => open().world;
   const run = (toUs: InstantUs): void => runSampled(open(), toUs, sink, observer.samples);
   /** Opens a branch and advances it to the target time. */
-  const goTo = ({ line: number, commands, atUs }: LineAt): void => {
-    line?.forgetNear();
+  const goTo = ({ line: number, commands, atUs }: BranchAt): void => {
+    line?.clearSeekCache();
     const known = lines.get(number);
     const isThere =
       known !== undefined && known.world.nowUs === atUs && known.world.commands.length === commands.length;
-    const from = isThere ? known : nearestLine([...lines.values()], commands);
-    line = isThere ? known : from.fork(Math.min(atUs, from.agreesUntil(commands)));
+    const from = isThere ? known : nearestBranch([...lines.values()], commands);
+    line = isThere ? known : from.fork(Math.min(atUs, from.commonPrefixEndUs(commands)));
     lines.set(number, line);
-    shareMemory([...lines.values()], line);
+    trimInactiveBranches([...lines.values()], line);
     observer.opened(line, isThere ? null : from);
     const { world } = line;
     for (const issued of commands.slice(world.commands.length)) {
@@ -77,7 +80,7 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
     run(atUs);
   };
   /** Returns another branch at its head without changing the open one. */
-  const lineAt = (target: LineAt): Line => {
+  const branchAt = (target: BranchAt): BranchHistory => {
     const known = lines.get(target.line);
     if (known !== undefined && known.world.nowUs === target.atUs) return known;
     const stays = open();
@@ -91,7 +94,7 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
     try {
       switch (message.type) {
         case 'open':
-          line = newLine(message, codecs);
+          line = newBranchHistory(message, codecs);
           lines = new Map([[message.line, line]]);
           observer.opened(line, null, message.atUs);
           for (const { atUs, command } of message.commands) {
@@ -101,12 +104,12 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
           }
           run(message.atUs);
           observer.advanced(running());
-          return port.post(openedAnswer(running(), message.request));
+          return port.post(openedResponse(running(), message.request));
         case 'advance':
           run(message.toUs);
           return observer.advanced(running());
         case 'mark':
-          return port.post(compareLanes(running(), message.lanes));
+          return port.post(compareHashes(running(), message.lanes));
         case 'command':
           return port.post({
             type: 'commandChecked',
@@ -114,17 +117,20 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
             outcome: checkAndApply(running(), message.command),
           });
         case 'checkpoint':
-          return port.post(openedAnswer(running(), message.request));
+          return port.post(openedResponse(running(), message.request));
         case 'goTo': {
           const reason = message.trial === null ? null : checkCommand(open().worldAt(message.atUs), message.trial);
           if (reason !== null)
             return port.post({ type: 'commandChecked', request: message.request, outcome: { ok: false, reason } });
           goTo(message);
           observer.advanced(running());
-          return port.post(openedAnswer(running(), message.request));
+          return port.post(openedResponse(running(), message.request));
         }
         case 'compare':
-          return observer.compared?.(message.with === null ? null : lineAt(message.with), message.with?.upcoming ?? []);
+          return observer.compared?.(
+            message.with === null ? null : branchAt(message.with),
+            message.with?.upcoming ?? [],
+          );
         case 'forgetLine':
           lines.delete(message.line);
           return;
@@ -139,13 +145,16 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
   });
 }
 
-function newLine({ scenario, seed, atUs }: Extract<ToHistory, { type: 'open' }>, codecs: Codecs): Line {
+function newBranchHistory(
+  { scenario, seed, atUs }: Extract<ToHistory, { type: 'open' }>,
+  codecs: Codecs,
+): BranchHistory {
   const world = newWorld(scenario, seed, { codecs });
-  return new Line(world, newMoments(world, KEEPING_LIMITS, atUs));
+  return new BranchHistory(world, newCheckpoints(world, CHECKPOINT_LIMITS, atUs));
 }
 
 /** Runs to `toUs`, pausing at each sampling time. */
-function runSampled(line: Line, toUs: InstantUs, sink: WorldSink, samples: HistoryObserver['samples']): void {
+function runSampled(line: BranchHistory, toUs: InstantUs, sink: WorldSink, samples: HistoryObserver['samples']): void {
   if (samples !== undefined) {
     for (
       let atUs = (Math.floor(line.world.nowUs / samples.everyUs) + 1) * samples.everyUs;
@@ -160,28 +169,29 @@ function runSampled(line: Line, toUs: InstantUs, sink: WorldSink, samples: Histo
 }
 
 function failureOf(error: unknown): Extract<FromHistory, { type: 'failed' }> {
-  const whole = error instanceof Error ? error : new Error(String(error));
-  return { type: 'failed', message: whole.message, stack: whole.stack ?? '' };
+  const cause = error instanceof Error ? error : new Error(String(error));
+  return { type: 'failed', message: cause.message, stack: cause.stack ?? '' };
 }
 
-function needed(line: Line | null): Line {
+function requireOpenBranch(line: BranchHistory | null): BranchHistory {
   if (line === null) throw new Error('no run is open');
   return line;
 }
 
-type LineAt = Pick<Extract<ToHistory, { type: 'goTo' }>, 'line' | 'commands' | 'atUs'>;
+type BranchAt = Pick<Extract<ToHistory, { type: 'goTo' }>, 'line' | 'commands' | 'atUs'>;
 
 /** Returns the branch that shares the longest history with these commands. */
-function nearestLine(lines: readonly Line[], commands: readonly IssuedCommand[]): Line {
-  return lines.reduce((best, one) => (one.agreesUntil(commands) > best.agreesUntil(commands) ? one : best));
+function nearestBranch(lines: readonly BranchHistory[], commands: readonly IssuedCommand[]): BranchHistory {
+  return lines.reduce((best, one) => (one.commonPrefixEndUs(commands) > best.commonPrefixEndUs(commands) ? one : best));
 }
 
 /** Reduces the checkpoints of the branches that are not open. */
-function shareMemory(lines: readonly Line[], open: Line): void {
-  for (const { moments } of lines) if (moments !== open.moments) thin(moments, moments.limits.bytes / 2 / lines.length);
+function trimInactiveBranches(lines: readonly BranchHistory[], open: BranchHistory): void {
+  for (const { moments } of lines)
+    if (moments !== open.moments) evictToFit(moments, moments.limits.bytes / 2 / lines.length);
 }
 
-function openedAnswer(world: World, request: number): FromHistory {
+function openedResponse(world: World, request: number): FromHistory {
   return {
     type: 'opened',
     request,
@@ -210,7 +220,7 @@ function checkAndApply(world: World, command: Extract<ToHistory, { type: 'comman
   };
 }
 
-function compareLanes(world: World, lanes: Extract<ToHistory, { type: 'mark' }>['lanes']): FromHistory {
+function compareHashes(world: World, lanes: Extract<ToHistory, { type: 'mark' }>['lanes']): FromHistory {
   const differing: string[] = [];
   world.runners.forEach((runner, rank) => {
     const live = lanes[rank];
@@ -230,7 +240,7 @@ function findNext(
   let found: InstantUs | null = null;
   const sink = {
     trace: (record: TraceRecord): void => {
-      if (found === null && isMarker(record) && isOf(record, of)) found = record.id.atUs;
+      if (found === null && isMarker(record) && matchesFilter(record, of)) found = record.id.atUs;
     },
   };
   while (found === null && ahead.nowUs < limitUs) runUntil(ahead, Math.min(limitUs, ahead.nowUs + FIND_STEP_US), sink);

@@ -17,12 +17,12 @@ import {
 } from '../../engine/machine/runner.ts';
 import { decodePackets, encodePackets } from './packets.ts';
 import { StorageError } from '../storage/contract.ts';
-import { withoutContent } from '../storage/kept-content.ts';
-import type { DarkMachine, FromMachine, OutboundPackets, Port, ToMachine } from './messages.ts';
+import { withoutContent } from '../storage/offloaded-content.ts';
+import type { PoweredOffMachine, FromMachine, OutboundPackets, Port, ToMachine } from './messages.ts';
 import { needsDevice } from './needs-device.ts';
 
 /** Persists a machine's device. The simulation decides when changes reach it. */
-export interface DeviceKeeper {
+export interface DeviceWriter {
   /** Commits the changes of one window in one transaction; resolves when they are durable. */
   commit(changes: readonly DeviceChange[], atUs: InstantUs): Promise<void>;
   close(): Promise<void>;
@@ -30,7 +30,7 @@ export interface DeviceKeeper {
 
 /** An open device writer and the disk to boot from, including its content. */
 export interface OpenedDevice {
-  readonly keeper: DeviceKeeper;
+  readonly keeper: DeviceWriter;
   readonly disk: DiskState;
 }
 
@@ -40,7 +40,7 @@ export type CodecsFor = (run: { readonly usesZstd: boolean }) => Promise<Codecs>
 export type OpenDevice = (boot: Extract<ToMachine, { type: 'boot' }>) => Promise<OpenedDevice>;
 
 /** The dependencies that the host environment provides to a machine. */
-export interface Equipment {
+export interface MachineDependencies {
   readonly openDevice: OpenDevice;
   readonly codecsFor: CodecsFor;
   readonly programsOf: (role: MachineRole) => Promise<Programs>;
@@ -53,14 +53,14 @@ export interface Equipment {
  */
 export function serveMachine(
   port: Port<FromMachine, ToMachine>,
-  { openDevice, codecsFor, programsOf }: Equipment,
+  { openDevice, codecsFor, programsOf }: MachineDependencies,
 ): void {
   let runner: Runner | null = null;
-  let device: DeviceKeeper | null = null;
-  let keptElsewhere = false;
-  const putOut = async (dark: Runner): Promise<DarkMachine> => {
+  let device: DeviceWriter | null = null;
+  let isPersisted = false;
+  const powerDown = async (dark: Runner): Promise<PoweredOffMachine> => {
     await device?.close();
-    return darkMachine(dark, keptElsewhere);
+    return toPoweredOffMachine(dark, isPersisted);
   };
   let queue: Promise<void> = Promise.resolve();
   const handle = async (message: ToMachine): Promise<void> => {
@@ -79,24 +79,28 @@ export function serveMachine(
         );
         runner.lastUs = message.atUs;
         device = opened.keeper;
-        keptElsewhere = message.storage.kind !== 'memory';
+        isPersisted = message.storage.kind !== 'memory';
         return port.post({
           type: 'booted',
           nextUs: nextEventUs(runner),
-          dark: isDark(runner) ? await putOut(runner) : null,
+          dark: isPoweredOff(runner) ? await powerDown(runner) : null,
         });
       }
       case 'window':
         if (message.usesZstd) await codecsFor(message);
-        return answerWindow(port, { runner: needed(runner), device: needed(device), putOut }, message);
+        return runMachineWindow(
+          port,
+          { runner: requireBooted(runner), device: requireBooted(device), powerDown },
+          message,
+        );
       case 'checkpoint':
-        acceptEvent(needed(runner), message.event);
-        return port.post({ type: 'checkpoint', checkpoint: checkpointRunner(needed(runner)) });
+        acceptEvent(requireBooted(runner), message.event);
+        return port.post({ type: 'checkpoint', checkpoint: checkpointRunner(requireBooted(runner)) });
       case 'lanes':
         return port.post({
           type: 'lanes',
-          lanes: needed(runner).state.lanes,
-          stepCount: needed(runner).state.stepCount,
+          lanes: requireBooted(runner).state.lanes,
+          stepCount: requireBooted(runner).state.stepCount,
         });
       case 'close':
         await device?.close();
@@ -108,49 +112,49 @@ export function serveMachine(
   });
 }
 
-function needed<T>(value: T | null): T {
+function requireBooted<T>(value: T | null): T {
   if (value === null) throw new AssertionError('expected a machine that has booted');
   return value;
 }
 
 /** Converts a fatal error to a message for the page. */
 function failure(error: unknown): FromMachine {
-  const whole = error instanceof Error ? error : new Error(String(error));
-  const problem = whole instanceof StorageError ? whole.problem.kind : null;
+  const cause = error instanceof Error ? error : new Error(String(error));
+  const problem = cause instanceof StorageError ? cause.problem.kind : null;
   return {
     type: 'failed',
     kind: problem === null ? 'assertion' : 'storage',
     problem,
-    message: whole.message,
-    stack: whole.stack ?? '',
+    message: cause.message,
+    stack: cause.stack ?? '',
   };
 }
 
 /** Returns whether the machine is powered off with no pending event that needs its disk. */
-function isDark(runner: Runner): boolean {
+function isPoweredOff(runner: Runner): boolean {
   return runner.state.power === 'off' && !runner.heap.items.some(({ input }) => needsDevice(input));
 }
 
-function darkMachine(runner: Runner, keptElsewhere: boolean): DarkMachine {
+function toPoweredOffMachine(runner: Runner, isPersisted: boolean): PoweredOffMachine {
   const checkpoint = checkpointRunner(runner);
-  if (!keptElsewhere) return { checkpoint, hashes: null };
+  if (!isPersisted) return { checkpoint, hashes: null };
   const { disk, hashes } = withoutContent(checkpoint.state.disk);
   return { checkpoint: { ...checkpoint, state: { ...checkpoint.state, disk } }, hashes };
 }
 
 interface Booted {
   readonly runner: Runner;
-  readonly device: DeviceKeeper;
-  putOut(runner: Runner): Promise<DarkMachine>;
+  readonly device: DeviceWriter;
+  powerDown(runner: Runner): Promise<PoweredOffMachine>;
 }
 
-async function answerWindow(
+async function runMachineWindow(
   port: Port<FromMachine, ToMachine>,
   booted: Booted,
   window: Extract<ToMachine, { type: 'window' }>,
 ): Promise<void> {
   const { runner, device } = booted;
-  const wasDark = isDark(runner);
+  const wasPoweredOff = isPoweredOff(runner);
   if (window.surroundings !== null) runner.environment.surroundings = window.surroundings;
   for (const buffer of window.packets) for (const packet of decodePackets(buffer)) acceptPacket(runner, packet);
   for (const event of window.events) acceptEvent(runner, event);
@@ -159,7 +163,7 @@ async function answerWindow(
   const last = output.deviceChanges[output.deviceChanges.length - 1];
   if (last !== undefined) await device.commit(output.deviceChanges, window.endUs);
   const packets = outbound(output.packets);
-  const dark = !wasDark && isDark(runner) ? await booted.putOut(runner) : null;
+  const dark = !wasPoweredOff && isPoweredOff(runner) ? await booted.powerDown(runner) : null;
   port.post(
     {
       type: 'windowDone',

@@ -1,12 +1,12 @@
 import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
-import type { TraceLanes } from '../../engine/kernel/hash.ts';
-import type { MachineEvent, Surroundings } from '../../engine/machine/contract.ts';
+import type { TraceHashState } from '../../engine/kernel/hash.ts';
+import type { MachineEvent, Topology } from '../../engine/machine/contract.ts';
 import type { RunnerCheckpoint } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
-import type { StorageProblem } from '../storage/contract.ts';
-import type { ContentHashes } from '../storage/kept-content.ts';
+import type { StorageFailure } from '../storage/contract.ts';
+import type { ContentHashes } from '../storage/offloaded-content.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import type { EventsOf } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../engine/world/markers.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 
 /** A message from the conductor to a machine Worker. */
@@ -15,7 +15,7 @@ export type ToMachine =
       readonly type: 'boot';
       readonly seed: number;
       readonly epochMs: number;
-      readonly surroundings: Surroundings;
+      readonly surroundings: Topology;
       readonly checkpoint: RunnerCheckpoint;
       readonly atUs: InstantUs;
       readonly storage: MachineStorage;
@@ -28,7 +28,7 @@ export type ToMachine =
       readonly endUs: InstantUs;
       readonly packets: readonly ArrayBuffer[];
       readonly events: readonly MachineEvent[];
-      readonly surroundings: Surroundings | null;
+      readonly surroundings: Topology | null;
       readonly usesZstd: boolean;
     }
   | { readonly type: 'lanes' }
@@ -46,28 +46,28 @@ export type MachineStorage =
   | { readonly kind: 'left'; readonly database: string; readonly hashes: ContentHashes };
 
 export type FromMachine =
-  | { readonly type: 'booted'; readonly nextUs: InstantUs; readonly dark: DarkMachine | null }
+  | { readonly type: 'booted'; readonly nextUs: InstantUs; readonly dark: PoweredOffMachine | null }
   | {
       readonly type: 'windowDone';
       readonly nextUs: InstantUs;
       readonly packets: readonly OutboundPackets[];
       readonly stepCount: number;
       readonly flushSequence: number | null;
-      readonly dark: DarkMachine | null;
+      readonly dark: PoweredOffMachine | null;
     }
   | { readonly type: 'checkpoint'; readonly checkpoint: RunnerCheckpoint }
-  | { readonly type: 'lanes'; readonly lanes: TraceLanes; readonly stepCount: number }
+  | { readonly type: 'lanes'; readonly lanes: TraceHashState; readonly stepCount: number }
   /** For a storage failure, the message includes its kind. */
   | {
       readonly type: 'failed';
       readonly kind: 'assertion' | 'storage';
-      readonly problem: StorageProblem['kind'] | null;
+      readonly problem: StorageFailure['kind'] | null;
       readonly message: string;
       readonly stack: string;
     };
 
 /** A powered-off machine, which has closed its device and no longer needs a Worker. */
-export interface DarkMachine {
+export interface PoweredOffMachine {
   readonly checkpoint: RunnerCheckpoint;
   /** Null if the disk content is in the checkpoint because it is not persisted. */
   readonly hashes: ContentHashes | null;
@@ -95,7 +95,7 @@ export type ToHistory =
   /** The machines have handled all events before `toUs`. */
   | { readonly type: 'advance'; readonly toUs: InstantUs }
   /** The machines' hashes at the time of the last `advance`. */
-  | { readonly type: 'mark'; readonly lanes: readonly TraceLanes[] }
+  | { readonly type: 'mark'; readonly lanes: readonly TraceHashState[] }
   /** Validates a command at the time of the last `advance` and applies it if it is valid. */
   | { readonly type: 'command'; readonly request: number; readonly command: Command }
   /** Requests a checkpoint of the world at the last `advance`, for booting machines. The response is `opened`. */
@@ -125,14 +125,14 @@ export type ToHistory =
   /** Releases a deleted branch. */
   | { readonly type: 'forgetLine'; readonly line: number }
   /** Finds the next matching event after the last `advance` by running a copy ahead. */
-  | { readonly type: 'findNext'; readonly request: number; readonly horizonUs: number; readonly of: EventsOf };
+  | { readonly type: 'findNext'; readonly request: number; readonly horizonUs: number; readonly of: EventFilter };
 
 export type FromHistory =
   | {
       readonly type: 'opened';
       readonly request: number;
       readonly machines: readonly RunnerCheckpoint[];
-      readonly surroundings: Surroundings;
+      readonly surroundings: Topology;
       readonly lookaheadUs: number;
       readonly epochMs: number;
       readonly hash: string;
@@ -156,7 +156,7 @@ export type CommandChecked =
       readonly events: readonly { readonly rank: MachineRank; readonly event: MachineEvent }[];
       /** Set when the command added a machine. */
       readonly added: RunnerCheckpoint | null;
-      readonly surroundings: Surroundings;
+      readonly surroundings: Topology;
       readonly lookaheadUs: number;
     };
 

@@ -1,5 +1,5 @@
-import { keepDevice, reopenDevice } from '../storage/device-keeper.ts';
-import { withContent } from '../storage/kept-content.ts';
+import { openDiskWriter, reopenDevice } from '../storage/disk-writer.ts';
+import { withContent } from '../storage/offloaded-content.ts';
 import { StorageError } from '../storage/contract.ts';
 import type { OpenDevice } from './machine-host.ts';
 
@@ -20,7 +20,7 @@ export const openDevice: OpenDevice = async ({ checkpoint, storage, atUs }) => {
   const wanted = storage.kind === 'indexeddb' && !storage.fresh ? storage.flushSequence : disk.flushSequence;
   const version = disk.recentDevices.find((recent) => recent.flushSequence === wanted);
   return {
-    keeper: await keepDevice(storage, { files: version?.device ?? disk.device, flushSequence: wanted, atUs }),
+    keeper: await openDiskWriter(storage, { files: version?.device ?? disk.device, flushSequence: wanted, atUs }),
     disk,
   };
 };

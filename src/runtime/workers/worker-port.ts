@@ -19,7 +19,7 @@ export function portOf<Out, In>(end: MessageEnd, close: () => void): Port<Out, I
 }
 
 /** Returns the reason for a Worker's crash, and stops the error from also propagating to the page. */
-export function deathOf(event: ErrorEvent): string {
+export function crashMessageOf(event: ErrorEvent): string {
   event.preventDefault();
   return event.message === '' || event.message === undefined ? NOT_STARTED : event.message;
 }

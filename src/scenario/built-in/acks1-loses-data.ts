@@ -1,6 +1,6 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
-import { consumerOf, producerByHand, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
 
 const FOLLOWER_STOPS_MS = 32_000;
 const KILLED_MS = FOLLOWER_STOPS_MS + 2000;
@@ -35,7 +35,7 @@ export const acks1LosesData: Scenario = {
       },
     ],
     producers: [
-      { name: 'producer-1', config: producerByHand('payments', { acks: '1', 'enable.idempotence': 'false' }) },
+      { name: 'producer-1', config: manualProducer('payments', { acks: '1', 'enable.idempotence': 'false' }) },
     ],
     consumers: [{ name: 'consumer-1', config: consumerOf('payments') }],
   }),

@@ -1,6 +1,6 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
-import { consumerOf, producerByHand, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
 
 const SENT_MS = 30_000;
 /** The record is acknowledged, but the followers do not yet know that it is committed. */
@@ -39,7 +39,7 @@ export const beforeLeaderEpochs: Scenario = {
         assignment: { 0: [3, 1, 2] },
       },
     ],
-    producers: [{ name: 'producer-1', config: producerByHand('payments', { acks: 'all' }) }],
+    producers: [{ name: 'producer-1', config: manualProducer('payments', { acks: 'all' }) }],
     consumers: [{ name: 'consumer-1', config: consumerOf('payments') }],
   }),
   commands: [

@@ -8,7 +8,7 @@ export interface ClusterChoice {
   readonly timing?: Scenario['cluster']['timing'];
   readonly zookeeperServers?: number;
   /** Uses Kafka 3.9 behaviour even if the scenario selects legacy behaviour. */
-  readonly byTodaysRules?: boolean;
+  readonly disableLegacyBehaviour?: boolean;
   /**
    * Makes every group use the consumer protocol (KIP-848), which ZooKeeper-mode brokers reject unless the run enables
    * it.
@@ -19,10 +19,10 @@ export interface ClusterChoice {
 /** Applies the overrides to a scenario. Commands for servers that a smaller ensemble lacks are removed. */
 export function scenarioAsChosen(
   chosen: Scenario,
-  { timing, zookeeperServers, byTodaysRules, groupProtocol }: ClusterChoice,
+  { timing, zookeeperServers, disableLegacyBehaviour, groupProtocol }: ClusterChoice,
 ): Scenario {
-  const today = byTodaysRules === true ? withoutOldRules(chosen) : chosen;
-  const scenario = groupProtocol === 'consumer' ? withNextGeneration(today) : today;
+  const today = disableLegacyBehaviour === true ? withoutLegacyBehaviour(chosen) : chosen;
+  const scenario = groupProtocol === 'consumer' ? withConsumerProtocol(today) : today;
   const { cluster, commands } = scenario;
   if (
     (timing ?? cluster.timing) === cluster.timing &&
@@ -40,28 +40,28 @@ export function scenarioAsChosen(
   };
 }
 
-function withoutOldRules(scenario: Scenario): Scenario {
+function withoutLegacyBehaviour(scenario: Scenario): Scenario {
   const { features: _, ...cluster } = scenario.cluster;
   return { ...scenario, cluster };
 }
 
-function withNextGeneration({ cluster, commands, ...scenario }: Scenario): Scenario {
+function withConsumerProtocol({ cluster, commands, ...scenario }: Scenario): Scenario {
   return {
     ...scenario,
     cluster: {
       ...cluster,
       features: { ...cluster.features, consumerGroupProtocol: true },
-      consumers: cluster.consumers.map(({ name, config }) => ({ name, config: ofNextGeneration(config) })),
+      consumers: cluster.consumers.map(({ name, config }) => ({ name, config: toConsumerProtocolSpec(config) })),
     },
     commands: commands.map((timed) =>
       timed.command.type === 'addConsumer'
-        ? { ...timed, command: { ...timed.command, config: ofNextGeneration(timed.command.config) } }
+        ? { ...timed, command: { ...timed.command, config: toConsumerProtocolSpec(timed.command.config) } }
         : timed,
     ),
   };
 }
 
-function ofNextGeneration(config: ConsumerSpec): ConsumerSpec {
+function toConsumerProtocolSpec(config: ConsumerSpec): ConsumerSpec {
   return config.group === undefined
     ? config
     : { ...config, configs: { ...config.configs, 'group.protocol': 'consumer' } };

@@ -1,5 +1,5 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
-import { consumerOf, producerByHand, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
 
 const TOMBSTONE_MS = 31_000;
 const END_MS = 100_000;
@@ -47,7 +47,7 @@ export const compaction: Scenario = {
       },
     ],
     producers: [
-      { name: 'prices', config: producerByHand('prices', { acks: 'all' }) },
+      { name: 'prices', config: manualProducer('prices', { acks: 'all' }) },
       {
         name: 'clicks',
         config: { configs: { acks: 'all' }, topic: 'clicks', recordsPerSecond: 3, keyCount: 0, valueBytes: 24 },

@@ -1,10 +1,10 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
-import { consumerOf, producerByHand, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
 
-const LOST_ANSWER_MS = 32_000;
-const HEALED_MS = LOST_ANSWER_MS + 14_000;
+const LOST_RESPONSE_MS = 32_000;
+const HEALED_MS = LOST_RESPONSE_MS + 14_000;
 const TYPO_MS = 70_000;
-const MENDED_MS = TYPO_MS + 5200;
+const FIXED_MS = TYPO_MS + 5200;
 const END_MS = 100_000;
 
 /** The producers differ only in that one uses the defaults from before Kafka 3.0 and the other the current ones. */
@@ -41,11 +41,11 @@ export const duplicatesAndIdempotence: Scenario = {
     producers: [
       {
         name: 'careless',
-        config: producerByHand('careless', { 'enable.idempotence': 'false', 'retry.backoff.ms': '2000' }),
+        config: manualProducer('careless', { 'enable.idempotence': 'false', 'retry.backoff.ms': '2000' }),
       },
       {
         name: 'careful',
-        config: producerByHand('careful', { 'enable.idempotence': 'true', 'retry.backoff.ms': '2000' }),
+        config: manualProducer('careful', { 'enable.idempotence': 'true', 'retry.backoff.ms': '2000' }),
       },
     ],
     consumers: [
@@ -55,8 +55,8 @@ export const duplicatesAndIdempotence: Scenario = {
   }),
   commands: [
     ...sendBoth(28_000, 'first'),
-    ...both(LOST_ANSWER_MS, (client) => ({ type: 'cutLink', from: 'b1', to: client, oneWay: true })),
-    ...sendBoth(LOST_ANSWER_MS + 200, 'paid'),
+    ...both(LOST_RESPONSE_MS, (client) => ({ type: 'cutLink', from: 'b1', to: client, oneWay: true })),
+    ...sendBoth(LOST_RESPONSE_MS + 200, 'paid'),
     ...both(HEALED_MS, (client) => ({ type: 'healLink', from: 'b1', to: client, oneWay: true })),
     { atMs: TYPO_MS - 22_000, command: { type: 'killProcess', machine: 'b3' } },
     // A slow link leaves time to see two records in flight.
@@ -70,7 +70,7 @@ export const duplicatesAndIdempotence: Scenario = {
       atMs: TYPO_MS + 3300,
       command: { type: 'alterConfig', topic, set: { 'min.insync.replicas': '2' } },
     })),
-    ...sendBoth(MENDED_MS, 'cancelled'),
+    ...sendBoth(FIXED_MS, 'cancelled'),
   ],
   text: {
     en: [
@@ -87,9 +87,9 @@ export const duplicatesAndIdempotence: Scenario = {
     ].join('\n\n'),
   },
   claims: [
-    { type: 'logEquals', atMs: LOST_ANSWER_MS + 6000, topic: 'careless', partition: 0, records: ['first', 'paid'] },
-    { type: 'logEquals', atMs: LOST_ANSWER_MS + 6000, topic: 'careful', partition: 0, records: ['first', 'paid'] },
-    { type: 'acknowledged', sinceMs: LOST_ANSWER_MS, atMs: LOST_ANSWER_MS + 6000, acks: -1, atMost: 0 },
+    { type: 'logEquals', atMs: LOST_RESPONSE_MS + 6000, topic: 'careless', partition: 0, records: ['first', 'paid'] },
+    { type: 'logEquals', atMs: LOST_RESPONSE_MS + 6000, topic: 'careful', partition: 0, records: ['first', 'paid'] },
+    { type: 'acknowledged', sinceMs: LOST_RESPONSE_MS, atMs: LOST_RESPONSE_MS + 6000, acks: -1, atMost: 0 },
     { type: 'logEquals', atMs: TYPO_MS, topic: 'careless', partition: 0, records: ['first', 'paid', 'paid'] },
     { type: 'logEquals', atMs: TYPO_MS, topic: 'careful', partition: 0, records: ['first', 'paid'] },
     {

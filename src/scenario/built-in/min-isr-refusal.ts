@@ -1,5 +1,5 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
-import { consumerOf, ordersTopic, producerByHand, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, ordersTopic, manualProducer, threeBrokers } from '../format/building-blocks.ts';
 
 const FIRST_STOPS_MS = 28_000;
 const SECOND_STOPS_MS = 38_000;
@@ -24,7 +24,7 @@ export const minIsrRefusal: Scenario = {
     producers: [
       {
         name: 'producer-all',
-        config: producerByHand('orders', {
+        config: manualProducer('orders', {
           acks: 'all',
           'enable.idempotence': 'false',
           retries: '2',
@@ -32,7 +32,7 @@ export const minIsrRefusal: Scenario = {
           'delivery.timeout.ms': '12000',
         }),
       },
-      { name: 'producer-one', config: producerByHand('orders', { acks: '1', 'enable.idempotence': 'false' }) },
+      { name: 'producer-one', config: manualProducer('orders', { acks: '1', 'enable.idempotence': 'false' }) },
     ],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),

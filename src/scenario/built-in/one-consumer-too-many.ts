@@ -17,7 +17,7 @@ const MEMBER: ConsumerSpec = {
 };
 
 /** Returns claims on each member's last assignment before `atMs`, keyed by member number. */
-function given(
+function assignmentClaims(
   sinceMs: number,
   atMs: number,
   partitions: Readonly<Record<number, readonly string[]>>,
@@ -64,8 +64,8 @@ export const oneConsumerTooMany: Scenario = {
     ].join('\n\n'),
   },
   claims: [
-    ...given(0, FOURTH_JOINS_MS, { 1: ['orders-0'], 2: ['orders-1'], 3: ['orders-2'] }),
-    ...given(FOURTH_JOINS_MS, KILL_MS, { 1: ['orders-0'], 2: ['orders-1'], 3: ['orders-2'], 4: [] }),
+    ...assignmentClaims(0, FOURTH_JOINS_MS, { 1: ['orders-0'], 2: ['orders-1'], 3: ['orders-2'] }),
+    ...assignmentClaims(FOURTH_JOINS_MS, KILL_MS, { 1: ['orders-0'], 2: ['orders-1'], 3: ['orders-2'], 4: [] }),
     { type: 'traceCount', atMs: KILL_MS, event: 'RecordsConsumed', where: { client: 'consumer-4' }, atMost: 0 },
     // The partition is not consumed until the dead member's session expires.
     {
@@ -85,9 +85,9 @@ export const oneConsumerTooMany: Scenario = {
       atLeast: 1,
       atMost: 1,
     },
-    ...given(KILL_MS, BACK_MS, { 2: ['orders-0'], 3: ['orders-1'], 4: ['orders-2'] }),
-    ...given(BACK_MS, GROW_MS, { 4: [] }),
-    ...given(GROW_MS, END_MS, { 1: ['orders-0'], 2: ['orders-1'], 3: ['orders-2'], 4: ['orders-3'] }),
+    ...assignmentClaims(KILL_MS, BACK_MS, { 2: ['orders-0'], 3: ['orders-1'], 4: ['orders-2'] }),
+    ...assignmentClaims(BACK_MS, GROW_MS, { 4: [] }),
+    ...assignmentClaims(GROW_MS, END_MS, { 1: ['orders-0'], 2: ['orders-1'], 3: ['orders-2'], 4: ['orders-3'] }),
     { type: 'noAcknowledgedRecordLost', atMs: END_MS },
     { type: 'invariantsHold', atMs: END_MS },
   ],

@@ -36,8 +36,8 @@ test.each([
   'rejects and loses no record during a rolling restart: %s timing, %i records per second, seed %i',
   (timing, rate, seed) => {
     const run = playScenario(rolled(timing, rate), { seed });
-    expect(run.claims.map(({ claim, judgement }) => [claim.type, judgement?.holds, judgement?.found.en])).toEqual(
-      run.claims.map(({ claim, judgement }) => [claim.type, true, judgement?.found.en]),
+    expect(run.claims.map(({ claim, verdict }) => [claim.type, verdict?.holds, verdict?.found.en])).toEqual(
+      run.claims.map(({ claim, verdict }) => [claim.type, true, verdict?.found.en]),
     );
   },
 );

@@ -1,5 +1,5 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
-import { consumerOf, producerByHand, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, manualProducer, threeBrokers } from '../format/building-blocks.ts';
 
 const FIRST_MS = 32_000;
 const ABORTED_MS = 58_000;
@@ -34,7 +34,7 @@ export const transactions: Scenario = {
       { topic: 'debits', partitionCount: 1, replicationFactor: 3, assignment: { 0: [1, 2, 3] } },
       { topic: 'credits', partitionCount: 1, replicationFactor: 3, assignment: { 0: [2, 3, 1] } },
     ],
-    producers: [{ name: 'transfer', config: producerByHand('debits', TRANSACTIONAL) }],
+    producers: [{ name: 'transfer', config: manualProducer('debits', TRANSACTIONAL) }],
     consumers: [
       {
         name: 'committed',
@@ -57,7 +57,7 @@ export const transactions: Scenario = {
     ...transfer(OPEN_MS + 500, 'transfer-3'),
     {
       atMs: ZOMBIE_MS,
-      command: { type: 'addProducer', name: 'successor', config: producerByHand('debits', TRANSACTIONAL) },
+      command: { type: 'addProducer', name: 'successor', config: manualProducer('debits', TRANSACTIONAL) },
     },
     act(ZOMBIE_MS + 18_000, 'commitTransaction'),
     { atMs: ZOMBIE_MS + 22_000, command: { type: 'beginTransaction', client: 'successor' } },

@@ -1,5 +1,5 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
-import { consumerOf, ordersTopic, producerByHand, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, ordersTopic, manualProducer, threeBrokers } from '../format/building-blocks.ts';
 
 const LOST_MS = 30_000;
 const BROKER_KILLED_MS = 42_000;
@@ -24,7 +24,7 @@ export const zookeeperMajority: Scenario = {
   seed: 4,
   cluster: threeBrokers({
     topics: [ordersTopic(2)],
-    producers: [{ name: 'producer-1', config: producerByHand('orders', { acks: 'all' }) }],
+    producers: [{ name: 'producer-1', config: manualProducer('orders', { acks: 'all' }) }],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
   commands: [

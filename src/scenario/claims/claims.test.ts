@@ -5,9 +5,9 @@ import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { projectView } from '../../projection/cluster/project.ts';
 import { acks1LosesData } from '../built-in/acks1-loses-data.ts';
 import { minIsrRefusal } from '../built-in/min-isr-refusal.ts';
-import { claimWords } from './claim-words.ts';
-import type { Evidence } from './evidence.ts';
-import { judge } from './judge.ts';
+import { describeClaim } from './describe-claim.ts';
+import type { ClaimContext } from './claim-context.ts';
+import { evaluateClaim } from './evaluate-claim.ts';
 import { passed, playScenario, type ScenarioRun } from '../../runtime/in-process/play-scenario.ts';
 
 const payments0 = { topic: 'payments', partition: 0 } as const;
@@ -19,8 +19,8 @@ function withClaims(scenario: Scenario, claims: readonly Claim[]): Scenario {
 }
 
 /** Returns whether each claim holds, by default in the scenario that loses a record. */
-function judged(claims: readonly Claim[], scenario: Scenario = acks1LosesData): boolean[] {
-  return playScenario(withClaims(scenario, claims)).claims.map(({ judgement }) => judgement?.holds === true);
+function evaluateClaims(claims: readonly Claim[], scenario: Scenario = acks1LosesData): boolean[] {
+  return playScenario(withClaims(scenario, claims)).claims.map(({ verdict }) => verdict?.holds === true);
 }
 
 describe('claim evaluation time', () => {
@@ -28,7 +28,7 @@ describe('claim evaluation time', () => {
     const killed = { type: 'process', machine: 'b1' } as const;
     const count = { type: 'traceCount', event: 'ProcessKilled', where: { host: 'b1' } } as const;
     expect(
-      judged([
+      evaluateClaims([
         { ...killed, atMs: KILLED_MS, is: 'running' },
         { ...killed, atMs: KILLED_MS + 0.001, is: 'killed' },
         { ...count, atMs: KILLED_MS, atMost: 0 },
@@ -48,7 +48,7 @@ describe('claim evaluation time', () => {
         { type: 'leader', atMs: 29_123.457, ...payments0, leader: 1 },
       ]),
     );
-    expect(many.claims.map(({ judgement }) => judgement?.holds)).toEqual([true, true, true]);
+    expect(many.claims.map(({ verdict }) => verdict?.holds)).toEqual([true, true, true]);
     expect(many.traceHash).toBe(plain.traceHash);
   });
 });
@@ -110,10 +110,10 @@ describe('a false claim', () => {
     );
   });
 
-  test.each(all.map(([claim, found], i) => [claimWords(claim).en, i, found] as const))('%s', (_, i, found) => {
-    expect(run.claims[i]?.judgement?.holds).toBe(false);
-    expect(run.claims[i]?.judgement?.found.en).toMatch(found);
-    expect(run.claims[i]?.judgement?.found.ko).not.toBe('');
+  test.each(all.map(([claim, found], i) => [describeClaim(claim).en, i, found] as const))('%s', (_, i, found) => {
+    expect(run.claims[i]?.verdict?.holds).toBe(false);
+    expect(run.claims[i]?.verdict?.found.en).toMatch(found);
+    expect(run.claims[i]?.verdict?.found.ko).not.toBe('');
   });
 
   test('fails the run', () => {
@@ -122,43 +122,47 @@ describe('a false claim', () => {
 });
 
 describe('safety claims', () => {
-  function evidenceAtEnd(ghosts: Evidence['ghosts']): Evidence {
+  function evidenceAtEnd(checkerState: ClaimContext['checkerState']): ClaimContext {
     const player = newPlayer(acks1LosesData);
     playUntil(player, 1000);
-    const view = projectView({ world: player.world, ghosts: player.checker.ghosts, events: [] });
-    return { world: player.world, view, viewAt: () => view, trace: [], ghosts, refusals: [] };
+    const view = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
+    return { world: player.world, view, viewAt: () => view, trace: [], checkerState, refusals: [] };
   }
   const at = { atUs: 1, machine: 0, step: 1 };
 
   test('detects an invariant violation and a voided guarantee', () => {
     const broken = evidenceAtEnd({
-      breaches: [{ invariant: 'one-leader-an-epoch', at, detail: 'two leaders' }],
+      violations: [{ invariant: 'one-leader-an-epoch', at, detail: 'two leaders' }],
       losses: [{ at, kind: 'unclean election', partition: 'payments-0', fromOffset: 4, recordCount: 1 }],
       cleanedBelow: new Map(),
     });
-    expect(judge({ type: 'invariantsHold', ...ended }, broken)).toMatchObject({
+    expect(evaluateClaim({ type: 'invariantsHold', ...ended }, broken)).toMatchObject({
       holds: false,
       found: { en: 'one-leader-an-epoch: two leaders' },
     });
-    expect(judge({ type: 'promiseVoided', ...ended, ...payments0, kind: 'unclean election' }, broken).holds).toBe(true);
     expect(
-      judge({ type: 'promiseVoided', ...ended, ...payments0, kind: 'power cut of every in-sync copy' }, broken),
+      evaluateClaim({ type: 'promiseVoided', ...ended, ...payments0, kind: 'unclean election' }, broken).holds,
+    ).toBe(true);
+    expect(
+      evaluateClaim({ type: 'promiseVoided', ...ended, ...payments0, kind: 'power cut of every in-sync copy' }, broken),
     ).toMatchObject({
       holds: false,
       found: { en: 'payments-0: unclean election' },
     });
     expect(
-      judge({ type: 'invariantsHold', ...ended }, evidenceAtEnd({ breaches: [], losses: [], cleanedBelow: new Map() }))
-        .holds,
+      evaluateClaim(
+        { type: 'invariantsHold', ...ended },
+        evidenceAtEnd({ violations: [], losses: [], cleanedBelow: new Map() }),
+      ).holds,
     ).toBe(true);
   });
 
   test('fails the run on a violation or an unreached claim', () => {
     const run = playScenario(withClaims(minIsrRefusal, [{ type: 'invariantsHold', atMs: 2000 }]), { untilMs: 3000 });
     expect(passed(run)).toBe(true);
-    expect(passed({ ...run, breaches: [{ invariant: 'committed-prefix', at, detail: 'x' }] })).toBe(false);
+    expect(passed({ ...run, violations: [{ invariant: 'committed-prefix', at, detail: 'x' }] })).toBe(false);
     const short = playScenario(withClaims(minIsrRefusal, [{ type: 'invariantsHold', atMs: 2000 }]), { untilMs: 1000 });
-    expect(short.claims[0]?.judgement).toBeNull();
+    expect(short.claims[0]?.verdict).toBeNull();
     expect(passed(short)).toBe(false);
   });
 });
@@ -192,10 +196,13 @@ describe('rejected commands', () => {
     expect(run.unexpected).toEqual([]);
     expect(passed(run)).toBe(true);
     expect(
-      judged([{ type: 'commandRefused', atMs: 2000, command: 'resumeProcess', because: 'of the weather' }], refusals),
+      evaluateClaims(
+        [{ type: 'commandRefused', atMs: 2000, command: 'resumeProcess', because: 'of the weather' }],
+        refusals,
+      ),
     ).toEqual([false]);
     expect(
-      judged([{ type: 'commandRefused', atMs: 40_000, sinceMs: 2000, command: 'resumeProcess' }], refusals),
+      evaluateClaims([{ type: 'commandRefused', atMs: 40_000, sinceMs: 2000, command: 'resumeProcess' }], refusals),
     ).toEqual([false]);
   });
 });

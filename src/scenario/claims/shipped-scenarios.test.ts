@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Claim } from '../../engine/world/claim.ts';
 import { ENGINE_VERSION } from '../engine-version.ts';
 import { builtInScenarios } from '../built-in/built-in-scenarios.ts';
-import { claimWords } from './claim-words.ts';
+import { describeClaim } from './describe-claim.ts';
 import { falseVersion } from './false-claims.test-support.ts';
 import { passed, playScenario } from '../../runtime/in-process/play-scenario.ts';
 
@@ -17,8 +17,8 @@ describe.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as co
   test('satisfies every claim and matches the golden trace hash', () => {
     const run = playScenario(scenario);
     const broken = run.claims
-      .filter(({ judgement }) => judgement?.holds !== true)
-      .map(({ claim, judgement }) => `${claimWords(claim).en} Found: ${judgement?.found.en}`);
+      .filter(({ verdict }) => verdict?.holds !== true)
+      .map(({ claim, verdict }) => `${describeClaim(claim).en} Found: ${verdict?.found.en}`);
     expect(broken).toEqual([]);
     expect(passed(run)).toBe(true);
     expect(run.traceHash, `the trace hash of ${name}. ${RENEW}`).toBe(GOLDEN.traceHashes[name]);
@@ -29,13 +29,13 @@ describe.each(builtInScenarios.map((scenario) => [scenario.name, scenario] as co
     expect(opposites.length).toBeGreaterThan(10);
     const run = playScenario({ ...scenario, claims: opposites });
     expect(
-      run.claims.filter(({ judgement }) => judgement?.holds !== false).map(({ claim }) => claimWords(claim).en),
+      run.claims.filter(({ verdict }) => verdict?.holds !== false).map(({ claim }) => describeClaim(claim).en),
     ).toEqual([]);
   });
 
   test('describes each claim in one complete sentence in both languages', () => {
     for (const claim of scenario.claims) {
-      const { en, ko } = claimWords(claim);
+      const { en, ko } = describeClaim(claim);
       expect(en).toMatch(/^(At|By|From|Up to) .*\.$/);
       expect(ko).toMatch(/^\d.*[.]$/);
       expect(en + ko).not.toMatch(/undefined|null|NaN|\[object|\([이은을과으]\)/);

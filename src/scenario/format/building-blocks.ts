@@ -51,7 +51,7 @@ export function steadyProducer(recordsPerSecond: number): ProducerSpec {
 }
 
 /** Returns a producer that sends only on command, without lingering. */
-export function producerByHand(topic: string, configs: Readonly<Record<string, string>>): ProducerSpec {
+export function manualProducer(topic: string, configs: Readonly<Record<string, string>>): ProducerSpec {
   return { configs: { 'linger.ms': '0', ...configs }, topic, recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };
 }
 

@@ -2,25 +2,13 @@ import * as v from 'valibot';
 import type { Claim, ClaimOf, EventPattern, PatternValue } from '../../engine/world/claim.ts';
 import { traceFieldsOf, type TraceField } from '../../projection/trace-fields.ts';
 import { instantMs, machineName } from './parse-command.ts';
-import {
-  demanding,
-  flag,
-  integer,
-  list,
-  object,
-  oneOf,
-  optional,
-  record,
-  tagged,
-  text,
-  type Parser,
-} from './schema.ts';
+import { refine, flag, integer, list, object, oneOf, optional, record, tagged, text, type Parser } from './schema.ts';
 import { COMMANDS } from '../../engine/world/command.ts';
 import { LIMITS } from '../../engine/world/command-fields.ts';
 
-const MOST_RECORDS = 100_000;
-const MOST_EVENTS = 100;
-const MOST_FIELDS = 20;
+const MAX_RECORDS = 100_000;
+const MAX_EVENTS = 100;
+const MAX_FIELDS = 20;
 
 const atMs = instantMs;
 const topic = text({ least: 1, most: LIMITS.nameChars });
@@ -43,20 +31,20 @@ const patternValue: Parser<PatternValue> = v.union(
     v.string(),
     v.pipe(v.number(), v.finite()),
     v.boolean(),
-    list(v.string(), MOST_RECORDS),
-    list(v.number(), MOST_RECORDS),
+    list(v.string(), MAX_RECORDS),
+    list(v.number(), MAX_RECORDS),
   ],
   'expected text, a number, true, false, or a list of texts or of numbers',
 );
 
-const where = optional(record(patternValue, MOST_FIELDS));
-const pattern: Parser<EventPattern> = demanding(object({ event, where }), patternProblem);
+const where = optional(record(patternValue, MAX_FIELDS));
+const pattern: Parser<EventPattern> = refine(object({ event, where }), validatePattern);
 
 /** One parser per claim type. */
 const CLAIM_PARSERS = {
   leader: object({ type: oneOf('leader'), ...onPartition, leader: brokerIdOrNone, leaderEpoch: optional(count) }),
   isr: object({ type: oneOf('isr'), ...onPartition, isr: brokerIds, anyOrder: optional(always) }),
-  replica: demanding(
+  replica: refine(
     object({
       type: oneOf('replica'),
       ...onPartition,
@@ -84,7 +72,7 @@ const CLAIM_PARSERS = {
   logEquals: object({
     type: oneOf('logEquals'),
     ...onPartition,
-    records: list(recordValue, MOST_RECORDS),
+    records: list(recordValue, MAX_RECORDS),
     brokerId: optional(brokerId),
   }),
   logsAgree: object({ type: oneOf('logsAgree'), ...onPartition }),
@@ -101,7 +89,7 @@ const CLAIM_PARSERS = {
     }),
   ),
   consumed: bounded(object({ type: oneOf('consumed'), ...onPartition, ...bounds, client: machineName })),
-  controller: demanding(
+  controller: refine(
     object({
       type: oneOf('controller'),
       atMs,
@@ -128,14 +116,12 @@ const CLAIM_PARSERS = {
     machine: machineName,
     is: oneOf('starting', 'running', 'paused', 'stopping', 'stopped', 'killed', 'off'),
   }),
-  traceCount: bounded(
-    demanding(object({ type: oneOf('traceCount'), ...span, ...bounds, event, where }), patternProblem),
-  ),
-  inOrder: demanding(object({ type: oneOf('inOrder'), ...span, events: list(pattern, MOST_EVENTS) }), (claim) =>
+  traceCount: bounded(refine(object({ type: oneOf('traceCount'), ...span, ...bounds, event, where }), validatePattern)),
+  inOrder: refine(object({ type: oneOf('inOrder'), ...span, events: list(pattern, MAX_EVENTS) }), (claim) =>
     claim.events.length < 2 ? { path: 'events', reason: 'an order has at least two events' } : null,
   ),
   refused: object({ type: oneOf('refused'), ...span, error: errorName, client: optional(machineName) }),
-  commandRefused: demanding(
+  commandRefused: refine(
     object({
       type: oneOf('commandRefused'),
       ...span,
@@ -174,7 +160,7 @@ const CLAIM_PARSERS = {
 export const claimParser: Parser<Claim> = tagged('a claim', CLAIM_PARSERS);
 
 function bounded<T extends { readonly atLeast?: number; readonly atMost?: number }>(parser: Parser<T>): Parser<T> {
-  return demanding(parser, ({ atLeast, atMost }) => {
+  return refine(parser, ({ atLeast, atMost }) => {
     if (atLeast === undefined && atMost === undefined)
       return { path: '', reason: 'says nothing: it needs atLeast or atMost' };
     if (atLeast === 0 && atMost === undefined) return { path: 'atLeast', reason: 'at least 0 is always so' };
@@ -184,7 +170,7 @@ function bounded<T extends { readonly atLeast?: number; readonly atMost?: number
   });
 }
 
-export function patternProblem(asked: EventPattern): { path: string; reason: string } | null {
+export function validatePattern(asked: EventPattern): { path: string; reason: string } | null {
   const fields = traceFieldsOf(asked.event);
   if (fields === null) return { path: 'event', reason: `there is no event named ${JSON.stringify(asked.event)}` };
   for (const [name, value] of Object.entries(asked.where ?? {})) {
@@ -194,7 +180,7 @@ export function patternProblem(asked: EventPattern): { path: string; reason: str
         path: `where.${name}`,
         reason: `${asked.event} has no such field; it has ${Object.keys(fields).join(', ')}`,
       };
-    const expected = fieldProblem(field, value);
+    const expected = validateField(field, value);
     if (expected !== null)
       return { path: `where.${name}`, reason: `expected ${expected}, got ${JSON.stringify(value)}` };
   }
@@ -202,7 +188,7 @@ export function patternProblem(asked: EventPattern): { path: string; reason: str
 }
 
 /** Returns the expected type if the field can never equal `value`, otherwise null. */
-function fieldProblem(field: TraceField, value: PatternValue): string | null {
+function validateField(field: TraceField, value: PatternValue): string | null {
   const every = (type: 'string' | 'number'): boolean =>
     Array.isArray(value) ? value.every((item) => typeof item === type) : typeof value === type;
   switch (field) {

@@ -1,5 +1,5 @@
 import {
-  demanding,
+  refine,
   flag,
   integer,
   list,
@@ -60,7 +60,7 @@ function parserOfSpec(spec: FieldSpec): Parser<unknown> {
 
 function objectParser(fields: FieldSpecs, check: Check<never> | null): Parser<unknown> {
   const parser = object(Object.fromEntries(Object.entries(fields).map(([name, spec]) => [name, parserOfSpec(spec)])));
-  return check === null ? parser : demanding(parser as Parser<never>, check);
+  return check === null ? parser : refine(parser as Parser<never>, check);
 }
 
 function variantParser(

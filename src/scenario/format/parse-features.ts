@@ -1,8 +1,8 @@
-import { featureProblem, type FeatureSwitches } from '../../engine/protocol/features.ts';
-import { demanding, flag, object, oneOf, optional, type Parser } from './schema.ts';
+import { validateFeatures, type FeatureSwitches } from '../../engine/protocol/features.ts';
+import { refine, flag, object, oneOf, optional, type Parser } from './schema.ts';
 
 /** Parses `cluster.features`, which selects the behaviour of older Kafka versions. */
-export const featuresParser: Parser<FeatureSwitches> = demanding(
+export const featuresParser: Parser<FeatureSwitches> = refine(
   object({
     truncation: optional(oneOf('highWatermark', 'epochEnd', 'commonEpoch', 'fetch')),
     fencesLeaderEpochs: optional(flag),
@@ -13,7 +13,7 @@ export const featuresParser: Parser<FeatureSwitches> = demanding(
     consumerGroupProtocol: optional(flag),
   }),
   (switches) => {
-    const problem = featureProblem(switches);
+    const problem = validateFeatures(switches);
     return problem === null ? null : { path: problem.name, reason: problem.reason };
   },
 );

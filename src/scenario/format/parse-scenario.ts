@@ -1,20 +1,20 @@
 import * as v from 'valibot';
-import { configProblem } from '../../engine/world/config-problem.ts';
+import { validateProgramConfigs } from '../../engine/world/validate-config.ts';
 import type { ClusterSpec, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { timingProfile } from '../../engine/world/timing-profile.ts';
-import { claimProblem } from './claim-problem.ts';
+import { validateClaims } from './validate-claims.ts';
 import { jsonProblem } from './json-problem.ts';
 import { featuresParser } from './parse-features.ts';
 import { claimParser } from './parse-claim.ts';
 import { commandParser, instantMs, machineName, parserOf } from './parse-command.ts';
 import {
-  demanding,
+  refine,
   integer,
   list,
   object,
   oneOf,
   optional,
-  refuse,
+  parseFailure,
   text,
   type Parsed,
   type Parser,
@@ -31,10 +31,10 @@ import {
   CONSUMER_SPEC,
 } from '../../engine/world/command-fields.ts';
 
-const MOST_MACHINES = 50;
-export const MOST_COMMANDS = 10_000;
+const MAX_MACHINES = 50;
+export const MAX_COMMANDS = 10_000;
 /** The maximum length of a scenario file. */
-export const MOST_SCENARIO_CHARS = 2_000_000;
+export const MAX_SCENARIO_CHARS = 2_000_000;
 
 const inBothLanguages = (most: number): Parser<{ readonly en: string; readonly ko: string }> =>
   object({ en: text({ most }), ko: text({ most }) });
@@ -48,7 +48,7 @@ const topicSpec = object({
   assignment: optional(parserOf(ASSIGNMENT)),
 });
 
-export const clusterParser: Parser<ClusterSpec> = demanding(
+export const clusterParser: Parser<ClusterSpec> = refine(
   object({
     mode: oneOf('zookeeper'),
     zookeeperServers: oneOf(1, 3, 5),
@@ -58,24 +58,24 @@ export const clusterParser: Parser<ClusterSpec> = demanding(
         rack: optional(text({ least: 1, most: 60 })),
         startMs: optional(instantMs),
       }),
-      MOST_MACHINES,
+      MAX_MACHINES,
     ),
     brokerConfigs: parserOf(CONFIGS),
     features: optional(featuresParser),
     timing: oneOf('classroom', 'kafka'),
     epochMs: integer({ least: 0, most: 8_640_000_000_000_000 }),
     topics: list(topicSpec, 200),
-    producers: list(object({ name: machineName, config: parserOf(PRODUCER_SPEC) }), MOST_MACHINES),
-    consumers: list(object({ name: machineName, config: parserOf(CONSUMER_SPEC) }), MOST_MACHINES),
+    producers: list(object({ name: machineName, config: parserOf(PRODUCER_SPEC) }), MAX_MACHINES),
+    consumers: list(object({ name: machineName, config: parserOf(CONSUMER_SPEC) }), MAX_MACHINES),
   }),
   (cluster) =>
     cluster.brokers.length === 0
       ? { path: 'brokers', reason: 'a cluster has at least one broker' }
-      : (machineProblem(cluster) ?? configsProblem(cluster)),
+      : (validateMachineNames(cluster) ?? validateClusterConfigs(cluster)),
 );
 
 /** Checks that host names are unique and that clients do not use server names. */
-function machineProblem(cluster: ClusterSpec): { path: string; reason: string } | null {
+function validateMachineNames(cluster: ClusterSpec): { path: string; reason: string } | null {
   const taken = new Set(['admin']);
   for (let myid = 1; myid <= cluster.zookeeperServers; myid++) taken.add(zooKeeperHost(myid));
   for (const [i, broker] of cluster.brokers.entries()) {
@@ -94,9 +94,9 @@ function machineProblem(cluster: ClusterSpec): { path: string; reason: string } 
 }
 
 /** Returns Kafka's error for a config that would stop a broker or client from starting. */
-function configsProblem(cluster: ClusterSpec): { path: string; reason: string } | null {
+function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: string } | null {
   const profile = timingProfile(cluster.timing);
-  const broker = configProblem('broker', cluster.brokerConfigs, profile.brokerConfigs);
+  const broker = validateProgramConfigs('broker', cluster.brokerConfigs, profile.brokerConfigs);
   if (broker !== null) return { path: `brokerConfigs.${broker.name}`, reason: broker.reason };
   for (const kind of ['producers', 'consumers'] as const) {
     for (const [i, client] of cluster[kind].entries()) {
@@ -104,7 +104,7 @@ function configsProblem(cluster: ClusterSpec): { path: string; reason: string } 
         kind === 'producers'
           ? (['producer', profile.producerConfigs] as const)
           : (['consumer', profile.consumerConfigs] as const);
-      const problem = configProblem(program, client.config.configs, base);
+      const problem = validateProgramConfigs(program, client.config.configs, base);
       if (problem !== null) return { path: `${kind}[${i}].config.configs.${problem.name}`, reason: problem.reason };
     }
   }
@@ -118,10 +118,10 @@ const format: Parser<1> = v.literal(1, ({ input, received }) =>
     : `expected 1, got ${received}`,
 );
 
-export const scenarioParser: Parser<Scenario> = demanding(
+export const scenarioParser: Parser<Scenario> = refine(
   object({
     format,
-    name: demanding(text({ least: 1, most: 60 }), (name) =>
+    name: refine(text({ least: 1, most: 60 }), (name) =>
       /^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)
         ? null
         : { path: '', reason: 'a name has small letters, digits and single hyphens between them' },
@@ -129,12 +129,12 @@ export const scenarioParser: Parser<Scenario> = demanding(
     title: inBothLanguages(200),
     seed: integer({ least: 0, most: 4_294_967_295 }),
     cluster: clusterParser,
-    commands: list(timedCommand, MOST_COMMANDS),
+    commands: list(timedCommand, MAX_COMMANDS),
     text: optional(inBothLanguages(LIMITS.textChars)),
     claims: list(claimParser, 1000),
     untilMs: instantMs,
   }),
-  claimProblem,
+  validateClaims,
 );
 
 /** Parses and validates an untrusted scenario. Kafka's own checks happen at run time. */
@@ -144,16 +144,16 @@ export function parseScenario(value: unknown): Parsed<Scenario> {
 
 /** Parses the text of a scenario file. */
 export function parseScenarioText(source: string): Parsed<Scenario> {
-  if (source.length > MOST_SCENARIO_CHARS)
-    return refuse('', `the file has ${source.length} characters, at most ${MOST_SCENARIO_CHARS} are allowed`);
+  if (source.length > MAX_SCENARIO_CHARS)
+    return parseFailure('', `the file has ${source.length} characters, at most ${MAX_SCENARIO_CHARS} are allowed`);
   const problem = jsonProblem(source);
   if (problem !== null)
-    return refuse('', `line ${problem.line}, column ${problem.column}: this is no JSON: ${problem.reason}`);
+    return parseFailure('', `line ${problem.line}, column ${problem.column}: this is no JSON: ${problem.reason}`);
   let value: unknown;
   try {
     value = JSON.parse(source);
   } catch (error) {
-    return refuse('', `this is no JSON: ${error instanceof Error ? error.message : 'it cannot be read'}`);
+    return parseFailure('', `this is no JSON: ${error instanceof Error ? error.message : 'it cannot be read'}`);
   }
   return parseScenario(value);
 }

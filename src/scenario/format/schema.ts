@@ -7,16 +7,16 @@ import * as v from 'valibot';
 export type Parser<T> = v.GenericSchema<unknown, T>;
 export type ParsedBy<P> = P extends Parser<infer T> ? T : never;
 
-export type Parsed<T> = { readonly ok: true; readonly value: T } | Refused;
+export type Parsed<T> = { readonly ok: true; readonly value: T } | ParseFailure;
 
-export interface Refused {
+export interface ParseFailure {
   readonly ok: false;
   /** The location of the error, such as `commands[2].command.machine`. It is empty for the whole value. */
   readonly path: string;
   readonly reason: string;
 }
 
-export function refuse(path: string, reason: string): Refused {
+export function parseFailure(path: string, reason: string): ParseFailure {
   return { ok: false, path, reason };
 }
 
@@ -25,7 +25,7 @@ export function parseWith<T>(parser: Parser<T>, value: unknown, root = ''): Pars
   const result = v.safeParse(parser, value, { abortEarly: true });
   if (result.success) return { ok: true, value: result.output };
   const [{ path = [], message }] = result.issues;
-  return refuse(path.reduce(appendStep, root), message);
+  return parseFailure(path.reduce(appendStep, root), message);
 }
 
 function appendStep(path: string, { type, key }: v.IssuePathItem): string {
@@ -111,7 +111,7 @@ export function record<T>(parser: Parser<T>, maxEntries: number): Parser<Readonl
 export function object<Entries extends v.ObjectEntries>(
   entries: Entries,
 ): Parser<Readonly<v.InferOutput<v.StrictObjectSchema<Entries, string>>>> {
-  const withKnownFields = demanding(anyObject, (value) => {
+  const withKnownFields = refine(anyObject, (value) => {
     const unknown = Object.keys(value).find((name) => !Object.hasOwn(entries, name));
     if (unknown === undefined) return null;
     return {
@@ -131,7 +131,7 @@ export function tagged<Parsers extends Readonly<Record<string, Parser<unknown>>>
   parsers: Parsers,
   tag: 'type' | 'kind' = 'type',
 ): Parser<ParsedBy<Parsers[keyof Parsers]>> {
-  const unknownTag = demanding(
+  const unknownTag = refine(
     v.custom<Readonly<Record<string, unknown>>>(isObject, expected(what)),
     ({ [tag]: name }) => ({
       path: tag,
@@ -158,7 +158,7 @@ function selected<T>(options: readonly Parser<T>[], select: (value: unknown) => 
 }
 
 /** Adds a check to a schema. The check returns a path relative to the value and a reason, or null if it passes. */
-export function demanding<T>(
+export function refine<T>(
   parser: Parser<T>,
   check: (value: T) => { readonly path: string; readonly reason: string } | null,
 ): Parser<T> {

@@ -12,7 +12,7 @@ import { builtInScenarios } from '../built-in/built-in-scenarios.ts';
 import { commandsOf } from '../../runtime/api/script.ts';
 import { decodeLink, encodeLink } from './link.ts';
 import { packJson, unpackJson, writePacked } from './packed-link.ts';
-import type { SharedLook, SharedRun } from './shared-run.ts';
+import type { SharedUiState, SharedRun } from './shared-run.ts';
 import { MAIN_VIEWS, PANEL_TABS } from './view-state.ts';
 
 const LESSON = '#/1/lesson/';
@@ -41,7 +41,7 @@ const commandArbitrary: fc.Arbitrary<Command> = fc.oneof(
   }),
 );
 
-const lookArbitrary: fc.Arbitrary<SharedLook> = fc.record(
+const lookArbitrary: fc.Arbitrary<SharedUiState> = fc.record(
   {
     language: fc.constantFrom('en' as const, 'ko' as const),
     partition: name,

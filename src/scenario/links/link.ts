@@ -6,8 +6,8 @@ import { readReadable, writeReadable } from './readable-link.ts';
 import {
   indexOutOfOrder,
   LINK_LIMITS,
-  LinkProblem,
-  momentProblem,
+  LinkParseError,
+  validateLinkTime,
   type DecodedLink,
   type EncodedLink,
   type SharedRun,
@@ -21,7 +21,7 @@ export const LINK_VERSION = 1;
  */
 export function encodeLink(run: SharedRun): EncodedLink {
   assert(indexOutOfOrder(run.commands) < 0, 'commands in the order of their times');
-  const far = momentProblem(run.momentUs);
+  const far = validateLinkTime(run.momentUs);
   if (far !== null) return { ok: false, reason: `The run does not fit in a link: ${far}. Save it as a file instead.` };
   const builtIn = isBuiltIn(run);
   const readable = builtIn ? writeReadable(run) : null;
@@ -44,17 +44,17 @@ export function encodeLink(run: SharedRun): EncodedLink {
 export function decodeLink(link: string): DecodedLink {
   try {
     if (link.length > LINK_LIMITS.chars)
-      throw new LinkProblem(
+      throw new LinkParseError(
         LINK_LIMITS.chars,
         `the link has ${link.length} characters, at most ${LINK_LIMITS.chars} are allowed`,
       );
     const head = /^#\/(\d{1,9})\//.exec(link);
     if (head === null)
-      throw new LinkProblem(0, `expected a link such as #/${LINK_VERSION}/first-look, got ${quoted(link)}`);
+      throw new LinkParseError(0, `expected a link such as #/${LINK_VERSION}/first-look, got ${quoted(link)}`);
     const version = Number(head[1]);
     return { ok: true, run: readVersion(version, link, head[0].length) };
   } catch (error) {
-    if (error instanceof LinkProblem) return { ok: false, position: error.position, reason: error.message };
+    if (error instanceof LinkParseError) return { ok: false, position: error.position, reason: error.message };
     throw error;
   }
 }
@@ -67,7 +67,7 @@ function readVersion(version: number, link: string, start: number): SharedRun {
         ? readPacked(link.slice(start + 1), start + 1)
         : readReadable(link.slice(start), start);
     default:
-      throw new LinkProblem(
+      throw new LinkParseError(
         2,
         version > LINK_VERSION
           ? `the link has format ${version}, which a newer version of this page made`

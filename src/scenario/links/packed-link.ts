@@ -3,9 +3,9 @@ import { deflateSync, Inflate } from 'fflate';
 import { concatBytes, utf8Decode, utf8Encode } from '../../engine/kernel/bytes.ts';
 import { builtInScenario } from '../built-in/built-in-scenarios.ts';
 import { commandParser } from '../format/parse-command.ts';
-import { MOST_COMMANDS, scenarioParser } from '../format/parse-scenario.ts';
+import { MAX_COMMANDS, scenarioParser } from '../format/parse-scenario.ts';
 import {
-  demanding,
+  refine,
   integer,
   list,
   nullable,
@@ -19,8 +19,15 @@ import {
 } from '../format/schema.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
-import { lookParser } from './look-parser.ts';
-import { forkProblem, indexOutOfOrder, LINK_LIMITS, LinkProblem, momentProblem, type SharedRun } from './shared-run.ts';
+import { uiStateParser } from './ui-state-parser.ts';
+import {
+  validateFork,
+  indexOutOfOrder,
+  LINK_LIMITS,
+  LinkParseError,
+  validateLinkTime,
+  type SharedRun,
+} from './shared-run.ts';
 
 const CHECKSUM_BYTES = 4;
 /** Deflate expands by at most about 1,000 times, so one slice cannot exhaust memory before the size check. */
@@ -42,28 +49,28 @@ const scenarioOrName: Parser<Scenario> = textOr(
   scenarioParser,
 );
 
-const hash = demanding(text({ most: 16 }), (value) =>
+const hash = refine(text({ most: 16 }), (value) =>
   /^[0-9a-f]{16}$/.test(value) ? null : { path: '', reason: 'expected 16 hexadecimal digits' },
 );
 
-const packedRun = demanding(
+const packedRun = refine(
   object({
     scenario: scenarioOrName,
     seed: integer({ least: 0, most: 4_294_967_295 }),
     script: oneOf('played', 'replaced'),
-    commands: list(object({ atUs: instantUs, command: commandParser }), MOST_COMMANDS),
+    commands: list(object({ atUs: instantUs, command: commandParser }), MAX_COMMANDS),
     momentUs: instantUs,
     engineVersion: nullable(integer({ least: 0, most: 1_000_000 })),
     traceHash: nullable(hash),
     branch: optional(object({ name: text({ least: 1, most: LINK_LIMITS.branchNameChars }), forkUs: instantUs })),
-    look: optional(lookParser),
+    look: optional(uiStateParser),
   }),
   (run) => {
     const late = indexOutOfOrder(run.commands);
     if (late >= 0) return { path: `commands[${late}].atUs`, reason: 'is earlier than the command before it' };
-    const far = momentProblem(run.momentUs);
+    const far = validateLinkTime(run.momentUs);
     if (far !== null) return { path: 'momentUs', reason: far };
-    const problem = forkProblem(run.branch ?? null, run.momentUs);
+    const problem = validateFork(run.branch ?? null, run.momentUs);
     return problem === null ? null : { path: 'branch.forkUs', reason: problem };
   },
 );
@@ -84,7 +91,7 @@ export function packJson(value: object): string {
 /** Decodes the output of `writePacked` and throws if it is invalid. `start` is its position in the link. */
 export function readPacked(source: string, start: number): SharedRun {
   const parsed = parseWith(packedRun, unpackJson(source, start));
-  if (!parsed.ok) throw new LinkProblem(start, `${parsed.path === '' ? 'the run' : parsed.path} ${parsed.reason}`);
+  if (!parsed.ok) throw new LinkParseError(start, `${parsed.path === '' ? 'the run' : parsed.path} ${parsed.reason}`);
   const { branch = null, look = {}, ...run } = parsed.value;
   return { ...run, branch, look };
 }
@@ -92,11 +99,11 @@ export function readPacked(source: string, start: number): SharedRun {
 /** Decodes the output of `packJson` and throws if it is invalid. */
 export function unpackJson(source: string, start: number): unknown {
   const bytes = fromBase64Url(source, start);
-  if (bytes.length <= CHECKSUM_BYTES) throw new LinkProblem(start + source.length, 'the link has been cut off');
+  if (bytes.length <= CHECKSUM_BYTES) throw new LinkParseError(start + source.length, 'the link has been cut off');
   const json = inflate(bytes.subarray(CHECKSUM_BYTES), start);
   const checksum = checksumOf(json);
   if (checksum.some((byte, i) => byte !== bytes[i]))
-    throw new LinkProblem(start, 'the link has been damaged on its way: its checksum is wrong');
+    throw new LinkParseError(start, 'the link has been damaged on its way: its checksum is wrong');
   return parseJson(json, start);
 }
 
@@ -114,12 +121,12 @@ function inflate(deflated: Uint8Array, start: number): Uint8Array {
     try {
       inflater.push(deflated.slice(at, end), end === deflated.length);
     } catch {
-      throw new LinkProblem(start, 'the link has been damaged on its way: it cannot be decompressed');
+      throw new LinkParseError(start, 'the link has been damaged on its way: it cannot be decompressed');
     }
     if (sizeBytes > LINK_LIMITS.jsonBytes)
-      throw new LinkProblem(start, `the link holds more than ${LINK_LIMITS.jsonBytes} bytes`);
+      throw new LinkParseError(start, `the link holds more than ${LINK_LIMITS.jsonBytes} bytes`);
   }
-  if (!ended) throw new LinkProblem(start, 'the link has been cut off');
+  if (!ended) throw new LinkParseError(start, 'the link has been cut off');
   return concatBytes(parts);
 }
 
@@ -127,7 +134,7 @@ function parseJson(json: Uint8Array, start: number): unknown {
   try {
     return JSON.parse(utf8Decode(json));
   } catch {
-    throw new LinkProblem(start, 'the link does not hold a run');
+    throw new LinkParseError(start, 'the link does not hold a run');
   }
 }
 

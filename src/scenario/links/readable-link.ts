@@ -1,15 +1,15 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { builtInScenario, builtInScenarios } from '../built-in/built-in-scenarios.ts';
-import { MOST_COMMANDS } from '../format/parse-scenario.ts';
+import { MAX_COMMANDS } from '../format/parse-scenario.ts';
 import { quoted, readCommand, unescapeText } from './readable-command.ts';
 import { escapeText, writeCommand } from './write-command.ts';
-import { LOOK_FIELDS, readLook, writeLook, type Field } from './readable-look.ts';
+import { UI_STATE_FIELDS, readUiState, writeUiState, type Field } from './readable-ui-state.ts';
 import {
-  forkProblem,
+  validateFork,
   indexOutOfOrder,
   LINK_LIMITS,
-  LinkProblem,
-  momentProblem,
+  LinkParseError,
+  validateLinkTime,
   type SharedBranch,
   type SharedCommand,
   type SharedRun,
@@ -32,11 +32,12 @@ export function readTime(source: string, position: number): InstantUs {
   const match = TIME.exec(source);
   const [, whole, fraction = '', unit] = match ?? [];
   if (whole === undefined || unit === undefined)
-    throw new LinkProblem(position, `expected a time such as 12.5s, got ${quoted(source)}`);
+    throw new LinkParseError(position, `expected a time such as 12.5s, got ${quoted(source)}`);
   const decimals = DECIMALS[unit as keyof typeof DECIMALS];
-  if (fraction.length > decimals) throw new LinkProblem(position, `${quoted(source)} is finer than a microsecond`);
+  if (fraction.length > decimals) throw new LinkParseError(position, `${quoted(source)} is finer than a microsecond`);
   const instantUs = Number(whole + fraction.padEnd(decimals, '0'));
-  if (instantUs > LINK_LIMITS.instantUs) throw new LinkProblem(position, `${quoted(source)} is past the end of a day`);
+  if (instantUs > LINK_LIMITS.instantUs)
+    throw new LinkParseError(position, `${quoted(source)} is past the end of a day`);
   return instantUs;
 }
 
@@ -49,7 +50,7 @@ export function writeReadable(run: SharedRun): string | null {
     if (written === null) return null;
     fields.push(`do=${writeTime(atUs)}:${written}`);
   }
-  const look = writeLook(run.look);
+  const look = writeUiState(run.look);
   const branch = run.branch === null ? null : escapeText(run.branch.name);
   if (look === null || (run.branch !== null && branch === null)) return null;
   if (run.branch !== null) fields.push(`branch=${branch}@${writeTime(run.branch.forkUs)}`);
@@ -67,7 +68,7 @@ export function readReadable(source: string, start: number): SharedRun {
   const name = question < 0 ? source : source.slice(0, question);
   const scenario = builtInScenario(name);
   if (scenario === undefined)
-    throw new LinkProblem(
+    throw new LinkParseError(
       start,
       `there is no scenario named ${quoted(name)}; there are ${builtInScenarios.map((one) => one.name).join(', ')}`,
     );
@@ -79,30 +80,31 @@ export function readReadable(source: string, start: number): SharedRun {
     if (field.name === 'do') {
       positions.push(field.position);
       commands.push(readTimedCommand(field));
-      if (commands.length > MOST_COMMANDS) throw new LinkProblem(field.position, `more than ${MOST_COMMANDS} commands`);
-    } else if (single.has(field.name)) throw new LinkProblem(field.position, `${field.name} is given twice`);
+      if (commands.length > MAX_COMMANDS)
+        throw new LinkParseError(field.position, `more than ${MAX_COMMANDS} commands`);
+    } else if (single.has(field.name)) throw new LinkParseError(field.position, `${field.name} is given twice`);
     else single.set(field.name, field);
   }
   const late = indexOutOfOrder(commands);
-  if (late >= 0) throw new LinkProblem(positions[late] ?? start, 'this command is earlier than the one before it');
-  const momentUs = readIfGiven(single.get('t'), readMoment) ?? 0;
-  const branch = readIfGiven(single.get('branch'), readBranch);
-  const problem = forkProblem(branch, momentUs);
-  if (problem !== null) throw new LinkProblem(single.get('branch')?.position ?? start, problem);
+  if (late >= 0) throw new LinkParseError(positions[late] ?? start, 'this command is earlier than the one before it');
+  const momentUs = readOptional(single.get('t'), readLinkTime) ?? 0;
+  const branch = readOptional(single.get('branch'), readBranch);
+  const problem = validateFork(branch, momentUs);
+  if (problem !== null) throw new LinkParseError(single.get('branch')?.position ?? start, problem);
   return {
     scenario,
-    seed: readIfGiven(single.get('seed'), readSeed) ?? scenario.seed,
-    script: readIfGiven(single.get('script'), readScript) ?? 'played',
+    seed: readOptional(single.get('seed'), readSeed) ?? scenario.seed,
+    script: readOptional(single.get('script'), readScript) ?? 'played',
     commands,
     momentUs,
-    engineVersion: readIfGiven(single.get('v'), readVersion),
-    traceHash: readIfGiven(single.get('hash'), readHash),
+    engineVersion: readOptional(single.get('v'), readVersion),
+    traceHash: readOptional(single.get('hash'), readHash),
     branch,
-    look: readLook(single),
+    look: readUiState(single),
   };
 }
 
-const FIELD_NAMES = ['seed', 'script', 'do', 'branch', ...LOOK_FIELDS, 't', 'v', 'hash'];
+const FIELD_NAMES = ['seed', 'script', 'do', 'branch', ...UI_STATE_FIELDS, 't', 'v', 'hash'];
 
 function splitFields(source: string, start: number): Field[] {
   const fields: Field[] = [];
@@ -111,28 +113,31 @@ function splitFields(source: string, start: number): Field[] {
     const equals = part.indexOf('=');
     const name = equals < 0 ? part : part.slice(0, equals);
     if (equals < 0 || !FIELD_NAMES.includes(name))
-      throw new LinkProblem(at, `expected ${FIELD_NAMES.join('=, ')}=, got ${quoted(part)}`);
+      throw new LinkParseError(at, `expected ${FIELD_NAMES.join('=, ')}=, got ${quoted(part)}`);
     fields.push({ name, value: part.slice(equals + 1), position: at + equals + 1 });
     at += part.length + 1;
   }
   return fields;
 }
 
-function readIfGiven<T>(field: Field | undefined, read: (value: string, position: number) => T): T | null {
+function readOptional<T>(field: Field | undefined, read: (value: string, position: number) => T): T | null {
   return field === undefined ? null : read(field.value, field.position);
 }
 
-function readMoment(value: string, position: number): InstantUs {
+function readLinkTime(value: string, position: number): InstantUs {
   const momentUs = readTime(value, position);
-  const problem = momentProblem(momentUs);
-  if (problem !== null) throw new LinkProblem(position, problem);
+  const problem = validateLinkTime(momentUs);
+  if (problem !== null) throw new LinkParseError(position, problem);
   return momentUs;
 }
 
 function readTimedCommand({ value, position }: Field): SharedCommand {
   const colon = value.indexOf(':');
   if (colon < 0)
-    throw new LinkProblem(position, `expected a time and a command such as 8s:killProcess(b1), got ${quoted(value)}`);
+    throw new LinkParseError(
+      position,
+      `expected a time and a command such as 8s:killProcess(b1), got ${quoted(value)}`,
+    );
   return {
     atUs: readTime(value.slice(0, colon), position),
     command: readCommand(value.slice(colon + 1), position + colon + 1),
@@ -143,34 +148,34 @@ function readTimedCommand({ value, position }: Field): SharedCommand {
 function readBranch(value: string, position: number): SharedBranch {
   const at = value.lastIndexOf('@');
   const name = unescapeText(value.slice(0, Math.max(0, at)), position);
-  if (name === '') throw new LinkProblem(position, `expected a branch such as what-if@12.5s, got ${quoted(value)}`);
+  if (name === '') throw new LinkParseError(position, `expected a branch such as what-if@12.5s, got ${quoted(value)}`);
   if (name.length > LINK_LIMITS.branchNameChars)
-    throw new LinkProblem(position, `a branch has a name of at most ${LINK_LIMITS.branchNameChars} characters`);
+    throw new LinkParseError(position, `a branch has a name of at most ${LINK_LIMITS.branchNameChars} characters`);
   return { name, forkUs: readTime(value.slice(at + 1), position + at + 1) };
 }
 
 function readScript(value: string, position: number): SharedRun['script'] {
-  if (value !== 'off') throw new LinkProblem(position, `script can only be off, got ${quoted(value)}`);
+  if (value !== 'off') throw new LinkParseError(position, `script can only be off, got ${quoted(value)}`);
   return 'replaced';
 }
 
 function readSeed(value: string, position: number): number {
-  return readWhole({ value, position, most: 4_294_967_295 });
+  return readInteger({ value, position, most: 4_294_967_295 });
 }
 
 function readVersion(value: string, position: number): number {
-  return readWhole({ value, position, most: 1_000_000 });
+  return readInteger({ value, position, most: 1_000_000 });
 }
 
-function readWhole(source: { readonly value: string; readonly position: number; readonly most: number }): number {
+function readInteger(source: { readonly value: string; readonly position: number; readonly most: number }): number {
   const { value, position, most } = source;
   if (!/^(0|[1-9]\d{0,9})$/.test(value) || Number(value) > most)
-    throw new LinkProblem(position, `expected a whole number up to ${most}, got ${quoted(value)}`);
+    throw new LinkParseError(position, `expected a whole number up to ${most}, got ${quoted(value)}`);
   return Number(value);
 }
 
 function readHash(value: string, position: number): string {
   if (!/^[0-9a-f]{16}$/.test(value))
-    throw new LinkProblem(position, `expected 16 hexadecimal digits, got ${quoted(value)}`);
+    throw new LinkParseError(position, `expected 16 hexadecimal digits, got ${quoted(value)}`);
   return value;
 }

@@ -19,9 +19,9 @@ export interface SharedRun {
   readonly traceHash: string | null;
   /** The branch that the commands belong to, or null for the root branch. */
   readonly branch: SharedBranch | null;
-  readonly look: SharedLook;
+  readonly look: SharedUiState;
   /** Opens the run paused. By default only a link with a hash opens paused. */
-  readonly standsStill?: boolean;
+  readonly startsPaused?: boolean;
 }
 
 /** The name of a branch and the time of its fork. */
@@ -31,7 +31,7 @@ export interface SharedBranch {
 }
 
 /** The sender's UI state. Absent fields keep the recipient's settings. */
-export interface SharedLook {
+export interface SharedUiState {
   readonly language?: 'en' | 'ko';
   /** The focused partition, such as `orders-0`. */
   readonly partition?: string;
@@ -77,7 +77,7 @@ export const LINK_LIMITS = {
 } as const;
 
 /** A parse error at a position in a link. The link decoders catch it and return it as a value. */
-export class LinkProblem extends Error {
+export class LinkParseError extends Error {
   readonly position: number;
 
   constructor(position: number, reason: string) {
@@ -93,13 +93,13 @@ export function indexOutOfOrder(commands: readonly SharedCommand[]): number {
 }
 
 /** Returns an error if the time is too late for a link, otherwise null. */
-export function momentProblem(momentUs: InstantUs): string | null {
+export function validateLinkTime(momentUs: InstantUs): string | null {
   return momentUs > LINK_LIMITS.momentUs
     ? 'the moment is past the first two hours of the run, and all before it would have to be played first'
     : null;
 }
 
 /** Returns an error if the branch forks after the link's time, otherwise null. */
-export function forkProblem(branch: SharedBranch | null, momentUs: InstantUs): string | null {
+export function validateFork(branch: SharedBranch | null, momentUs: InstantUs): string | null {
   return branch !== null && branch.forkUs > momentUs ? 'the branch begins after the moment' : null;
 }

@@ -25,10 +25,10 @@ const STOP_MS = 120_000;
 const WRITTEN_COUNT = 100;
 
 /** Matches the log lines with which a broker reports that it had to recover or reject a log. */
-const COMPLAINT =
+const LOG_WARNING =
   /^\[[^\]]*\] (WARN|ERROR) (kafka\.log|kafka\.server\.(LogDir|checkpoint|metadata|Partition)|kafka\.coordinator|org\.apache\.kafka\.storage)|Recovering unflushed|unclean shutdown|[Cc]orrupt|Truncating/;
 
-interface Site {
+interface BrokerSetup {
   readonly classPath: string;
   readonly disks: string;
   /** Paths of the broker's log dirs. */
@@ -51,13 +51,13 @@ export async function checkBroker(
   // A single log dir is the root of the disk.
   const logDirs = run.logDirs.length === 1 ? [join(disks, 'b1')] : run.logDirs.map((dir) => join(disks, 'b1', dir));
   checks.check('a run of ours writes its disks', playHandover(run, disks));
-  for (const codec of ALL_CODECS) checks.check(`its producers compressed with ${codec}`, codecProblem(logDirs, codec));
+  for (const codec of ALL_CODECS) checks.check(`its producers compressed with ${codec}`, codecError(logDirs, codec));
   const zooKeeperPort = await freePort();
   const brokerPort = await freePort();
-  const site: Site = { classPath, disks, logDirs, folder, address: `127.0.0.1:${brokerPort}` };
+  const site: BrokerSetup = { classPath, disks, logDirs, folder, address: `127.0.0.1:${brokerPort}` };
   const zooKeeper = Server.start(
     'ZooKeeper',
-    { program: 'java', words: zooKeeperWords(site, zooKeeperPort) },
+    { program: 'java', words: zooKeeperArgs(site, zooKeeperPort) },
     join(folder, 'zookeeper.txt'),
   );
   let broker: Server | null = null;
@@ -69,13 +69,13 @@ export async function checkBroker(
     );
     broker = Server.start(
       'Kafka',
-      { program: 'java', words: brokerWords(site, zooKeeperPort, brokerPort) },
+      { program: 'java', words: brokerArgs(site, zooKeeperPort, brokerPort) },
       join(folder, 'kafka.txt'),
     );
     await broker.said(/\[KafkaServer id=1\] started/, START_MS);
     checkStart(broker, checks);
     checkGroup(site, checks);
-    checkServed(site, checks, 'what we wrote');
+    checkConsumed(site, checks, 'what we wrote');
     checkWrites(site, checks);
     checks.check(
       'the real broker stops in order',
@@ -94,16 +94,16 @@ function playHandover(
 ): string | null {
   const path = join(folder, 'handover.json');
   writeFileSync(path, JSON.stringify(handoverScenario(Date.now(), logDirs)));
-  const said: string[] = [];
+  const output: string[] = [];
   const status = runCli(['run', path, '--disk-out', disks], {
-    out: (line) => said.push(line),
-    err: (line) => said.push(line),
+    out: (line) => output.push(line),
+    err: (line) => output.push(line),
   });
-  return status === 0 ? null : said.slice(-5).join('\n');
+  return status === 0 ? null : output.slice(-5).join('\n');
 }
 
 /** Checks with our dump-log that every batch of the codec's topic uses that codec. Returns the error, or null. */
-function codecProblem(logDirs: readonly string[], codec: AnyCodec): string | null {
+function codecError(logDirs: readonly string[], codec: AnyCodec): string | null {
   const files = logDirs.flatMap((dir) => logsOf(dir, topicOf(codec)));
   const lines: string[] = [];
   runCli(['dump-log', ...files], { out: (line) => lines.push(line), err: (line) => lines.push(line) });
@@ -126,7 +126,7 @@ function logsOf(logDir: string, topic: string): readonly string[] {
     );
 }
 
-function zooKeeperWords({ classPath, disks, folder }: Site, port: number): readonly string[] {
+function zooKeeperArgs({ classPath, disks, folder }: BrokerSetup, port: number): readonly string[] {
   const config = join(folder, 'zoo.cfg');
   writeFileSync(
     config,
@@ -135,8 +135,8 @@ function zooKeeperWords({ classPath, disks, folder }: Site, port: number): reado
   return ['-Xmx256m', '-cp', classPath, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', config];
 }
 
-function brokerWords(
-  { classPath, logDirs, folder, address }: Site,
+function brokerArgs(
+  { classPath, logDirs, folder, address }: BrokerSetup,
   zooKeeperPort: number,
   brokerPort: number,
 ): readonly string[] {
@@ -168,7 +168,7 @@ function checkStart(broker: Server, checks: Checks): void {
     'the real broker finds our clean shutdown and skips recovery of every log',
     skippedCount(lines) === partitions ? null : `it skips recovery of ${skippedCount(lines)} logs of ${partitions}`,
   );
-  const complaints = lines.filter((line) => COMPLAINT.test(line) && !/Skipping recovery/.test(line));
+  const complaints = lines.filter((line) => LOG_WARNING.test(line) && !/Skipping recovery/.test(line));
   checks.check(
     'the real broker has no complaint of our files',
     complaints.length === 0 ? null : complaints.slice(0, 5).join('\n'),
@@ -181,7 +181,7 @@ function skippedCount(lines: readonly string[]): number {
 }
 
 /** Checks that a real coordinator loads the group that ours stored, with its members, assignments and offsets. */
-function checkGroup(site: Site, checks: Checks): void {
+function checkGroup(site: BrokerSetup, checks: Checks): void {
   const logDir = site.logDirs.find((dir) => logsOf(dir, GROUP_METADATA_TOPIC).length > 0) ?? '';
   const [group] = readGroups(batchesOf(logDir, { topic: GROUP_METADATA_TOPIC, partition: 0 }), {
     partition: 0,
@@ -206,7 +206,7 @@ function checkGroup(site: Site, checks: Checks): void {
 }
 
 /** Compares the records that a real consumer receives with those that our decoder reads from the logs. */
-function checkServed(site: Site, checks: Checks, what: string): void {
+function checkConsumed(site: BrokerSetup, checks: Checks, what: string): void {
   for (const codec of ALL_CODECS) {
     const topic = topicOf(codec);
     const served = client(site, ['read', site.address, '30000', topic]);
@@ -229,7 +229,7 @@ function sorted(lines: string): string {
     .join('\n');
 }
 
-function checkWrites(site: Site, checks: Checks): void {
+function checkWrites(site: BrokerSetup, checks: Checks): void {
   const { status, err } = client(site, [
     'write',
     site.address,
@@ -240,11 +240,11 @@ function checkWrites(site: Site, checks: Checks): void {
     'a real producer adds to our logs, in all codecs',
     status === 0 ? null : err.split('\n').slice(-5).join('\n'),
   );
-  checkServed(site, checks, 'both');
+  checkConsumed(site, checks, 'both');
 }
 
-function client({ classPath }: Site, words: readonly string[]): ReturnType<typeof runProgram> {
-  return runProgram('java', ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-cp', classPath, CLIENT, ...words], {
+function client({ classPath }: BrokerSetup, args: readonly string[]): ReturnType<typeof runProgram> {
+  return runProgram('java', ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-cp', classPath, CLIENT, ...args], {
     timeoutMs: CLIENT_MS,
   });
 }

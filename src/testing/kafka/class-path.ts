@@ -46,23 +46,23 @@ export function kafkaClassPath(): string {
     'highwater',
     `kafka-${KAFKA_VERSION}-slf4j-simple`,
   );
-  const answer = join(folder, 'class-path.txt');
-  const kept = existsSync(answer) ? readFileSync(answer, 'utf8').trim() : '';
-  if (kept !== '' && kept.split(':').every((jar) => existsSync(jar))) return kept;
+  const cacheFile = join(folder, 'class-path.txt');
+  const cached = existsSync(cacheFile) ? readFileSync(cacheFile, 'utf8').trim() : '';
+  if (cached !== '' && cached.split(':').every((jar) => existsSync(jar))) return cached;
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'pom.xml'), POM);
-  const words = [
+  const args = [
     '-B',
     '-q',
     '-f',
     join(folder, 'pom.xml'),
     'dependency:build-classpath',
-    `-Dmdep.outputFile=${answer}`,
+    `-Dmdep.outputFile=${cacheFile}`,
   ];
-  const { status, out, err } = runProgram('mvn', words, { timeoutMs: RESOLVE_MS });
+  const { status, out, err } = runProgram('mvn', args, { timeoutMs: RESOLVE_MS });
   if (status !== 0)
     throw new Error(
       `Maven could not resolve Kafka ${KAFKA_VERSION}:\n${(out + err).split('\n').slice(0, 8).join('\n')}`,
     );
-  return readFileSync(answer, 'utf8').trim();
+  return readFileSync(cacheFile, 'utf8').trim();
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freePort } from '../../../.ci/ports.mjs';
 import { findConfig, type ConfigOwner } from '../../engine/configs/config-tables.ts';
-import { judgeConfig } from '../../engine/configs/judge-config.ts';
+import { validateConfigValue } from '../../engine/configs/validate-config-value.ts';
 import { runProgram, Server } from './java-process.ts';
 import { difference, type Checks } from './report.ts';
 
@@ -67,7 +67,7 @@ export async function checkConfigs(classPath: string, folder: string, checks: Ch
     'the table of configs is what Kafka defines',
     difference(definitions.out, readFileSync(pathOf('../../engine/protocol/spec/config-definitions.jsonl'), 'utf8')),
   );
-  checkJudgement(java(classPath, [pathOf('KafkaConfigs.java'), 'judge', ...PROBES]).out, checks);
+  checkValidation(java(classPath, [pathOf('KafkaConfigs.java'), 'judge', ...PROBES]).out, checks);
   await checkCalls(classPath, folder, checks);
 }
 
@@ -82,19 +82,19 @@ function java(classPath: string, words: readonly string[], input = ''): ReturnTy
  * Validators that are not compared: we do not load classes, and a few KRaft and tiered storage configs have custom
  * validators.
  */
-const NOT_JUDGED = /^(non-null string|non-empty list|The default value of -1)/;
+const SKIPPED_VALIDATORS = /^(non-null string|non-empty list|The default value of -1)/;
 
-function checkJudgement(verdicts: string, checks: Checks): void {
+function checkValidation(verdicts: string, checks: Checks): void {
   const problems: string[] = [];
   let count = 0;
   for (const line of verdicts.split('\n').filter((text) => text !== '')) {
     const [owner, name, ...theirs] = JSON.parse(line) as [ConfigOwner, string, ...(string | null)[]];
     const def = findConfig(owner, name);
     if (def === undefined) problems.push(`${owner} ${name}: not known here`);
-    else if (def.type !== 'CLASS' && !NOT_JUDGED.test(def.valid ?? ''))
+    else if (def.type !== 'CLASS' && !SKIPPED_VALIDATORS.test(def.valid ?? ''))
       PROBES.forEach((probe, i) => {
         count += 1;
-        const ours = judgeConfig(def, probe);
+        const ours = validateConfigValue(def, probe);
         if (ours !== (theirs[i] ?? null))
           problems.push(`${owner} ${name}=${probe}\nKafka:     ${theirs[i]}\nHighwater: ${ours}`);
       });

@@ -41,7 +41,7 @@ export function checkDumps(classPath: string, folder: string, checks: Checks): v
       checks,
     );
   }
-  checkSpoiltFiles(classPath, folder, checks);
+  checkCorruptFiles(classPath, folder, checks);
 }
 
 interface Dump {
@@ -57,7 +57,7 @@ function compareDumps(title: string, dump: Dump, checks: Checks): void {
 }
 
 function theirDump({ classPath, files, options }: Dump): { readonly out: string; readonly err: string } {
-  const words = [
+  const args = [
     '-Dfile.encoding=UTF-8',
     '-Dsun.stdout.encoding=UTF-8',
     '-cp',
@@ -67,11 +67,11 @@ function theirDump({ classPath, files, options }: Dump): { readonly out: string;
     files.join(','),
     ...options,
   ];
-  const { status, out, err } = runProgram('java', words, { timeoutMs: DUMP_MS });
+  const { status, out, err } = runProgram('java', args, { timeoutMs: DUMP_MS });
   if (status === null) return { out: `no end after ${DUMP_MS} ms`, err };
   // Drop logging and stack traces, which are not part of the tool's contract.
-  const said = err.split('\n').filter((line) => !/^SLF4J|^\[main\] |^\t|^Caused by|^ {4}|^$/.test(line));
-  return { out, err: said.join('\n') };
+  const errorLines = err.split('\n').filter((line) => !/^SLF4J|^\[main\] |^\t|^Caused by|^ {4}|^$/.test(line));
+  return { out, err: errorLines.join('\n') };
 }
 
 function ourDump({ files, options }: Dump): { readonly out: string; readonly err: string } {
@@ -84,14 +84,14 @@ function ourDump({ files, options }: Dump): { readonly out: string; readonly err
   return { out: out.map((line) => `${line}\n`).join(''), err: err.join('\n') };
 }
 
-type Spoil = (bytes: Uint8Array) => Uint8Array;
+type Corruption = (bytes: Uint8Array) => Uint8Array;
 
 const flipped =
-  (at: number): Spoil =>
+  (at: number): Corruption =>
   (bytes) =>
     bytes.map((byte, i) => (i === at ? byte ^ 2 : byte));
 
-const SPOILT: readonly (readonly [string, string, Spoil])[] = [
+const CORRUPTIONS: readonly (readonly [string, string, Corruption])[] = [
   ['a flipped bit in a record', 'g-none-0/00000000000000000120.log', flipped(900)],
   [
     'a batch length of nothing',
@@ -107,14 +107,14 @@ const SPOILT: readonly (readonly [string, string, Spoil])[] = [
   ['a transaction index of another version', 'g-txn-0/00000000000000000004.txnindex', flipped(34)],
 ];
 
-function checkSpoiltFiles(classPath: string, folder: string, checks: Checks): void {
-  SPOILT.forEach(([title, path, spoil], i) => {
+function checkCorruptFiles(classPath: string, folder: string, checks: Checks): void {
+  CORRUPTIONS.forEach(([title, path, corrupt], i) => {
     const to = join(folder, `spoilt-${i}`);
     mkdirSync(to, { recursive: true });
     const from = join(GOLDENS, dirname(path));
     for (const name of readdirSync(from)) copyFileSync(join(from, name), join(to, name));
     const file = join(to, path.slice(path.indexOf('/') + 1));
-    const bytes = spoil(new Uint8Array(readFileSync(join(GOLDENS, path))));
+    const bytes = corrupt(new Uint8Array(readFileSync(join(GOLDENS, path))));
     writeFileSync(file, bytes);
     compareDumps(title, { classPath, files: [file], options: ['--print-data-log'] }, checks);
   });

@@ -2,7 +2,7 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 
 /** The exit status and output of a program. */
-export interface Ended {
+export interface ProgramResult {
   readonly status: number | null;
   readonly out: string;
   readonly err: string;
@@ -13,7 +13,7 @@ export function runProgram(
   program: string,
   words: readonly string[],
   options: { readonly timeoutMs: number; readonly input?: string },
-): Ended {
+): ProgramResult {
   const { timeoutMs, input = '' } = options;
   const ended = spawnSync(program, words, {
     encoding: 'utf8',
@@ -68,7 +68,7 @@ export class Server {
         throw new Error(`${this.name} ended before it said ${pattern.source}:\n${lastLines(this.log)}`);
       if (performance.now() > untilMs)
         throw new Error(`${this.name} did not say ${pattern.source} in ${timeoutMs} ms:\n${lastLines(this.log)}`);
-      await pause(100);
+      await sleep(100);
     }
   }
 
@@ -76,7 +76,7 @@ export class Server {
   async stop(timeoutMs: number): Promise<boolean> {
     const untilMs = performance.now() + timeoutMs;
     this.child.kill('SIGTERM');
-    while (!this.hasEnded && performance.now() < untilMs) await pause(100);
+    while (!this.hasEnded && performance.now() < untilMs) await sleep(100);
     if (this.hasEnded) return true;
     this.kill();
     return false;
@@ -91,7 +91,7 @@ function lastLines(text: string): string {
   return text.split('\n').slice(-15).join('\n');
 }
 
-function pause(ms: number): Promise<void> {
+function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => {
     setTimeout(resolve, ms);
   });

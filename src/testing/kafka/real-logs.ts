@@ -9,7 +9,7 @@ import { batchesBetween } from '../../engine/log/read.ts';
 import { readMetaProperties } from '../../engine/log/meta-properties.ts';
 import { newTestDisk, perform, testConfig } from '../../engine/log/test-support.ts';
 
-export interface Loaded {
+export interface LoadResult {
   readonly title: string;
   readonly problem: string | null;
 }
@@ -18,7 +18,7 @@ export interface Loaded {
  * Checks that our log loads every partition of a log dir that a real broker closed, up to the checkpointed offset and
  * without truncation.
  */
-export function loadRealLogs(logDir: string): readonly Loaded[] {
+export function loadRealLogs(logDir: string): readonly LoadResult[] {
   const files = treeOf(logDir);
   const checkpoint = decodeOffsetCheckpoint(
     utf8Decode(new Uint8Array(readFileSync(join(logDir, 'recovery-point-offset-checkpoint')))),
@@ -26,18 +26,18 @@ export function loadRealLogs(logDir: string): readonly Loaded[] {
   );
   if (!checkpoint.ok) return [{ title: 'we read the checkpoint of a real broker', problem: checkpoint.message }];
   const properties = readMetaProperties(files);
-  const first: Loaded = {
+  const first: LoadResult = {
     title: 'we read meta.properties of a real broker',
     problem: properties.ok ? null : properties.message,
   };
-  const partitions = checkpoint.entries.map(({ topic, partition, offset }): Loaded => {
+  const partitions = checkpoint.entries.map(({ topic, partition, offset }): LoadResult => {
     const title = `our log loads ${topic}-${partition} as a real broker left it, to offset ${offset}`;
-    return { title, problem: loadProblem(files, { topic, partition, offset }) };
+    return { title, problem: loadError(files, { topic, partition, offset }) };
   });
   return [first, ...partitions];
 }
 
-function loadProblem(
+function loadError(
   files: FileTree,
   log: { readonly topic: string; readonly partition: number; readonly offset: number },
 ): string | null {

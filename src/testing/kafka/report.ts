@@ -7,7 +7,7 @@ export class Checks {
   check(title: string, problem: string | null): void {
     if (problem === null) this.passed += 1;
     else this.failed += 1;
-    say(
+    printLine(
       problem === null
         ? `  ok      ${title}`
         : `  FAILED  ${title}\n          ${problem.split('\n').join('\n          ')}`,
@@ -15,7 +15,7 @@ export class Checks {
   }
 }
 
-export function say(line: string): void {
+export function printLine(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 

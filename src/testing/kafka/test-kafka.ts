@@ -5,11 +5,11 @@ import { checkBroker } from './broker-check.ts';
 import { checkConfigs } from './config-check.ts';
 import { checkComposeCommands } from './compose-check.ts';
 import { kafkaClassPath, KAFKA_VERSION, missingPrograms } from './class-path.ts';
-import { checkDamage, checkRecovery } from './damage-check.ts';
+import { checkCorruptLength, checkRecovery } from './corruption-check.ts';
 import { checkDumps } from './dump-check.ts';
-import { checkPlays } from './log-plays.ts';
+import { checkRandomLogOperations } from './log-fuzz-check.ts';
 import { checkMetrics } from './metrics-check.ts';
-import { Checks, say } from './report.ts';
+import { Checks, printLine } from './report.ts';
 import { checkStoredRecords } from './stored-records-check.ts';
 import { checkZnodes } from './znodes-check.ts';
 
@@ -24,7 +24,7 @@ process.exitCode = await testKafka();
 async function testKafka(): Promise<number> {
   const missing = missingPrograms();
   if (missing !== null) {
-    say(
+    printLine(
       `SKIPPED: test:kafka starts a real Kafka ${KAFKA_VERSION}, which needs Java and Maven, and there is no ${missing} here.`,
     );
     return 0;
@@ -34,7 +34,7 @@ async function testKafka(): Promise<number> {
   try {
     const classPath = kafkaClassPath();
     const plays = process.argv.indexOf('--plays');
-    if (plays > 0) checkPlays(classPath, folder, checks, Number(process.argv[plays + 1]));
+    if (plays > 0) checkRandomLogOperations(classPath, folder, checks, Number(process.argv[plays + 1]));
     else {
       if (!process.argv.includes('--clusters')) await checkFiles(classPath, folder, checks);
       await checkClusters(classPath, folder, checks);
@@ -44,36 +44,36 @@ async function testKafka(): Promise<number> {
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-  say(`${checks.passed} passed, ${checks.failed} failed`);
+  printLine(`${checks.passed} passed, ${checks.failed} failed`);
   return checks.failed === 0 && checks.passed > 0 ? 0 : 1;
 }
 
 async function checkFiles(classPath: string, folder: string, checks: Checks): Promise<void> {
-  say(`Kafka ${KAFKA_VERSION}: its dump-log beside ours`);
+  printLine(`Kafka ${KAFKA_VERSION}: its dump-log beside ours`);
   checkDumps(classPath, folder, checks);
-  say(`Kafka ${KAFKA_VERSION}: its log beside ours, on damaged files`);
-  checkDamage(classPath, folder, checks);
+  printLine(`Kafka ${KAFKA_VERSION}: its log beside ours, on damaged files`);
+  checkCorruptLength(classPath, folder, checks);
   checkRecovery(classPath, folder, checks);
-  say(`Kafka ${KAFKA_VERSION}: its log beside ours, whatever happens to it`);
-  checkPlays(classPath, folder, checks);
-  say(`Kafka ${KAFKA_VERSION}: its configs beside ours`);
+  printLine(`Kafka ${KAFKA_VERSION}: its log beside ours, whatever happens to it`);
+  checkRandomLogOperations(classPath, folder, checks);
+  printLine(`Kafka ${KAFKA_VERSION}: its configs beside ours`);
   await checkConfigs(classPath, mkdtempSync(join(folder, 'configs-')), checks);
-  say(`Kafka ${KAFKA_VERSION}: what its coordinators write down`);
+  printLine(`Kafka ${KAFKA_VERSION}: what its coordinators write down`);
   checkStoredRecords({ classPath, records: process.argv.includes('--record') }, checks);
-  say(`Kafka ${KAFKA_VERSION}: its tools and our docker-compose file`);
+  printLine(`Kafka ${KAFKA_VERSION}: its tools and our docker-compose file`);
   checkComposeCommands(classPath, checks);
 }
 
 async function checkClusters(classPath: string, folder: string, checks: Checks): Promise<void> {
   for (const logDirs of [['data'], ['data-1', 'data-2']]) {
-    say(
+    printLine(
       `Kafka ${KAFKA_VERSION} and its ZooKeeper on the disks of a run, ${logDirs.length === 1 ? 'one log dir' : 'two log dirs'}`,
     );
     await checkBroker(classPath, { folder: mkdtempSync(join(folder, 'broker-')), logDirs }, checks);
   }
-  say(`Kafka ${KAFKA_VERSION}: the znodes of a cluster that starts on nothing`);
+  printLine(`Kafka ${KAFKA_VERSION}: the znodes of a cluster that starts on nothing`);
   const records = process.argv.includes('--record');
   await checkZnodes({ classPath, folder: mkdtempSync(join(folder, 'znodes-')), records }, checks);
-  say(`Kafka ${KAFKA_VERSION}: the names of its metrics`);
+  printLine(`Kafka ${KAFKA_VERSION}: the names of its metrics`);
   await checkMetrics({ classPath, folder, records }, checks);
 }

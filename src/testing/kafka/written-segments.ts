@@ -24,9 +24,9 @@ export function writeSegments(codec: AnyCodec, folder: string): readonly string[
   const disk = newTestDisk();
   let log = newTestLog(disk, { 'segment.bytes': '8192', 'index.interval.bytes': '512' });
   for (let i = 0; i < BATCHES; i++) {
-    const { error, log: grown } = appendAsFollower(log, [batchOf(i, codec, log.logEndOffset)], disk.scope);
+    const { error, log: appended } = appendAsFollower(log, [batchOf(i, codec, log.logEndOffset)], disk.scope);
     if (error !== null) throw new Error(`the log refused a batch: ${error}`);
-    log = grown;
+    log = appended;
   }
   closeLog(log, disk.scope);
   perform(disk);

@@ -45,11 +45,11 @@ describe('release c74dcc64', () => {
   test.each(released.links.filter((one) => !isLesson(one)))('the link $name replays', ({ link, shows }) => {
     const decoded = decodeLink(link);
     if (!decoded.ok) throw new Error(decoded.reason);
-    const { breaches, traceHash } = playScenario({
+    const { violations, traceHash } = playScenario({
       ...scenarioOfRun(decoded.run),
       untilMs: decoded.run.momentUs / 1000,
     });
-    expect(breaches).toEqual([]);
+    expect(violations).toEqual([]);
     if (shows.engineVersion === ENGINE_VERSION) expect(traceHash).toBe(shows.traceHash);
   });
 

@@ -1,7 +1,7 @@
 import { lazy, Suspense } from 'react';
 import { usePlayground } from '../context/playground-context.tsx';
-import { fetchWords } from '../i18n/dictionary.ts';
-import { LessonMap, WriteLesson } from '../lessons/parts.ts';
+import { loadStrings } from '../i18n/dictionary.ts';
+import { LessonMap, WriteLesson } from '../lessons/lazy-chunks.ts';
 import { BranchesDialog } from '../dialogs/BranchesDialog.tsx';
 import { AddBrokerDialog, AddConsumerDialog, AddProducerDialog, ProduceDialog } from '../dialogs/ClientDialogs.tsx';
 import { CompareCodecsDialog } from '../dialogs/CompareCodecsDialog.tsx';
@@ -20,7 +20,7 @@ import { DeleteRecordsDialog, TopicSettingsDialog } from '../dialogs/TopicSettin
 const GlossaryDialog = lazy(async () => ({ default: (await import('../glossary/GlossaryDialog.tsx')).GlossaryDialog }));
 /** The palette also searches the actions' English names. */
 const PaletteDialog = lazy(async () => {
-  const [{ PaletteDialog: Part }] = await Promise.all([import('../palette/PaletteDialog.tsx'), fetchWords('en')]);
+  const [{ PaletteDialog: Part }] = await Promise.all([import('../palette/PaletteDialog.tsx'), loadStrings('en')]);
   return { default: Part };
 });
 const ShortcutsDialog = lazy(async () => ({

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { playsOn } from '../../app/store/selectors.ts';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
 import { pageAddress } from '../interactions/page-address.ts';
 import { clockText } from '../layout/timeline-layout.ts';
@@ -8,8 +8,8 @@ import { Stage } from '../stage/Stage.tsx';
 import { StageDefs } from '../stage/StageDefs.tsx';
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
 import { usePageAttributes } from './Page.tsx';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
-import { Failed, LinkRefused, Loading } from './RunStates.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { Failed, InvalidLink, Loading } from './RunStates.tsx';
 import { Flow } from '../panels/frame/parts.ts';
 
 /** `none` shows only the stage and narration. `minimal` adds play, pause, the time and a link to the full page. */
@@ -19,10 +19,10 @@ export type EmbedControls = 'none' | 'minimal';
 export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
   useShortcuts('embedded');
   usePageAttributes();
-  usePlayAtOnce(controls === 'none');
+  useAutoplay(controls === 'none');
   const isLoading = usePlayground((state) => state.phase === 'loading');
   const failure = usePlayground((state) => state.failure);
-  const linkRefusal = usePlayground((state) => state.linkRefusal);
+  const linkError = usePlayground((state) => state.linkError);
   const view = usePlayground((state) => state.look.view);
   return (
     <>
@@ -32,18 +32,18 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
         <footer className="embed-foot">
           {controls === 'minimal' ? <PlayButton /> : null}
           <Narrator />
-          {controls === 'minimal' ? <WholePage /> : null}
+          {controls === 'minimal' ? <OpenFullPage /> : null}
         </footer>
       </div>
-      {isLoading && linkRefusal === null ? <Loading /> : null}
-      {linkRefusal === null ? null : <LinkRefused refusal={linkRefusal} />}
+      {isLoading && linkError === null ? <Loading /> : null}
+      {linkError === null ? null : <InvalidLink refusal={linkError} />}
       {failure === null ? null : <Failed failure={failure} />}
     </>
   );
 }
 
 /** Autoplays a linked run when there is no Play button. */
-function usePlayAtOnce(isWanted: boolean): void {
+function useAutoplay(isWanted: boolean): void {
   const { playground } = usePage();
   const phase = usePlayground((state) => state.phase);
   const isDone = useRef(false);
@@ -56,9 +56,9 @@ function usePlayAtOnce(isWanted: boolean): void {
 
 function PlayButton() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const phase = usePlayground((state) => state.phase);
-  const isPlaying = usePlayground(playsOn);
+  const isPlaying = usePlayground(isTimeAdvancing);
   const label = isPlaying ? words.timeline.pause : words.timeline.play;
   const press = (): void => (isPlaying ? playground.session.pause() : playground.session.play());
   return (
@@ -76,14 +76,14 @@ function PlayButton() {
 }
 
 /** Shows the time and a button that opens the same state in a new tab. */
-function WholePage() {
+function OpenFullPage() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const clock = usePlayground((state) => clockText(state.view.nowUs, 'seconds'));
   const open = async (): Promise<void> => {
-    const [{ encodeLink }, { runNow }] = await Promise.all([
+    const [{ encodeLink }, { requestCurrentRun: runNow }] = await Promise.all([
       import('../../scenario/links/link.ts'),
-      import('../../app/sharing/run-now.ts'),
+      import('../../app/sharing/current-run.ts'),
     ]);
     const encoded = await runNow(playground).then(encodeLink, () => null);
     window.open(pageAddress() + (encoded?.ok === true ? encoded.link : ''), '_blank', 'noopener');

@@ -1,18 +1,18 @@
 import { showPanel } from '../../app/store/panels.ts';
-import { changeLook, changePreferences } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
-import { usePort } from '../context/ports.ts';
+import { setUiState, changePreferences } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePaletteHandle } from '../context/palette-handles.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
 import { ViewSwitch } from '../flow/ViewSwitch.tsx';
-import { useKeptFocus } from '../interactions/use-kept-focus.ts';
+import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
 import { useIsPanelOpen } from '../panels/frame/use-docking.ts';
-import { OldRulesPill } from '../panels/OldRules.tsx';
+import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
 import { HelpMenu } from './HelpMenu.tsx';
 import { timingChoice } from '../context/timing-choice.ts';
 
 /** Shows the run's title, its invariant status and the global actions. */
 export function Header() {
-  const words = useWords();
+  const words = useStrings();
   return (
     <header className="top">
       <div className="logo">
@@ -24,7 +24,7 @@ export function Header() {
       <RunTitle />
       <span className="spacer" />
       <InvariantsPill />
-      <OldRulesPill />
+      <LegacyPill />
       <ViewSwitch />
       <AddButtons />
       <TimingSegment />
@@ -58,11 +58,11 @@ function RunTitle() {
 
 export function InvariantsPill() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const invariants = usePlayground((state) => state.view.invariants);
   const hasLoss = usePlayground((state) => state.view.lostRecordCount > 0);
   const isOldBug = usePlayground((state) => state.view.hasLostToOldBug);
-  const keptFocus = useKeptFocus();
+  const keptFocus = usePreservedFocus();
   const holding = invariants.filter((row) => row.holds).length;
   const all = invariants.length;
   // No invariants are checked before the cluster runs.
@@ -70,9 +70,9 @@ export function InvariantsPill() {
   const ok = holding === all;
   const text = words.header.invariantsHold(holding, all);
   // "All checks pass" would seem to contradict lost records.
-  const tellsLoss = ok && hasLoss;
+  const showsLoss = ok && hasLoss;
   const loss = isOldBug ? words.header.lossByOldBug : words.header.lossAllowed;
-  const short = tellsLoss ? loss : words.header.invariantsShort(holding, all);
+  const short = showsLoss ? loss : words.header.invariantsShort(holding, all);
   // Voice control users say the visible label, which may be either text.
   const name = `${text}, ${short}`;
   return (
@@ -80,7 +80,7 @@ export function InvariantsPill() {
       key={short}
       ref={keptFocus}
       type="button"
-      className={tellsLoss ? 'pill with-loss' : ok ? 'pill' : 'pill bad'}
+      className={showsLoss ? 'pill with-loss' : ok ? 'pill' : 'pill bad'}
       onClick={() => showPanel(playground.store, 'configs')}
       aria-label={name}
       title={`${text}\n${words.header.invariantsHint}`}
@@ -94,12 +94,12 @@ export function InvariantsPill() {
 
 function AddButtons() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   return (
     <div className="seg add-buttons">
       <button
         type="button"
-        onClick={() => changeLook(playground.store, { dialog: 'createTopic' })}
+        onClick={() => setUiState(playground.store, { dialog: 'createTopic' })}
         aria-label={words.stage.add(words.stage.topic)}
       >
         <Icon name="plus" size={12} />
@@ -107,7 +107,7 @@ function AddButtons() {
       </button>
       <button
         type="button"
-        onClick={() => changeLook(playground.store, { dialog: 'addBroker' })}
+        onClick={() => setUiState(playground.store, { dialog: 'addBroker' })}
         aria-label={words.stage.add(words.stage.brokerWord)}
       >
         <Icon name="plus" size={12} />
@@ -119,7 +119,7 @@ function AddButtons() {
 
 function TimingSegment() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const timing = usePlayground((state) => state.view.run.timing);
   return (
     <div className="seg timing" role="radiogroup" aria-label={words.header.timing}>
@@ -144,7 +144,7 @@ function TimingSegment() {
 
 function LanguageButton() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   return (
     <button
@@ -161,7 +161,7 @@ function LanguageButton() {
 
 function ThemeButton() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const theme = usePlayground((state) => state.preferences.theme);
   const label = theme === 'dark' ? words.theme.toLight : words.theme.toDark;
   return (
@@ -179,12 +179,12 @@ function ThemeButton() {
 
 function LessonsButton() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   return (
     <button
       type="button"
       className="btn lessons"
-      onClick={() => changeLook(playground.store, { dialog: 'lessons' })}
+      onClick={() => setUiState(playground.store, { dialog: 'lessons' })}
       aria-label={words.lessons.title}
     >
       <Icon name="cap" size={15} />
@@ -195,12 +195,12 @@ function LessonsButton() {
 
 function ScenariosButton() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   return (
     <button
       type="button"
       className="btn scenarios"
-      onClick={() => changeLook(playground.store, { dialog: 'scenarios' })}
+      onClick={() => setUiState(playground.store, { dialog: 'scenarios' })}
       aria-label={words.header.scenarios}
     >
       <Icon name="book" size={15} />
@@ -212,10 +212,10 @@ function ScenariosButton() {
 /** Toggles the side panel. */
 function PanelButton() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const isOpen = useIsPanelOpen();
-  const turn = (): void => changeLook(playground.store, { panelOpen: !isOpen });
-  usePort('panel', { isOn: isOpen, turn });
+  const turn = (): void => setUiState(playground.store, { panelOpen: !isOpen });
+  usePaletteHandle('panel', { isOn: isOpen, turn });
   return (
     <button
       type="button"
@@ -232,12 +232,12 @@ function PanelButton() {
 /** Opens the share dialog. */
 export function ShareButton() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   return (
     <button
       type="button"
       className="btn pri share"
-      onClick={() => changeLook(playground.store, { dialog: 'share' })}
+      onClick={() => setUiState(playground.store, { dialog: 'share' })}
       aria-label={words.header.share}
     >
       <Icon name="share" size={15} />

@@ -1,19 +1,19 @@
-import { changeLook, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
+import { setUiState, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
 import { Icon } from '../components/Icon.tsx';
 import { MenuButton } from '../components/MenuButton.tsx';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { timingChoice } from '../context/timing-choice.ts';
 
 /** The menu for help and presentation options. */
 export function HelpMenu() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const projector = usePlayground((state) => state.preferences.projector === true);
   const otherTiming = usePlayground((state) => (state.view.run.timing === 'kafka' ? 'classroom' : 'kafka'));
   const choose = (id: 'projector' | 'timing' | DialogName): void => {
     if (id === 'projector') changePreferences(playground.store, { projector: !projector });
     else if (id === 'timing') playground.openScenario(timingChoice(playground.store.getState(), otherTiming));
-    else changeLook(playground.store, { dialog: id });
+    else setUiState(playground.store, { dialog: id });
   };
   return (
     <MenuButton

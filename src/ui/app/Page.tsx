@@ -4,24 +4,24 @@ import { Notices } from '../components/Notices.tsx';
 import { useMedia } from '../interactions/use-media.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
 import { LowerPanel } from '../panels/frame/LowerPanel.tsx';
-import { useLowWindow } from '../panels/frame/use-docking.ts';
+import { useShortViewport } from '../panels/frame/use-docking.ts';
 import { Inspector } from '../panels/frame/Inspector.tsx';
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
 import { Stage } from '../stage/Stage.tsx';
 import { StageDefs } from '../stage/StageDefs.tsx';
-import { OtherFuture } from '../timeline/OtherFuture.tsx';
+import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
 import { Timeline } from '../timeline/Timeline.tsx';
 import { Transport } from '../timeline/Transport.tsx';
 import { useDropFiles } from './drop-files.ts';
 import { Header } from './Header.tsx';
-import { LessonPanel } from '../lessons/parts.ts';
-import { Dialogs, StageMenu } from './parts.ts';
+import { LessonPanel } from '../lessons/lazy-chunks.ts';
+import { Dialogs, StageMenu } from './lazy-chunks.ts';
 import { PhonePage } from './PhonePage.tsx';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
-import { PortsContext, type Ports } from '../context/ports.ts';
-import { showPreferences } from './preferences.ts';
-import { Failed, LinkRefused, Loading, MemoryBanner, MomentBanner } from './RunStates.tsx';
+import { PaletteHandlesContext, type PaletteHandles } from '../context/palette-handles.ts';
+import { applyPreferences } from './preferences.ts';
+import { Failed, InvalidLink, Loading, MemoryBanner, LinkVerificationBanner } from './RunStates.tsx';
 
 /** The media query for the phone layout. The style sheets use the same one. */
 const PHONE = '(max-width: 899px), (max-height: 559px)';
@@ -34,26 +34,26 @@ export function Page() {
   const isPhone = useMedia(PHONE);
   const isLoading = usePlayground((state) => state.phase === 'loading');
   const failure = usePlayground((state) => state.failure);
-  const linkRefusal = usePlayground((state) => state.linkRefusal);
+  const linkError = usePlayground((state) => state.linkError);
   const hasDialog = usePlayground((state) => state.look.dialog !== null);
   const hasMenu = usePlayground((state) => state.look.menu !== null);
-  const [ports] = useState<Ports>({});
+  const [ports] = useState<PaletteHandles>({});
   return (
-    <PortsContext value={ports}>
+    <PaletteHandlesContext value={ports}>
       <StageDefs />
       {isPhone ? <PhonePage /> : <WidePage />}
-      {isLoading && linkRefusal === null ? <Loading /> : null}
-      {linkRefusal === null ? null : <LinkRefused refusal={linkRefusal} />}
+      {isLoading && linkError === null ? <Loading /> : null}
+      {linkError === null ? null : <InvalidLink refusal={linkError} />}
       {failure === null ? null : <Failed failure={failure} />}
       {hasMenu ? <StageMenu /> : null}
       {hasDialog ? <Dialogs /> : null}
       <Notices />
-    </PortsContext>
+    </PaletteHandlesContext>
   );
 }
 
 function WidePage() {
-  useLowWindow();
+  useShortViewport();
   const hasStage = usePlayground((state) => !openPanels(state.look).isFull);
   const hasFlow = usePlayground((state) => openPanels(state.look).lower === 'flow');
   const hasLesson = usePlayground((state) => state.look.lesson !== null);
@@ -65,11 +65,11 @@ function WidePage() {
         {hasLesson ? <LessonPanel /> : null}
         <main className="main">
           <MemoryBanner />
-          <MomentBanner />
+          <LinkVerificationBanner />
           {hasStage ? (
             <div className="futures">
               <Stage />
-              <OtherFuture />
+              <ComparedBranch />
               <PastBar />
             </div>
           ) : null}
@@ -95,7 +95,7 @@ export function usePageAttributes(): void {
   const preferences = usePlayground((state) => state.preferences);
   const title = usePlayground((state) => state.view.run.title[state.preferences.language]);
   useEffect(() => {
-    showPreferences(preferences);
+    applyPreferences(preferences);
     document.title = title === '' ? 'Highwater' : `${title} · Highwater`;
     frames.wake();
   }, [frames, preferences, title]);

@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState } from 'react';
 import { showView } from '../../app/store/panels.ts';
 import {
-  changeLook,
+  setUiState,
   changePreferences,
   type PanelName,
   type PlaygroundState,
@@ -14,25 +14,25 @@ import { Narrator } from '../narrator/Narrator.tsx';
 import { PanelContent } from '../panels/frame/PanelContent.tsx';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { PANEL_ORDER, useOpenPanel } from '../panels/frame/use-docking.ts';
-import { OldRulesPill } from '../panels/OldRules.tsx';
-import { LegendPlace } from '../stage/Legend.tsx';
+import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
+import { LegendPortalContext } from '../stage/Legend.tsx';
 import { Stage } from '../stage/Stage.tsx';
-import { OtherFuture } from '../timeline/OtherFuture.tsx';
+import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
 import { Timeline } from '../timeline/Timeline.tsx';
 import { Transport } from '../timeline/Transport.tsx';
 import { InvariantsPill, ShareButton } from './Header.tsx';
-import { LessonPanel } from '../lessons/parts.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
-import { usePort } from '../context/ports.ts';
-import { MemoryBanner, MomentBanner } from './RunStates.tsx';
+import { LessonPanel } from '../lessons/lazy-chunks.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePaletteHandle } from '../context/palette-handles.ts';
+import { MemoryBanner, LinkVerificationBanner } from './RunStates.tsx';
 import { WhyPanel } from '../panels/frame/parts.ts';
 
 type PhonePart = PlaygroundState['look']['phonePart'];
 
 /** The phone layout, which shows one view at a time with large touch targets. */
 export function PhonePage() {
-  const part = usePlayground(partShown);
+  const part = usePlayground(visiblePhoneView);
   const hasLesson = usePlayground((state) => state.look.lesson !== null);
   const hasLeft = usePlayground((state) => state.look.hasLeft);
   const isAsked = usePlayground((state) => state.why !== null);
@@ -44,7 +44,7 @@ export function PhonePage() {
       <PartitionPicks />
       <main className="main">
         <MemoryBanner />
-        <MomentBanner />
+        <LinkVerificationBanner />
         <PastBar />
         {part === 'stage' ? (
           <PhoneStage legendPlace={legendPlace} />
@@ -70,16 +70,16 @@ export function PhonePage() {
 function PhoneStage({ legendPlace }: { readonly legendPlace: HTMLElement | null }) {
   return (
     <div className="futures">
-      <LegendPlace value={legendPlace}>
+      <LegendPortalContext value={legendPlace}>
         <Stage />
-      </LegendPlace>
-      <OtherFuture />
+      </LegendPortalContext>
+      <ComparedBranch />
     </div>
   );
 }
 
 /** Returns the visible view, falling back to the stage once Files is closed. */
-function partShown({ look }: PlaygroundState): PhonePart {
+function visiblePhoneView({ look }: PlaygroundState): PhonePart {
   return look.phonePart === 'files' && look.files === null ? 'stage' : look.phonePart;
 }
 
@@ -101,7 +101,7 @@ function PhoneHeader({ onLegendPlace }: HeaderProps) {
       </div>
       <span className="spacer" />
       <InvariantsPill />
-      <OldRulesPill />
+      <LegacyPill />
       <ShareButton />
       <MoreMenu onLegendPlace={onLegendPlace} />
     </header>
@@ -118,20 +118,20 @@ interface MoreItem {
 /** The menu of actions that have their own buttons in the wide layout. */
 function MoreMenu({ onLegendPlace }: HeaderProps) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const preferences = usePlayground((state) => state.preferences);
   const canUndo = usePlayground((state) => state.time.canUndo);
   const canRedo = usePlayground((state) => state.time.canRedo);
   const branchCount = usePlayground((state) => state.time.branches.length);
   const isBusy = usePlayground(({ phase }) => phase === 'loading' || phase === 'failed' || phase === 'branching');
-  const hasStage = usePlayground((state) => partShown(state) === 'stage');
+  const hasStage = usePlayground((state) => visiblePhoneView(state) === 'stage');
   const [hasLegend, setHasLegend] = useState(false);
   const menu = useRef<HTMLDetailsElement>(null);
   const turn = (): void => {
     menu.current?.toggleAttribute('open', !hasLegend);
     setHasLegend(!hasLegend);
   };
-  usePort('phone', { legend: hasStage ? { isOn: hasLegend, turn } : null });
+  usePaletteHandle('phone', { legend: hasStage ? { isOn: hasLegend, turn } : null });
   const { session } = playground;
   const ofTime: readonly MoreItem[] = [
     { icon: 'undo', text: words.time.undo, isOff: isBusy || !canUndo, press: () => session.undo() },
@@ -140,31 +140,31 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
       icon: 'branch',
       text: words.time.branchCount(branchCount),
       isOff: isBusy,
-      press: () => changeLook(playground.store, { dialog: 'branches' }),
+      press: () => setUiState(playground.store, { dialog: 'branches' }),
     },
   ];
   const items: readonly MoreItem[] = [
     ...(session.can.seek ? ofTime : []),
-    { icon: 'cap', text: words.lessons.title, press: () => changeLook(playground.store, { dialog: 'lessons' }) },
-    { icon: 'book', text: words.header.scenarios, press: () => changeLook(playground.store, { dialog: 'scenarios' }) },
+    { icon: 'cap', text: words.lessons.title, press: () => setUiState(playground.store, { dialog: 'lessons' }) },
+    { icon: 'book', text: words.header.scenarios, press: () => setUiState(playground.store, { dialog: 'scenarios' }) },
     {
       icon: 'open',
       text: words.sharing.openOwn,
-      press: () => changeLook(playground.store, { dialog: 'open', given: '' }),
+      press: () => setUiState(playground.store, { dialog: 'open', given: '' }),
     },
-    { icon: 'save', text: words.sharing.saveInstead, press: () => changeLook(playground.store, { dialog: 'save' }) },
-    { icon: 'plus', text: words.stage.topic, press: () => changeLook(playground.store, { dialog: 'createTopic' }) },
-    { icon: 'plus', text: words.stage.producer, press: () => changeLook(playground.store, { dialog: 'addProducer' }) },
-    { icon: 'plus', text: words.stage.consumer, press: () => changeLook(playground.store, { dialog: 'addConsumer' }) },
-    { icon: 'plus', text: words.stage.brokerWord, press: () => changeLook(playground.store, { dialog: 'addBroker' }) },
-    { icon: 'search', text: words.palette.title, press: () => changeLook(playground.store, { dialog: 'palette' }) },
-    { icon: 'book', text: words.glossary.title, press: () => changeLook(playground.store, { dialog: 'glossary' }) },
+    { icon: 'save', text: words.sharing.saveInstead, press: () => setUiState(playground.store, { dialog: 'save' }) },
+    { icon: 'plus', text: words.stage.topic, press: () => setUiState(playground.store, { dialog: 'createTopic' }) },
+    { icon: 'plus', text: words.stage.producer, press: () => setUiState(playground.store, { dialog: 'addProducer' }) },
+    { icon: 'plus', text: words.stage.consumer, press: () => setUiState(playground.store, { dialog: 'addConsumer' }) },
+    { icon: 'plus', text: words.stage.brokerWord, press: () => setUiState(playground.store, { dialog: 'addBroker' }) },
+    { icon: 'search', text: words.palette.title, press: () => setUiState(playground.store, { dialog: 'palette' }) },
+    { icon: 'book', text: words.glossary.title, press: () => setUiState(playground.store, { dialog: 'glossary' }) },
     {
       icon: 'layers',
       text: words.codecs.title,
-      press: () => changeLook(playground.store, { dialog: 'compareCodecs' }),
+      press: () => setUiState(playground.store, { dialog: 'compareCodecs' }),
     },
-    { icon: 'antenna', text: words.menu.send, press: () => changeLook(playground.store, { dialog: 'produce' }) },
+    { icon: 'antenna', text: words.menu.send, press: () => setUiState(playground.store, { dialog: 'produce' }) },
     {
       icon: preferences.theme === 'dark' ? 'sun' : 'moon',
       text: preferences.theme === 'dark' ? words.theme.toLight : words.theme.toDark,
@@ -225,7 +225,7 @@ function MoreMenu({ onLegendPlace }: HeaderProps) {
 
 function PartitionPicks() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const partitions = usePlayground((state) => state.view.partitions);
   const focus = usePlayground(focusKey);
   // Internal topics come last.
@@ -242,7 +242,7 @@ function PartitionPicks() {
           role="radio"
           aria-checked={row.key === focus}
           className="pill"
-          onClick={() => changeLook(playground.store, { chosenPartition: row.key })}
+          onClick={() => setUiState(playground.store, { chosenPartition: row.key })}
         >
           {row.key}
         </button>
@@ -253,7 +253,7 @@ function PartitionPicks() {
 
 /** The navigation bar has space for these four and a menu. */
 const PARTS = ['stage', 'lens', 'flow', 'events'] as const;
-const REST = PANEL_ORDER.filter((panel) => !PARTS.some((part) => part === panel));
+const OVERFLOW_PANELS = PANEL_ORDER.filter((panel) => !PARTS.some((part) => part === panel));
 const ICONS: Readonly<Record<'stage' | PanelName, IconName>> = {
   stage: 'layers',
   flow: 'move',
@@ -271,10 +271,10 @@ const ICONS: Readonly<Record<'stage' | PanelName, IconName>> = {
 
 function PhoneNav() {
   const { playground } = usePage();
-  const words = useWords();
-  const current = usePlayground(partShown);
+  const words = useStrings();
+  const current = usePlayground(visiblePhoneView);
   const openPanel = useOpenPanel();
-  const isInRest = REST.some((panel) => panel === current);
+  const isInRest = OVERFLOW_PANELS.some((panel) => panel === current);
   return (
     <nav className="nav" aria-label={words.phone.nav}>
       {PARTS.map((part) => (
@@ -291,7 +291,12 @@ function PhoneNav() {
       <MenuButton
         className={isInRest ? 'current' : ''}
         opens="up"
-        choices={REST.map((id) => ({ id, icon: ICONS[id], text: panelText(words, id), isChosen: id === current }))}
+        choices={OVERFLOW_PANELS.map((id) => ({
+          id,
+          icon: ICONS[id],
+          text: panelText(words, id),
+          isChosen: id === current,
+        }))}
         onChoose={openPanel}
       >
         <Icon name="dots" size={20} />

@@ -1,17 +1,17 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import type { LinkedMoment, LinkRefusal, SessionFailure } from '../../runtime/api/session.ts';
-import { hasNoPicture } from '../../app/store/selectors.ts';
+import type { LinkVerification, LinkError, SessionFailure } from '../../runtime/api/session.ts';
+import { isAwaitingFirstView } from '../../app/store/selectors.ts';
 import { commandText } from '../../scenario/links/write-command.ts';
 import type { EventView } from '../../projection/view.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon, Logo } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { sameChoice } from '../context/timing-choice.ts';
 
 export function Loading() {
-  const words = useWords();
-  const isEmpty = usePlayground(hasNoPicture);
+  const words = useStrings();
+  const isEmpty = usePlayground(isAwaitingFirstView);
   if (!isEmpty)
     return (
       <p className="notice starting" role="status">
@@ -32,7 +32,7 @@ export function Loading() {
 /** Shows a failure with a link that reproduces it. */
 export function Failed({ failure }: { readonly failure: SessionFailure }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const scenario = usePlayground((state) => state.view.run.scenario);
   const first = usePlayground((state) => state.status?.scenarios[0]?.name ?? '');
   const [copied, setCopied] = useState(false);
@@ -100,9 +100,9 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
 }
 
 /** Shows why the URL's link is invalid, on top of the fallback run. */
-export function LinkRefused({ refusal }: { readonly refusal: LinkRefusal }) {
+export function InvalidLink({ refusal }: { readonly refusal: LinkError }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const first = usePlayground((state) => state.status?.scenarios[0]?.name ?? '');
   return (
     <div className="overlay" role="alert">
@@ -127,16 +127,16 @@ export function LinkRefused({ refusal }: { readonly refusal: LinkRefusal }) {
 }
 
 /** Shows whether the run matches the link's trace hash. A match is dismissed when playback starts. */
-export function MomentBanner() {
-  const words = useWords();
-  const moment = usePlayground((state) => state.linkedMoment);
+export function LinkVerificationBanner() {
+  const words = useStrings();
+  const moment = usePlayground((state) => state.linkVerification);
   const isPlaying = usePlayground((state) => state.phase === 'playing');
-  const [dismissed, setDismissed] = useState<LinkedMoment | null>(null);
+  const [dismissed, setDismissed] = useState<LinkVerification | null>(null);
   const isSeen = isPlaying && moment !== null && moment.said === moment.came && moment.passedOver.length === 0;
   useEffect(() => (isSeen ? setDismissed(moment) : undefined), [isSeen, moment]);
   if (moment === null || moment === dismissed || isSeen) return null;
   const isEqual = moment.said === moment.came;
-  const texts = momentTexts(moment, words);
+  const texts = verificationTexts(moment, words);
   if (texts.length === 0) return null;
   return (
     <div className="banner" role="status">
@@ -155,7 +155,10 @@ export function MomentBanner() {
 }
 
 /** Returns the messages about an opened link. */
-function momentTexts({ said, came, otherEngine, branch, passedOver }: LinkedMoment, { states }: Dictionary): string[] {
+function verificationTexts(
+  { said, came, otherEngine, branch, passedOver }: LinkVerification,
+  { states }: Dictionary,
+): string[] {
   const texts = branch === null ? [] : [states.momentBranch(branch.name, clockText(branch.forkUs, 'tenths'))];
   if (said !== null)
     texts.push(said === came ? states.momentEqual(came) : states.momentDiffers({ said, came, otherEngine }));
@@ -169,7 +172,7 @@ function momentTexts({ said, came, otherEngine, branch, passedOver }: LinkedMome
 /** Explains why the run is not persisted, and after a reload, what was lost. */
 export function MemoryBanner() {
   const { memoryOnlySinceUs } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const reason = usePlayground((state) => state.status?.storageReason ?? null);
   const lost = usePlayground((state) =>
     memoryOnlySinceUs !== null && wasReloaded(state.view.events) ? clockText(memoryOnlySinceUs, 'millis') : null,
@@ -199,7 +202,7 @@ function wasReloaded(events: readonly EventView[]): boolean {
 }
 
 function Banner({ children }: { readonly children: ReactNode }) {
-  const words = useWords();
+  const words = useStrings();
   const [dismissed, setDismissed] = useState(false);
   if (dismissed) return null;
   return (

@@ -1,12 +1,12 @@
 import { useEffect, useRef } from 'react';
-import { usePage, useWords } from '../context/playground-context.tsx';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 
 /** Opens files that are dropped anywhere on the page. */
 export function useDropFiles(): void {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const open = async (file: File): Promise<void> =>
-    (await import('../panels/files/open-given-file.ts')).openGivenFile(file, playground, words);
+    (await import('../panels/files/open-dropped-file.ts')).openDroppedFile(file, playground, words);
   const latest = useRef(open);
   useEffect(() => {
     latest.current = open;

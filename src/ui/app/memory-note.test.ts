@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { leaveMemoryNote, takeMemoryNote } from './memory-note.ts';
+import { saveMemoryNote, takeMemoryNote } from './memory-note.ts';
 
 test('reports once after a reload when the previous run became memory-only', () => {
   expect(takeMemoryNote()).toBeNull();
-  leaveMemoryNote(24_000_000);
+  saveMemoryNote(24_000_000);
   expect(takeMemoryNote()).toBe(24_000_000);
   expect(takeMemoryNote()).toBeNull();
 });

@@ -6,7 +6,7 @@ const KEY = 'highwater.memoryOnlySince';
  * Records for the next page load that the run was memory-only from this time on. It does nothing if sessionStorage is
  * unavailable.
  */
-export function leaveMemoryNote(sinceUs: InstantUs): void {
+export function saveMemoryNote(sinceUs: InstantUs): void {
   try {
     sessionStorage.setItem(KEY, String(sinceUs));
   } catch {

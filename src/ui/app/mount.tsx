@@ -1,16 +1,16 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { Playground } from '../../app/playground.ts';
-import { playsOn } from '../../app/store/selectors.ts';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
 import { EmbedPage, type EmbedControls } from './EmbedPage.tsx';
 import { browserFrames } from '../../app/session/frame-scheduler.ts';
 import { Page } from './Page.tsx';
-import { leaveMemoryNote, takeMemoryNote } from './memory-note.ts';
-import { InWords, nothingPainted, PageContext } from '../context/playground-context.tsx';
-import { keepPreferences } from './preferences.ts';
-import { tellOfSurroundings } from './surroundings.ts';
-import { keepDocking } from '../panels/frame/kept-docking.ts';
+import { saveMemoryNote, takeMemoryNote } from './memory-note.ts';
+import { StringsProvider, emptyStagePainter, PageContext } from '../context/playground-context.tsx';
+import { savePreferences } from './preferences.ts';
+import { watchEnvironment } from './environment-notices.ts';
+import { persistDocking } from '../panels/frame/persist-docking.ts';
 
 /** Mounts the full or embedded page and returns a function that unmounts it. */
 export function mountPage(
@@ -20,27 +20,27 @@ export function mountPage(
 ): () => void {
   const frames = createFrameLoop({
     nowUs: () => playground.session.presentUs(),
-    playing: () => playsOn(playground.store.getState()),
+    playing: () => isTimeAdvancing(playground.store.getState()),
     ...browserFrames(),
   });
-  const forgetFrames = playground.store.subscribe(() => frames.wake());
-  const forgetPreferences = playground.store.subscribe((state, before) => {
-    if (state.preferences !== before.preferences && embedded === null) keepPreferences(state.preferences);
+  const unsubscribeFrames = playground.store.subscribe(() => frames.wake());
+  const unsubscribePreferences = playground.store.subscribe((state, before) => {
+    if (state.preferences !== before.preferences && embedded === null) savePreferences(state.preferences);
   });
-  const forgetDocking = embedded === null ? keepDocking(playground.store) : () => undefined;
-  const forgetSurroundings = embedded === null ? tellOfSurroundings(playground) : () => undefined;
+  const unsubscribeDocking = embedded === null ? persistDocking(playground.store) : () => undefined;
+  const unsubscribeEnvironment = embedded === null ? watchEnvironment(playground) : () => undefined;
   const memoryOnlySinceUs = takeMemoryNote();
-  const forgetStorage = playground.store.subscribe((state, before) => {
-    if (before.status?.storage === 'indexeddb' && state.status?.storage === 'memory') leaveMemoryNote(state.view.nowUs);
+  const unsubscribeStorage = playground.store.subscribe((state, before) => {
+    if (before.status?.storage === 'indexeddb' && state.status?.storage === 'memory') saveMemoryNote(state.view.nowUs);
   });
-  const packets = nothingPainted();
-  let forgetPrint: (() => void) | null = null;
-  const forgetStart = playground.store.subscribe(({ phase }) => {
+  const packets = emptyStagePainter();
+  let unsubscribePrint: (() => void) | null = null;
+  const unsubscribeStart = playground.store.subscribe(({ phase }) => {
     if (phase === 'loading') return;
-    forgetStart();
+    unsubscribeStart();
     // If the module cannot be loaded, the page prints as it is.
     import('../picture/print-sheet.ts').then(
-      ({ printAsSheet }) => (forgetPrint = printAsSheet({ playground, packets })),
+      ({ printAsSheet }) => (unsubscribePrint = printAsSheet({ playground, packets })),
       () => undefined,
     );
   });
@@ -48,18 +48,18 @@ export function mountPage(
   root.render(
     <StrictMode>
       <PageContext value={{ playground, frames, memoryOnlySinceUs, packets }}>
-        <InWords>{embedded === null ? <Page /> : <EmbedPage controls={embedded} />}</InWords>
+        <StringsProvider>{embedded === null ? <Page /> : <EmbedPage controls={embedded} />}</StringsProvider>
       </PageContext>
     </StrictMode>,
   );
   return () => {
-    forgetFrames();
-    forgetPreferences();
-    forgetDocking();
-    forgetSurroundings();
-    forgetStorage();
-    forgetStart();
-    forgetPrint?.();
+    unsubscribeFrames();
+    unsubscribePreferences();
+    unsubscribeDocking();
+    unsubscribeEnvironment();
+    unsubscribeStorage();
+    unsubscribeStart();
+    unsubscribePrint?.();
     frames.stop();
     root.unmount();
   };

@@ -2,7 +2,7 @@
  * Registers the service worker for offline use. `onNewer` is called when a newer version is installed, which activates
  * after the last tab closes. If registration fails, the page still works online.
  */
-export function keepForOffline(onNewer: () => void): void {
+export function registerServiceWorker(onNewer: () => void): void {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return;
   const register = async (): Promise<void> => {
     const registration = await navigator.serviceWorker.register('./sw.js');

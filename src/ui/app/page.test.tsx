@@ -9,11 +9,11 @@ import type { ScenarioChoice, Session } from '../../runtime/api/session.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { FixtureScene } from '../../testing/fixtures/fixture-view.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { termsOf } from '../glossary/machine-terms.ts';
 import { en } from '../i18n/en.ts';
 import { mountPage } from './mount.tsx';
-import { loadParts } from './parts.ts';
+import { preloadChunks } from './lazy-chunks.ts';
 
 interface Shown {
   readonly playground: Playground;
@@ -25,7 +25,7 @@ interface Shown {
 
 let unmount: (() => void) | null = null;
 
-await loadParts();
+await preloadChunks();
 
 beforeEach(() => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
@@ -87,7 +87,7 @@ describe('a run with legacy behaviour', () => {
   test('keeps legacy behaviour disabled when the timing changes', async () => {
     const { opened } = await show('failover');
     await press(document.querySelector('.timing [aria-checked=false]') ?? document.body);
-    expect(opened).toEqual([expect.objectContaining({ byTodaysRules: true })]);
+    expect(opened).toEqual([expect.objectContaining({ disableLegacyBehaviour: true })]);
   });
 });
 
@@ -206,7 +206,7 @@ describe('the page', () => {
 
   test('keeps focus on the Details buttons and the invariant count when they are replaced', async () => {
     const { playground } = await show('failover');
-    act(() => changeLook(playground.store, { tab: 'details', selected: { kind: 'machine', host: 'b2' } }));
+    act(() => setUiState(playground.store, { tab: 'details', selected: { kind: 'machine', host: 'b2' } }));
     const button = (text: string) =>
       Array.from(document.querySelectorAll<HTMLElement>('.actions button')).find((one) => one.textContent === text);
     button(en.menu.kill)?.focus();
@@ -276,7 +276,7 @@ describe('the page', () => {
       Array.from(document.querySelectorAll('.tabs button')).find((one) => one.textContent === 'Files') ?? document.body;
     await press(files());
     expect(playground.store.getState().look.files?.host).toBe('b2');
-    await act(async () => changeLook(playground.store, { files: null, selected: { kind: 'machine', host: 'b3' } }));
+    await act(async () => setUiState(playground.store, { files: null, selected: { kind: 'machine', host: 'b3' } }));
     await press(files());
     expect(playground.store.getState().look.files?.host).toBe('b3');
   });
@@ -317,21 +317,21 @@ describe('the page', () => {
   test('subscribes to znodes and the controller only while their panels are open, and marks a stale server', async () => {
     const { playground, watched } = await show('failover');
     expect(watched).toEqual([]);
-    await act(async () => changeLook(playground.store, { tab: 'znodes', znodes: { host: 'zk2', path: null } }));
+    await act(async () => setUiState(playground.store, { tab: 'znodes', znodes: { host: 'zk2', path: null } }));
     expect(watched.at(-1)).toBe('zk2');
     expect(document.querySelector('.znode-about')?.textContent).toContain('The leader has version 7 already');
     expect(document.querySelector('[role=treeitem].stale')?.textContent).toMatch(/^state\s*stale/);
-    await act(async () => changeLook(playground.store, { tab: 'controller' }));
+    await act(async () => setUiState(playground.store, { tab: 'controller' }));
     expect(watched.slice(-2)).toEqual([null, 'controller']);
     expect(document.querySelector('.controller-now')?.textContent).toContain('getChildren /brokers/ids');
     expect(labelled(/^NonExistentPartition: 0, NewPartition: 0, OnlinePartition: 6/)).toBeTruthy();
-    await act(async () => changeLook(playground.store, { tab: 'lens' }));
+    await act(async () => setUiState(playground.store, { tab: 'lens' }));
     expect(watched.at(-1)).toBeNull();
   });
 
   test("shows Kafka's error in the dialog when a topic is rejected", async () => {
     const { playground } = await show('failover');
-    await act(async () => changeLook(playground.store, { dialog: 'createTopic' }));
+    await act(async () => setUiState(playground.store, { dialog: 'createTopic' }));
     await act(async () => {
       const name = document.querySelector<HTMLInputElement>('dialog input');
       if (name === null) throw new Error('expected a name field');
@@ -393,7 +393,7 @@ describe('the page', () => {
   test("shows a config's value, source, default and description, and inline errors on edit", async () => {
     const { playground, commands } = await show('failover');
     await act(async () => {
-      changeLook(playground.store, { tab: 'configs' });
+      setUiState(playground.store, { tab: 'configs' });
       await Promise.resolve();
     });
     const rowOf = (name: string): string =>
@@ -457,7 +457,7 @@ test('draws the latest branches on the timeline and links the rest to the branch
     id,
     parent: 0,
     forkUs: view.nowUs - id * 100_000,
-    edgeUs: view.nowUs,
+    headUs: view.nowUs,
     name: `future ${id}`,
     firstCommand: null,
   });
@@ -481,7 +481,7 @@ test('reports in Share that the time is too late for a link', async () => {
     await show('failover', 'ko', { requestRun: () => Promise.resolve({ ...decoded.run, momentUs: 7_200_000_001 }) })
   ).playground;
   await act(async () => {
-    changeLook(store, { dialog: 'share' });
+    setUiState(store, { dialog: 'share' });
     await Promise.resolve();
   });
   expect(document.querySelector('dialog [role="alert"]')?.textContent).toContain('처음 두 시간까지만');
@@ -490,7 +490,7 @@ test('reports in Share that the time is too late for a link', async () => {
 
 test("handles a shortcut right after Escape, before the dialog's close event", async () => {
   const { store } = (await show('failover')).playground;
-  await act(async () => changeLook(store, { dialog: 'scenarios' }));
+  await act(async () => setUiState(store, { dialog: 'scenarios' }));
   const cancel = (selector: string): void =>
     act(() => void document.querySelector(selector)?.dispatchEvent(new Event('cancel', { bubbles: true })));
   // A file chooser inside the dialog fires this event.

@@ -5,16 +5,18 @@ const KEY = 'highwater.preferences';
 /** Reads the preferences from the URL, then from localStorage, then from the browser's settings. */
 export function readPreferences(search: string): Preferences {
   const query = new URLSearchParams(search);
-  const kept = keptPreferences();
-  const language = query.get('lang') ?? kept.language ?? (navigator.language.startsWith('ko') ? 'ko' : 'en');
+  const saved = loadPreferences();
+  const language = query.get('lang') ?? saved.language ?? (navigator.language.startsWith('ko') ? 'ko' : 'en');
   const theme =
-    query.get('theme') ?? kept.theme ?? (window.matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
-  const projector = query.has('projector') ? query.get('projector') !== '0' : kept.projector === true;
+    query.get('theme') ??
+    saved.theme ??
+    (window.matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
+  const projector = query.has('projector') ? query.get('projector') !== '0' : saved.projector === true;
   return { language: language === 'ko' ? 'ko' : 'en', theme: theme === 'light' ? 'light' : 'dark', projector };
 }
 
 /** Applies the preferences to the document for styles and screen readers. */
-export function showPreferences({ language, theme, projector }: Preferences): void {
+export function applyPreferences({ language, theme, projector }: Preferences): void {
   const { documentElement } = document;
   documentElement.dataset['theme'] = theme;
   documentElement.dataset['projector'] = String(projector === true);
@@ -22,7 +24,7 @@ export function showPreferences({ language, theme, projector }: Preferences): vo
 }
 
 /** Saves the preferences. If localStorage is unavailable, they last only for this page. */
-export function keepPreferences(preferences: Preferences): void {
+export function savePreferences(preferences: Preferences): void {
   try {
     localStorage.setItem(KEY, JSON.stringify(preferences));
   } catch {
@@ -30,14 +32,14 @@ export function keepPreferences(preferences: Preferences): void {
   }
 }
 
-function keptPreferences(): { readonly language?: string; readonly theme?: string; readonly projector?: boolean } {
+function loadPreferences(): { readonly language?: string; readonly theme?: string; readonly projector?: boolean } {
   try {
-    const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
-    if (typeof kept !== 'object' || kept === null) return {};
+    const saved: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
+    if (typeof saved !== 'object' || saved === null) return {};
     return {
-      ...('language' in kept && typeof kept.language === 'string' ? { language: kept.language } : {}),
-      ...('theme' in kept && typeof kept.theme === 'string' ? { theme: kept.theme } : {}),
-      ...('projector' in kept && typeof kept.projector === 'boolean' ? { projector: kept.projector } : {}),
+      ...('language' in saved && typeof saved.language === 'string' ? { language: saved.language } : {}),
+      ...('theme' in saved && typeof saved.theme === 'string' ? { theme: saved.theme } : {}),
+      ...('projector' in saved && typeof saved.projector === 'boolean' ? { projector: saved.projector } : {}),
     };
   } catch {
     return {};

@@ -1,14 +1,14 @@
 import { useMemo, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { usePanelWords } from '../context/use-panel-words.ts';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { useSize } from '../interactions/use-size.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { useTimeWindow } from '../timeline/use-time-window.ts';
 import { SvgText } from '../stage/SvgText.tsx';
-import { placeChart, sampleAt, shortNumber, type ChartLine } from './chart-lines.ts';
+import { layoutLineChart, sampleAt, shortNumber, type ChartLine } from './chart-lines.ts';
 import { pointerWithin } from '../interactions/pointer-within.ts';
 
 /** The style of a line. Lines must differ by more than colour. */
-export interface LineLook {
+export interface LineStyle {
   readonly color: string;
   readonly dash?: string;
   readonly width?: number;
@@ -17,7 +17,7 @@ export interface LineLook {
 export interface NamedLine extends ChartLine {
   /** A short label shown at the end of the line. */
   readonly name: string;
-  readonly look: LineLook;
+  readonly look: LineStyle;
 }
 
 interface LineChartProps {
@@ -43,14 +43,14 @@ export function LineChart({
   format = shortNumber,
   right = 62,
 }: LineChartProps) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const [readAtUs, setReadAtUs] = useState<number | null>(null);
   const { fromUs, toUs } = useTimeWindow();
   const width = size?.width ?? 0;
   const chart = useMemo(
-    () => placeChart({ timesUs, lines, window: { fromUs, toUs }, room: { width, height, right }, fromZero }),
+    () => layoutLineChart({ timesUs, lines, window: { fromUs, toUs }, room: { width, height, right }, fromZero }),
     [timesUs, lines, fromUs, toUs, width, height, right, fromZero],
   );
   const at = readAtUs === null ? -1 : timesUs.indexOf(readAtUs);
@@ -135,14 +135,14 @@ export function LineChart({
               />
             ))}
           </g>
-          {isRead && readAtUs !== null ? <Reading x={chart.xOf(readAtUs)} height={height} atUs={readAtUs} /> : null}
+          {isRead && readAtUs !== null ? <Cursor x={chart.xOf(readAtUs)} height={height} atUs={readAtUs} /> : null}
         </svg>
       )}
     </div>
   );
 }
 
-function Reading({ x, height, atUs }: { readonly x: number; readonly height: number; readonly atUs: number }) {
+function Cursor({ x, height, atUs }: { readonly x: number; readonly height: number; readonly atUs: number }) {
   const toTheLeft = x > 60;
   return (
     <g>

@@ -12,7 +12,7 @@ export interface ChartLine {
   readonly isStepped?: boolean;
 }
 
-export interface ChartRoom {
+export interface ChartBounds {
   readonly width: number;
   readonly height: number;
   /** The right margin for line labels. */
@@ -23,7 +23,7 @@ export interface ChartInput {
   readonly timesUs: readonly number[];
   readonly lines: readonly ChartLine[];
   readonly window: TimeWindow;
-  readonly room: ChartRoom;
+  readonly room: ChartBounds;
   /** Starts the y axis at zero. */
   readonly fromZero: boolean;
 }
@@ -52,7 +52,7 @@ const LABEL_HEIGHT = 12;
 const HEIGHT_FOR_TICKS = 70;
 
 /** Computes a chart's scales and paths with D3. The caller renders them. */
-export function placeChart({ timesUs, lines, window, room, fromZero }: ChartInput): PlacedChart {
+export function layoutLineChart({ timesUs, lines, window, room, fromZero }: ChartInput): PlacedChart {
   const from = bisectLeft(timesUs, window.fromUs);
   const to = bisectLeft(timesUs, window.toUs);
   const shown = lines.map(({ values }) => values.slice(from, to));

@@ -1,4 +1,4 @@
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { awaitedMessage, type AwaitedMessage } from './awaited-message.ts';
@@ -7,7 +7,7 @@ import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
 /** Shows what a command is waiting for, or its error as Kafka's tools print it. */
 export function Progress({ progress }: { readonly progress: CommandProgress }) {
-  const words = useWords();
+  const words = useStrings();
   if (progress.step === 'none') return null;
   if (progress.step === 'waiting') return <Waiting />;
   return (
@@ -23,11 +23,11 @@ export function Progress({ progress }: { readonly progress: CommandProgress }) {
 
 export function Waiting() {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = useWords();
+  const words = useStrings();
   const message = usePlayground((state) => awaitedMessage(state.view));
   return (
     <div className="progress" role="status">
-      <p>{message === null ? words.dialog.sending : wayText(servers, words, message)}</p>
+      <p>{message === null ? words.dialog.sending : inFlightText(servers, words, message)}</p>
       <PausedNote />
     </div>
   );
@@ -36,10 +36,10 @@ export function Waiting() {
 /** Offers a Play button for a paused run, because the dialog covers the playback controls. */
 export function PausedNote() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const isPaused = usePlayground((state) => state.phase === 'paused');
   return isPaused ? (
-    <p ref={bringIntoSight} className="progress-paused">
+    <p ref={scrollIntoView} className="progress-paused">
       <span>{words.dialog.clusterStopped}</span>
       <button type="button" className="btn" onClick={() => playground.session.play()}>
         <Icon name="play" size={13} />
@@ -49,11 +49,11 @@ export function PausedNote() {
   ) : null;
 }
 
-function bringIntoSight(note: HTMLElement | null): void {
+function scrollIntoView(note: HTMLElement | null): void {
   note?.scrollIntoView({ block: 'nearest' });
 }
 
-function wayText(servers: Servers, { dialog, stage }: Dictionary, message: AwaitedMessage): string {
+function inFlightText(servers: Servers, { dialog, stage }: Dictionary, message: AwaitedMessage): string {
   const peer = message.answer ? message.from : message.to;
   const brokerId = brokerIdOf(servers, peer);
   const name = brokerId === null ? peer : stage.broker(brokerId);

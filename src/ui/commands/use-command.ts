@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { answerTo } from '../../app/store/selectors.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { findCommandResult } from '../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { showNotice } from '../components/notices.ts';
 
@@ -12,7 +12,7 @@ export type CommandProgress =
   /** `error` is Kafka's error name, or empty if the world rejected the command. */
   | { readonly step: 'refused'; readonly error: string; readonly message: string };
 
-interface Commanding {
+interface CommandHandle {
   readonly progress: CommandProgress;
   give(command: Command): void;
 }
@@ -21,16 +21,18 @@ interface Commanding {
  * Issues a dialog's command and tracks its progress, with `byKafka` until Kafka responds. On success it calls `onDone`
  * or closes the dialog. The notice shows the text from `onDone` (none if null), or else Kafka's response.
  */
-export function useCommand(answered: 'byKafka' | 'byWorld', onDone?: () => string | null | undefined): Commanding {
+export function useCommand(answered: 'byKafka' | 'byWorld', onDone?: () => string | null | undefined): CommandHandle {
   const { playground } = usePage();
   const done = useEffectEvent(() => {
     if (onDone !== undefined) return onDone();
-    changeLook(playground.store, { dialog: null });
+    setUiState(playground.store, { dialog: null });
     return undefined;
   });
   const [progress, setProgress] = useState<CommandProgress>({ step: 'none' });
   const commandId = progress.step === 'waiting' ? progress.commandId : null;
-  const answer = usePlayground((state) => (commandId === null ? null : answerTo(state.view.events, commandId)));
+  const answer = usePlayground((state) =>
+    commandId === null ? null : findCommandResult(state.view.events, commandId),
+  );
   useEffect(() => {
     if (answer === null) return;
     if (answer.event.type === 'CommandRefused')
@@ -46,7 +48,7 @@ export function useCommand(answered: 'byKafka' | 'byWorld', onDone?: () => strin
     void playground.session.send(command).then((outcome) => {
       if (!outcome.ok) setProgress({ step: 'refused', error: '', message: outcome.reason });
       else if (answered === 'byKafka') setProgress({ step: 'waiting', commandId: outcome.commandId });
-      else if (playground.store.getState().look.dialog === dialog) changeLook(playground.store, { dialog: null });
+      else if (playground.store.getState().look.dialog === dialog) setUiState(playground.store, { dialog: null });
     });
   };
   return { progress, give };

@@ -1,8 +1,8 @@
 import type { FormEvent, ReactNode } from 'react';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, useWords } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from './Icon.tsx';
-import { useOpenDialog, waysOut } from './open-dialog.ts';
+import { useOpenDialog, dismissHandlers } from './open-dialog.ts';
 
 interface ModalProps {
   readonly title: string;
@@ -18,15 +18,15 @@ interface ModalProps {
 /** A native modal dialog, which traps focus and closes on Escape. */
 export function Modal({ title, children, submit, dismiss, disabled = false, onSubmit }: ModalProps) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const dialog = useOpenDialog();
-  const close = (): void => changeLook(playground.store, { dialog: null });
+  const close = (): void => setUiState(playground.store, { dialog: null });
   const onFormSubmit = (event: FormEvent): void => {
     event.preventDefault();
     onSubmit?.();
   };
   return (
-    <dialog ref={dialog} className="modal" aria-label={title} {...waysOut(close)}>
+    <dialog ref={dialog} className="modal" aria-label={title} {...dismissHandlers(close)}>
       <form onSubmit={onFormSubmit}>
         <header>
           <h2>{title}</h2>

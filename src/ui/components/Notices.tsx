@@ -1,11 +1,11 @@
 import { useStore } from 'zustand';
-import { useWords } from '../context/playground-context.tsx';
+import { useStrings } from '../context/playground-context.tsx';
 import { Icon } from './Icon.tsx';
 import { dropNotice, notices } from './notices.ts';
 
 export function Notices() {
   const shown = useStore(notices);
-  const words = useWords();
+  const words = useStrings();
   return (
     <div className="notices" role="status" aria-live="polite">
       {shown.map((notice) => (

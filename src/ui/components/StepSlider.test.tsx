@@ -2,8 +2,8 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Sent } from './sent.ts';
-import { REST_MS, StepSlider } from './StepSlider.tsx';
+import type { SentCommands } from './sent.ts';
+import { DEBOUNCE_MS, StepSlider } from './StepSlider.tsx';
 
 const STEPS = [0, 10, 20, 30];
 
@@ -11,7 +11,7 @@ const STEPS = [0, 10, 20, 30];
 function slider(run: 'takes' | 'refuses' = 'takes', { isMixed = false } = {}) {
   const told: number[] = [];
   const container = document.createElement('div');
-  const onChange = (value: number): Sent => {
+  const onChange = (value: number): SentCommands => {
     told.push(value);
     return { isTaken: Promise.resolve(run === 'takes') };
   };
@@ -30,7 +30,7 @@ function slider(run: 'takes' | 'refuses' = 'takes', { isMixed = false } = {}) {
   return { told, fire, moveTo, shown: () => container.querySelector('output')?.textContent };
 }
 
-const rest = (): void => act(() => void vi.advanceTimersByTime(REST_MS));
+const rest = (): void => act(() => void vi.advanceTimersByTime(DEBOUNCE_MS));
 
 beforeEach(() => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
@@ -85,10 +85,10 @@ test.each([
 ] as const)('when the run %s a value, the slider shows %s', async (run, text, all) => {
   const { told, moveTo, shown } = slider(run);
   moveTo(2);
-  await act(() => vi.advanceTimersByTimeAsync(REST_MS));
+  await act(() => vi.advanceTimersByTimeAsync(DEBOUNCE_MS));
   expect(shown()).toBe(text);
   moveTo(1);
   moveTo(2);
-  await act(() => vi.advanceTimersByTimeAsync(REST_MS));
+  await act(() => vi.advanceTimersByTimeAsync(DEBOUNCE_MS));
   expect(told).toEqual(all);
 });

@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react';
-import type { Sent } from './sent.ts';
+import type { SentCommands } from './sent.ts';
 
 interface StepSliderProps {
   readonly label: string;
@@ -10,11 +10,11 @@ interface StepSliderProps {
   readonly hint?: string;
   /** True if the slider represents several different values, so that choosing `value` still changes some. */
   readonly isMixed?: boolean;
-  readonly onChange: (value: number) => Sent;
+  readonly onChange: (value: number) => SentCommands;
 }
 
 /** The debounce delay before a value is committed. */
-export const REST_MS = 350;
+export const DEBOUNCE_MS = 350;
 
 /**
  * A slider over discrete steps. It commits after a pause, on release or on blur, so commands keep the order of the
@@ -25,35 +25,35 @@ export function StepSlider({ label, value, steps, format = String, hint, isMixed
   const [moved, setMoved] = useState<number | null>(null);
   const all = steps.includes(value) ? steps : [...steps, value].toSorted((a, b) => a - b);
   const shown = moved ?? value;
-  const resting = useRef<{ readonly timer: number; readonly tell: () => void } | null>(null);
+  const debounce = useRef<{ readonly timer: number; readonly tell: () => void } | null>(null);
   const settle = (): void => {
-    const pending = resting.current;
-    resting.current = null;
+    const pending = debounce.current;
+    debounce.current = null;
     window.clearTimeout(pending?.timer);
     pending?.tell();
   };
   /** The run's value, and any value committed since. */
-  const standing = useRef<{ readonly value: number; readonly told: number | null }>({ value, told: null });
+  const committed = useRef<{ readonly value: number; readonly told: number | null }>({ value, told: null });
   const tell = (next: number): void => {
-    const { value: said, told } = standing.current;
-    if (next === (told ?? (isMixed ? null : said))) return setMoved(told);
-    standing.current = { value: said, told: next };
+    const { value: runValue, told } = committed.current;
+    if (next === (told ?? (isMixed ? null : runValue))) return setMoved(told);
+    committed.current = { value: runValue, told: next };
     void onChange(next).isTaken.then((isTaken) => {
-      if (isTaken || standing.current.told !== next) return;
-      standing.current = { value: standing.current.value, told: null };
-      if (resting.current === null) setMoved(null);
+      if (isTaken || committed.current.told !== next) return;
+      committed.current = { value: committed.current.value, told: null };
+      if (debounce.current === null) setMoved(null);
     });
   };
   // The timer captures the current `onChange`, because the user may select another client before it fires.
   const move = (next: number): void => {
     setMoved(next);
-    window.clearTimeout(resting.current?.timer);
-    resting.current = { timer: window.setTimeout(settle, REST_MS), tell: () => tell(next) };
+    window.clearTimeout(debounce.current?.timer);
+    debounce.current = { timer: window.setTimeout(settle, DEBOUNCE_MS), tell: () => tell(next) };
   };
   // Show the run's new value, unless the user has moved the slider since.
   useEffect(() => {
-    standing.current = { value, told: null };
-    if (resting.current === null) setMoved(null);
+    committed.current = { value, told: null };
+    if (debounce.current === null) setMoved(null);
   }, [value]);
   return (
     <div className="step-slider" data-control={label} title={hint}>

@@ -1,13 +1,13 @@
-import { readGivenText } from '../../app/files/read-given.ts';
-import { useWords } from '../context/playground-context.tsx';
+import { readImportText } from '../../app/files/parse-import.ts';
+import { useStrings } from '../context/playground-context.tsx';
 import { FileButton } from './FileButton.tsx';
 import { showNotice } from './notices.ts';
 
 /** Loads a file's text into a dialog, or shows a notice if it is not text. */
 export function TextFileButton({ onText }: { readonly onText: (text: string) => void }) {
-  const words = useWords().sharing;
+  const words = useStrings().sharing;
   const choose = async (file: File): Promise<void> => {
-    const text = await readGivenText(file);
+    const text = await readImportText(file);
     if (text === null) showNotice({ kind: 'refused', text: words.openNoText(file.name) });
     else onText(text);
   };

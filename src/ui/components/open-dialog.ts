@@ -17,7 +17,7 @@ export function useOpenDialog(): RefObject<HTMLDialogElement | null> {
 }
 
 /** Returns the handlers that dismiss a dialog on Escape or a backdrop click. */
-export function waysOut(close: () => void): DialogHTMLAttributes<HTMLDialogElement> {
+export function dismissHandlers(close: () => void): DialogHTMLAttributes<HTMLDialogElement> {
   return {
     onClose: close,
     // The close event arrives a frame later, and a key pressed in between would go to the dialog.

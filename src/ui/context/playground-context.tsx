@@ -4,32 +4,32 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Playground } from '../../app/playground.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
-import { fetchWords, wordsOf } from '../i18n/dictionary.ts';
+import { loadStrings, stringsOf } from '../i18n/dictionary.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { FrameLoop, FrameWork } from './frame-loop.ts';
-import type { Pen } from '../layout/pen.ts';
+import type { DrawingContext } from '../layout/pen.ts';
 
 export interface PageTools {
   readonly playground: Playground;
   readonly frames: FrameLoop;
   /** The time from which the run before a reload was memory-only, if it was. */
   readonly memoryOnlySinceUs: InstantUs | null;
-  readonly packets: PaintedPackets;
+  readonly packets: StagePainter;
 }
 
 /**
  * Repaints the stage's canvas content for an exported image, using another drawing context and an element's colours.
  */
-export interface PaintedPackets {
+export interface StagePainter {
   /** Paints the replica grids of the dense layout. */
-  paintFields(pen: Pen, element: Element): void;
+  paintFields(pen: DrawingContext, element: Element): void;
   /** Paints the messages of the last frame. */
-  paint(pen: Pen, element: Element): void;
+  paint(pen: DrawingContext, element: Element): void;
 }
 
 /** Returns an empty painter. Each stage has its own, so that an export shows the open branch during a comparison. */
-export function nothingPainted(): PaintedPackets {
+export function emptyStagePainter(): StagePainter {
   return { paintFields: () => undefined, paint: () => undefined };
 }
 
@@ -46,30 +46,30 @@ export function usePlayground<T>(selector: (state: PlaygroundState) => T): T {
   return useStore(usePage().playground.store, selector);
 }
 
-const WordsContext = createContext<Dictionary | null>(null);
+const StringsContext = createContext<Dictionary | null>(null);
 
 /** Provides the translations, also to the error boundary. The language switches once its dictionary has loaded. */
-export function InWords({ children }: { readonly children: ReactNode }) {
+export function StringsProvider({ children }: { readonly children: ReactNode }) {
   const language = usePlayground((state) => state.preferences.language);
   const [, setArrived] = useState<Language | null>(null);
   useEffect(() => {
-    fetchWords(language).then(
+    loadStrings(language).then(
       () => setArrived(language),
       // If loading fails, the page keeps its current language.
       () => undefined,
     );
   }, [language]);
-  const words = wordsOf(language);
+  const words = stringsOf(language);
   if (words === null) return null;
   return (
-    <WordsContext value={words}>
+    <StringsContext value={words}>
       <ErrorBoundary words={words}>{children}</ErrorBoundary>
-    </WordsContext>
+    </StringsContext>
   );
 }
 
-export function useWords(): Dictionary {
-  const words = useContext(WordsContext);
+export function useStrings(): Dictionary {
+  const words = useContext(StringsContext);
   if (words === null) throw new Error('expected to be rendered inside the page');
   return words;
 }

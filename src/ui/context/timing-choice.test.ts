@@ -11,7 +11,7 @@ test('a restart keeps the timing, seed, ensemble size, legacy setting and group 
     timing: 'kafka',
     seed: 7,
     zookeeperServers: 1,
-    byTodaysRules: true,
+    disableLegacyBehaviour: true,
     groupProtocol: 'consumer',
   });
 });

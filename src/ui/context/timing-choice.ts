@@ -14,7 +14,7 @@ export function timingChoice({ view }: Pick<PlaygroundState, 'view'>, timing: 'c
     name: scenario,
     timing,
     seed,
-    byTodaysRules: Object.keys(features).every((name) => name === 'consumerGroupProtocol'),
+    disableLegacyBehaviour: Object.keys(features).every((name) => name === 'consumerGroupProtocol'),
     ...(features.consumerGroupProtocol === true ? { groupProtocol: 'consumer' as const } : {}),
     ...(zookeeperServers === undefined ? {} : { zookeeperServers }),
   };

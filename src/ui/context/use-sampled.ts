@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { playsOn } from '../../app/store/selectors.ts';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { usePlayground } from './playground-context.tsx';
 
 /**
@@ -42,7 +42,7 @@ export function useReaderClock(): ReaderClock {
 
 /** Counts the reader's seconds by the run's own, so that at 1× they turn with the clock. A run may be far slower than it was asked to be. */
 function secondOf(state: PlaygroundState): number | null {
-  return playsOn(state) ? Math.floor(state.view.nowUs / 1_000_000 / speedOf(state)) : null;
+  return isTimeAdvancing(state) ? Math.floor(state.view.nowUs / 1_000_000 / speedOf(state)) : null;
 }
 
 function speedOf({ status }: PlaygroundState): number {

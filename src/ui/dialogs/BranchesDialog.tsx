@@ -1,14 +1,14 @@
 import { useState } from 'react';
 import type { Branch, BranchId } from '../../runtime/api/time.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { sameChoice } from '../context/timing-choice.ts';
 import { Icon } from '../components/Icon.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
-import { branchName } from '../timeline/branch-words.ts';
+import { branchName } from '../timeline/branch-text.ts';
 import { Modal } from '../components/Modal.tsx';
 
-const LONGEST_NAME = 60;
+const MAX_NAME_CHARS = 60;
 
 /**
  * Lists the run's branches as a tree with actions to switch, compare, rename and delete, and shows checkpoint
@@ -16,10 +16,10 @@ const LONGEST_NAME = 60;
  */
 export function BranchesDialog() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const { branches, kept } = usePlayground((state) => state.time);
-  const close = (): void => changeLook(playground.store, { dialog: null });
-  const ordered = inOrder(branches, null, 0);
+  const close = (): void => setUiState(playground.store, { dialog: null });
+  const ordered = flattenTree(branches, null, 0);
   return (
     <Modal title={words.time.branches}>
       <p className="note">{words.time.branchesHint}</p>
@@ -28,10 +28,10 @@ export function BranchesDialog() {
           <BranchRow key={branch.id} branch={branch} depth={depth} close={close} />
         ))}
       </ul>
-      {kept.momentCount === 0 ? null : (
+      {kept.checkpointCount === 0 ? null : (
         <p className="note">
           {words.time.kept({
-            moments: kept.momentCount,
+            moments: kept.checkpointCount,
             megabytes: (kept.bytes / 1e6).toFixed(1),
             gap: words.ago.seconds((kept.longestGapUs / 1e6).toFixed(0)),
           })}
@@ -55,30 +55,30 @@ export function BranchesDialog() {
   );
 }
 
-interface Placed {
+interface BranchNode {
   readonly branch: Branch;
   readonly depth: number;
 }
 
-function inOrder(branches: readonly Branch[], parent: BranchId | null, depth: number): Placed[] {
+function flattenTree(branches: readonly Branch[], parent: BranchId | null, depth: number): BranchNode[] {
   return branches
     .filter((one) => one.parent === parent)
-    .flatMap((branch) => [{ branch, depth }, ...inOrder(branches, branch.id, depth + 1)]);
+    .flatMap((branch) => [{ branch, depth }, ...flattenTree(branches, branch.id, depth + 1)]);
 }
 
-function BranchRow({ branch, depth, close }: Placed & { readonly close: () => void }) {
+function BranchRow({ branch, depth, close }: BranchNode & { readonly close: () => void }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const { openBranch, comparedWith, branches } = usePlayground((state) => state.time);
   const [draft, setDraft] = useState<string | null>(null);
   const { session } = playground;
   const isOpen = branch.id === openBranch;
   const isComparing = branch.id === comparedWith;
-  const mayGo = !isOpen && !isAncestor(branches, branch.id, openBranch) && branch.parent !== null;
+  const canDelete = !isOpen && !isAncestor(branches, branch.id, openBranch) && branch.parent !== null;
   const name = branchName(servers, words, branch);
   const rename = (): void => {
-    if (draft !== null) session.renameBranch(branch.id, draft.trim().slice(0, LONGEST_NAME));
+    if (draft !== null) session.renameBranch(branch.id, draft.trim().slice(0, MAX_NAME_CHARS));
     setDraft(null);
   };
   return (
@@ -88,7 +88,7 @@ function BranchRow({ branch, depth, close }: Placed & { readonly close: () => vo
         <small>
           {[
             branch.parent === null ? null : words.time.from(clockText(branch.forkUs, 'tenths')),
-            isOpen ? words.time.isOpen : words.time.upTo(clockText(branch.edgeUs, 'tenths')),
+            isOpen ? words.time.isOpen : words.time.upTo(clockText(branch.headUs, 'tenths')),
           ]
             .filter((part) => part !== null)
             .join(' · ')}
@@ -128,7 +128,7 @@ function BranchRow({ branch, depth, close }: Placed & { readonly close: () => vo
       >
         <Icon name="pencil" size={13} />
       </button>
-      {mayGo ? (
+      {canDelete ? (
         <button
           type="button"
           className="btn icon ghost"
@@ -150,13 +150,13 @@ interface NameFieldProps {
 }
 
 function NameField({ draft, setDraft, done }: NameFieldProps) {
-  const words = useWords();
+  const words = useStrings();
   return (
     <input
       autoFocus
       aria-label={words.time.name}
       value={draft}
-      maxLength={LONGEST_NAME}
+      maxLength={MAX_NAME_CHARS}
       onChange={(event) => setDraft(event.currentTarget.value)}
       onBlur={done}
       onKeyDown={(event) => {

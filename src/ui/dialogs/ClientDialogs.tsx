@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { changeLook, type PlaygroundState } from '../../app/store/playground-store.ts';
+import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { leavesSomeWithoutRack, rackForNewBroker } from '../../projection/topics/rack-spread.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { nextName } from './next-name.ts';
 import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
@@ -12,7 +12,7 @@ const VALUE_BYTES = 24;
 
 export function AddProducerDialog() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const topics = usePlayground((state) => state.view.topics);
   const producers = usePlayground((state) => state.view.producers);
   const { progress, give } = useCommand('byWorld');
@@ -75,7 +75,7 @@ export function AddProducerDialog() {
           ))}
         </select>
       </Field>
-      <button type="button" className="link" onClick={() => changeLook(playground.store, { dialog: 'compareCodecs' })}>
+      <button type="button" className="link" onClick={() => setUiState(playground.store, { dialog: 'compareCodecs' })}>
         {words.codecs.open}
       </button>
       <div className="field-row">
@@ -119,7 +119,7 @@ type Commit = 'auto' | 'beforeProcessing' | 'afterProcessing';
 /**
  * Returns the default group: the one in the Clients panel, else that of the latest grouped consumer, else a new one.
  */
-function lookedAtGroup({ look, view }: PlaygroundState): string {
+function defaultGroup({ look, view }: PlaygroundState): string {
   const { shown } = look.clients;
   return shown?.kind === 'group'
     ? shown.group
@@ -127,7 +127,7 @@ function lookedAtGroup({ look, view }: PlaygroundState): string {
 }
 
 export function AddConsumerDialog() {
-  const words = useWords();
+  const words = useStrings();
   const topics = usePlayground((state) => state.view.topics);
   const consumers = usePlayground((state) => state.view.consumers);
   const { progress, give } = useCommand('byWorld');
@@ -140,10 +140,10 @@ export function AddConsumerDialog() {
   const [topic, setTopic] = useState(topics.find((row) => !row.internal)?.topic ?? '');
   const [reset, setReset] = useState('earliest');
   const [isolation, setIsolation] = useState('read_uncommitted');
-  const lookedAt = usePlayground(lookedAtGroup);
+  const lookedAt = usePlayground(defaultGroup);
   const [group, setGroup] = useState(lookedAt);
   // All members of a group use the same protocol. A new group uses the run's default.
-  const isOfNextGeneration = usePlayground(({ view }) => {
+  const usesConsumerProtocol = usePlayground(({ view }) => {
     const known = view.groups.find((row) => row.groupId === group && row.members.length > 0);
     return known === undefined ? view.run.features.consumerGroupProtocol === true : known.protocol === 'consumer';
   });
@@ -159,7 +159,7 @@ export function AddConsumerDialog() {
       'auto.offset.reset': reset,
       ...(isolation === 'read_committed' ? { 'isolation.level': isolation } : {}),
       ...(strategy === undefined ? {} : { 'partition.assignment.strategy': strategy }),
-      ...(group !== '' && isOfNextGeneration ? { 'group.protocol': 'consumer' } : {}),
+      ...(group !== '' && usesConsumerProtocol ? { 'group.protocol': 'consumer' } : {}),
     },
     topic,
     ...(group === '' ? {} : { group, ...(commit === 'auto' ? {} : { commit }) }),
@@ -226,7 +226,7 @@ export function AddConsumerDialog() {
 }
 
 export function AddBrokerDialog() {
-  const words = useWords();
+  const words = useStrings();
   const brokers = usePlayground((state) => state.view.brokers);
   const { progress, give } = useCommand('byWorld');
   // Until the user types, both defaults follow the cluster, which may load after the dialog opens.
@@ -254,7 +254,7 @@ export function AddBrokerDialog() {
 }
 
 export function ProduceDialog() {
-  const words = useWords();
+  const words = useStrings();
   const producers = usePlayground((state) => state.view.producers);
   const partitions = usePlayground((state) => state.view.partitions);
   const selected = usePlayground((state) => state.look.selected);
@@ -325,7 +325,7 @@ export function ProduceDialog() {
 }
 
 function NameField({ value, onChange }: { readonly value: string; readonly onChange: (value: string) => void }) {
-  const words = useWords();
+  const words = useStrings();
   return (
     <Field label={words.dialog.name}>
       <input
@@ -339,7 +339,7 @@ function NameField({ value, onChange }: { readonly value: string; readonly onCha
 }
 
 function TopicField({ value, onChange }: { readonly value: string; readonly onChange: (value: string) => void }) {
-  const words = useWords();
+  const words = useStrings();
   const topics = usePlayground((state) => state.view.topics);
   const open = topics.filter((row) => !row.internal);
   if (open.length === 0) return <p className="progress">{words.dialog.noTopics}</p>;

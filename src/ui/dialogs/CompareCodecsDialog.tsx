@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { compareCodecs, type CodecResult, type Comparison } from '../../app/codecs/compare-codecs.ts';
 import { fileCodecs } from '../../app/files/file-codecs.ts';
-import { byteSize } from '../../projection/narration/words.ts';
-import { useWords } from '../context/playground-context.tsx';
+import { byteSize } from '../../projection/narration/format.ts';
+import { useStrings } from '../context/playground-context.tsx';
 import { Field, Modal } from '../components/Modal.tsx';
 
 const SAMPLE_LINES = 60;
@@ -18,7 +18,7 @@ function sampleText(): string {
 
 /** Compares the size and speed of Kafka's codecs on the user's text. */
 export function CompareCodecsDialog() {
-  const words = useWords();
+  const words = useStrings();
   const [text, setText] = useState(sampleText);
   const [perBatch, setPerBatch] = useState('20');
   const [compared, setCompared] = useState<Comparison | null>(null);
@@ -64,7 +64,7 @@ export function CompareCodecsDialog() {
 }
 
 function Results({ compared }: { readonly compared: Comparison }) {
-  const words = useWords();
+  const words = useStrings();
   const [none] = compared.results;
   const plain = none?.bytes ?? 0;
   return (

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { brokerByHost } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useSend } from '../menus/use-send.ts';
 import { pageState } from '../panels/files/pages.ts';
 import { Field, Modal } from '../components/Modal.tsx';
@@ -15,7 +15,7 @@ const FIRST_RECORD_AT = 61;
  */
 export function CorruptPageDialog() {
   const { store } = usePage().playground;
-  const words = useWords();
+  const words = useStrings();
   const send = useSend();
   const look = usePlayground((state) => state.look.files);
   const files = usePlayground((state) => (state.files?.host === look?.host ? state.files?.files : undefined));
@@ -32,7 +32,7 @@ export function CorruptPageDialog() {
   const rot = useEffectEvent(() => {
     if (look !== null && segment !== undefined)
       send([{ type: 'corruptPage', machine: look.host, path: segment.path, page: 0, byte: FIRST_RECORD_AT }]);
-    changeLook(store, { dialog: null });
+    setUiState(store, { dialog: null });
   });
   useEffect(() => {
     if (isAsked && !awaitsCut) rot();
@@ -52,7 +52,7 @@ export function CorruptPageDialog() {
       <Field label={corrupt.segment} hint={corrupt.hint}>
         <select
           value={segment?.path ?? ''}
-          onChange={(event) => changeLook(store, { files: { ...look, path: event.currentTarget.value, from: 0 } })}
+          onChange={(event) => setUiState(store, { files: { ...look, path: event.currentTarget.value, from: 0 } })}
         >
           {segments.map(({ path }) => (
             <option key={path}>{path}</option>

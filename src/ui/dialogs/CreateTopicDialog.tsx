@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
@@ -14,7 +14,7 @@ interface TopicForm {
 }
 
 export function CreateTopicDialog() {
-  const words = useWords();
+  const words = useStrings();
   const brokerCount = usePlayground((state) => state.view.brokers.length);
   const { progress, give } = useCommand('byKafka');
   const [form, setForm] = useState<TopicForm>({

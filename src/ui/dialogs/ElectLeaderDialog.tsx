@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { electionOutlook, type ElectionOutlook } from '../../projection/topics/elections.ts';
+import { previewElections, type ElectionPreview } from '../../projection/topics/elections.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
@@ -11,13 +11,13 @@ type ElectionType = 'PREFERRED' | 'UNCLEAN';
 
 /** Offers both election types with a preview, so that the user sees the cost of an unclean election beforehand. */
 export function ElectLeaderDialog() {
-  const words = useWords();
+  const words = useStrings();
   const partition = usePlayground(focusPartition);
   const view = usePlayground((state) => state.view);
   const [type, setType] = useState<ElectionType>('PREFERRED');
   const { progress, give } = useCommand('byKafka');
   if (partition === null) return null;
-  const outlook = electionOutlook(view, partition);
+  const outlook = previewElections(view, partition);
   const options: readonly {
     readonly type: ElectionType;
     readonly title: string;
@@ -62,13 +62,13 @@ export function ElectLeaderDialog() {
   );
 }
 
-function preferredText({ operator }: Dictionary, { brokerId, outcome }: ElectionOutlook['preferred']): string {
+function preferredText({ operator }: Dictionary, { brokerId, outcome }: ElectionPreview['preferred']): string {
   return { leads: operator.preferredLeads, free: operator.preferredFree, refused: operator.preferredOut }[outcome](
     brokerId,
   );
 }
 
-function uncleanText({ operator }: Dictionary, outlook: ElectionOutlook['unclean']): string {
+function uncleanText({ operator }: Dictionary, outlook: ElectionPreview['unclean']): string {
   switch (outlook.outcome) {
     case 'notNeeded':
       return operator.uncleanNotNeeded(outlook.brokerId);

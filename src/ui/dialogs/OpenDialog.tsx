@@ -1,8 +1,8 @@
 import { useDeferredValue, useMemo, useState } from 'react';
-import { noteWords } from '../../kafka-tools/import/import-notes.ts';
-import { readGiven, type Given } from '../../app/files/read-given.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { noteStrings } from '../../kafka-tools/import/import-notes.ts';
+import { parseImport, type ImportResult } from '../../app/files/parse-import.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
@@ -10,14 +10,17 @@ import { TextFileButton } from '../components/TextFileButton.tsx';
 /** Imports a scenario, a link or the output of Kafka's tools, with a preview. */
 export function OpenDialog() {
   const { playground } = usePage();
-  const words = useWords().sharing;
+  const words = useStrings().sharing;
   const [text, setText] = useState(() => playground.store.getState().look.given);
   const [withProducers, setWithProducers] = useState(true);
   const read = useDeferredValue(text);
-  const given = useMemo(() => (read.trim() === '' ? null : readGiven(read, { withProducers })), [read, withProducers]);
+  const given = useMemo(
+    () => (read.trim() === '' ? null : parseImport(read, { withProducers })),
+    [read, withProducers],
+  );
   const open = (): void => {
     if (given?.ok !== true) return;
-    changeLook(playground.store, { dialog: null });
+    setUiState(playground.store, { dialog: null });
     playground.openRun(given.run);
   };
   return (
@@ -46,14 +49,14 @@ export function OpenDialog() {
           <span>{words.openProducers}</span>
         </label>
       ) : null}
-      {given === null ? null : given.ok ? <Outlook given={given} /> : <Refusal given={given} />}
+      {given === null ? null : given.ok ? <ImportPreview given={given} /> : <ImportError given={given} />}
     </Modal>
   );
 }
 
 /** Previews the imported cluster and lists what could not be imported exactly. */
-function Outlook({ given }: { readonly given: Extract<Given, { ok: true }> }) {
-  const words = useWords().sharing;
+function ImportPreview({ given }: { readonly given: Extract<ImportResult, { ok: true }> }) {
+  const words = useStrings().sharing;
   const language = usePlayground((state) => state.preferences.language);
   const { scenario, commands, script } = given.run;
   const { brokers, topics, producers, consumers } = scenario.cluster;
@@ -71,7 +74,7 @@ function Outlook({ given }: { readonly given: Extract<Given, { ok: true }> }) {
       {given.notes.length === 0 ? null : (
         <ul className="plan">
           {given.notes.map((note) => {
-            const text = noteWords(note)[language];
+            const text = noteStrings(note)[language];
             return <li key={text}>{text}</li>;
           })}
         </ul>
@@ -80,8 +83,8 @@ function Outlook({ given }: { readonly given: Extract<Given, { ok: true }> }) {
   );
 }
 
-function Refusal({ given }: { readonly given: Extract<Given, { ok: false }> }) {
-  const words = useWords().sharing;
+function ImportError({ given }: { readonly given: Extract<ImportResult, { ok: false }> }) {
+  const words = useStrings().sharing;
   const { place, reason } = given;
   const where =
     place === null

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { aliveBrokers } from '../../projection/topics/alive-brokers.ts';
-import { planMove, type MovePlan } from '../../projection/topics/reassignment.ts';
+import { previewReassignment, type ReassignmentPreview } from '../../projection/topics/reassignment.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Modal } from '../components/Modal.tsx';
@@ -11,7 +11,7 @@ import { useCommand } from '../commands/use-command.ts';
 
 /** Selects the brokers for the focused partition and previews the reassignment. */
 export function ReassignDialog() {
-  const words = useWords();
+  const words = useStrings();
   const partition = usePlayground(focusPartition);
   const brokers = usePlayground((state) => state.view.brokers);
   const metadata = usePlayground((state) => state.view.metadata);
@@ -21,7 +21,7 @@ export function ReassignDialog() {
   );
   const { progress, give } = useCommand('byKafka');
   if (partition === null) return null;
-  const plan = planMove(partition, target, { brokers, liveBrokers });
+  const plan = previewReassignment(partition, target, { brokers, liveBrokers });
   const toggle = (id: number): void =>
     setTarget(target.includes(id) ? target.filter((one) => one !== id) : [...target, id]);
   return (
@@ -82,7 +82,7 @@ export function ReassignDialog() {
 
 function planTexts(
   { operator }: Dictionary,
-  plan: MovePlan,
+  plan: ReassignmentPreview,
   factor: { readonly before: number; readonly after: number },
 ): readonly string[] {
   const ids = (list: readonly number[]): string => list.join(', ');

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import type { ConsumerView } from '../../projection/machines-view.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
-import { usePanelWords } from '../context/use-panel-words.ts';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { Icon } from '../components/Icon.tsx';
 import { useSend } from '../menus/use-send.ts';
 import { Field, Modal } from '../components/Modal.tsx';
@@ -17,7 +17,7 @@ type Target = 'earliest' | 'latest' | 'offset';
  */
 export function ResetOffsetsDialog() {
   const { playground } = usePage();
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const send = useSend();
   const group = usePlayground(({ look, view }) => {
     const { shown } = look.clients;
@@ -48,7 +48,7 @@ export function ResetOffsetsDialog() {
       return null;
     }
     send(stopped.map((machine): Command => ({ type: 'start', machine })));
-    changeLook(playground.store, { dialog: null });
+    setUiState(playground.store, { dialog: null });
     return clients.resetDone(group?.groupId ?? '', commands.length, stopped.length);
   });
   const running = usePlayground(

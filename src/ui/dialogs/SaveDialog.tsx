@@ -2,54 +2,54 @@ import { createContext, useContext, useEffect, useRef, useState, type ReactNode 
 import { composeFile } from '../../kafka-tools/export/compose-file.ts';
 import { scenarioOfRun, scenarioText } from '../../scenario/links/exported-scenario.ts';
 import { realClusterOf } from '../../kafka-tools/export/real-cluster.ts';
-import { runNow } from '../../app/sharing/run-now.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { requestCurrentRun } from '../../app/sharing/current-run.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { saveFile } from '../interactions/save-file.ts';
 import { clockText } from '../layout/timeline-layout.ts';
-import { pngOf, captionOf, stagePicture, type Picture } from '../picture/stage-picture.ts';
+import { pngOf, captionOf, exportStageImage, type ExportedImage } from '../picture/stage-image.ts';
 import { Modal } from '../components/Modal.tsx';
-import { NotMade } from './NotMade.tsx';
-import { writeTrace, type TraceWriting } from './write-trace.ts';
+import { ExportError } from './ExportError.tsx';
+import { writeTrace, type TraceExportJob } from './write-trace.ts';
 
 /** Lets a button report an error to the dialog. Null clears it. */
-const TellProblem = createContext<(problem: unknown) => void>(() => undefined);
+const ReportErrorContext = createContext<(problem: unknown) => void>(() => undefined);
 
 /** Exports the run as a scenario, a trace, an image or a Compose file. */
 export function SaveDialog() {
   const { playground } = usePage();
-  const words = useWords().sharing;
+  const words = useStrings().sharing;
   const scenario = usePlayground((state) => state.view.run.scenario);
   const name = scenario === '' ? 'highwater' : scenario;
   const [problem, setProblem] = useState<unknown>(null);
   const saveScenario = async (): Promise<void> => {
-    const saved = scenarioOfRun(await runNow(playground));
+    const saved = scenarioOfRun(await requestCurrentRun(playground));
     saveFile(`${saved.name}.json`, new Blob([scenarioText(saved)], { type: 'application/json' }));
   };
   const saveCompose = async (): Promise<void> => {
-    const cluster = realClusterOf(await runNow(playground), playground.store.getState().view);
+    const cluster = realClusterOf(await requestCurrentRun(playground), playground.store.getState().view);
     saveFile('docker-compose.yml', new Blob([composeFile(cluster)], { type: 'application/yaml' }));
   };
   return (
     <Modal title={words.saveAs}>
-      {problem === null ? null : <NotMade problem={problem} />}
-      <TellProblem value={setProblem}>
+      {problem === null ? null : <ExportError problem={problem} />}
+      <ReportErrorContext value={setProblem}>
         <ul className="ways">
-          <Way title={words.scenarioFile} hint={words.scenarioFileHint}>
+          <ExportOption title={words.scenarioFile} hint={words.scenarioFileHint}>
             <SaveButton onPress={saveScenario}>JSON</SaveButton>
-          </Way>
-          <TraceWay name={name} />
-          <PictureWay name={name} />
-          <Way title={words.compose} hint={words.composeHint}>
+          </ExportOption>
+          <TraceExport name={name} />
+          <ImageExport name={name} />
+          <ExportOption title={words.compose} hint={words.composeHint}>
             <SaveButton onPress={saveCompose}>YAML</SaveButton>
-          </Way>
+          </ExportOption>
         </ul>
-      </TellProblem>
+      </ReportErrorContext>
     </Modal>
   );
 }
 
-function Way({
+function ExportOption({
   title,
   hint,
   children,
@@ -79,11 +79,11 @@ function SaveButton({
   readonly disabled?: boolean;
   readonly children: string;
 }) {
-  const words = useWords().sharing;
-  const tellProblem = useContext(TellProblem);
+  const words = useStrings().sharing;
+  const onError = useContext(ReportErrorContext);
   const press = (): void => {
-    tellProblem(null);
-    onPress().catch(tellProblem);
+    onError(null);
+    onPress().catch(onError);
   };
   return (
     <button type="button" className="btn" disabled={disabled} aria-label={words.saveAsKind(children)} onClick={press}>
@@ -94,14 +94,14 @@ function SaveButton({
 }
 
 /** Exports the trace by replaying the run. Closing the dialog cancels it. */
-function TraceWay({ name }: { readonly name: string }) {
+function TraceExport({ name }: { readonly name: string }) {
   const { playground } = usePage();
-  const words = useWords().sharing;
+  const words = useStrings().sharing;
   const [reached, setReached] = useState<string | null>(null);
-  const writing = useRef<TraceWriting | null>(null);
+  const writing = useRef<TraceExportJob | null>(null);
   useEffect(() => () => writing.current?.stop(), []);
   const save = async (): Promise<void> => {
-    const run = await runNow(playground);
+    const run = await requestCurrentRun(playground);
     const end = clockText(run.momentUs, 'seconds');
     writing.current = writeTrace(run, (atUs) => setReached(words.traceReached(clockText(atUs, 'seconds'), end)));
     try {
@@ -111,26 +111,26 @@ function TraceWay({ name }: { readonly name: string }) {
     }
   };
   return (
-    <Way title={words.trace} hint={reached ?? words.traceHint}>
+    <ExportOption title={words.trace} hint={reached ?? words.traceHint}>
       <SaveButton onPress={save} disabled={reached !== null}>
         JSON Lines
       </SaveButton>
-    </Way>
+    </ExportOption>
   );
 }
 
-function PictureWay({ name }: { readonly name: string }) {
+function ImageExport({ name }: { readonly name: string }) {
   const { playground, packets } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const shown = usePlayground((state) => state.preferences.theme);
   const [theme, setTheme] = useState(shown);
-  const draw = (): Picture => {
-    const picture = stagePicture({ theme, caption: captionOf(playground.store.getState()), packets });
+  const draw = (): ExportedImage => {
+    const picture = exportStageImage({ theme, caption: captionOf(playground.store.getState()), packets });
     if (picture === null) throw new Error(words.sharing.noStage);
     return picture;
   };
   return (
-    <Way title={words.sharing.picture} hint={words.sharing.pictureHint}>
+    <ExportOption title={words.sharing.picture} hint={words.sharing.pictureHint}>
       <div className="seg" role="radiogroup" aria-label={words.sharing.pictureTheme}>
         {(['dark', 'light'] as const).map((one) => (
           <button key={one} type="button" role="radio" aria-checked={one === theme} onClick={() => setTheme(one)}>
@@ -146,6 +146,6 @@ function PictureWay({ name }: { readonly name: string }) {
         SVG
       </SaveButton>
       <SaveButton onPress={async () => saveFile(`${name}.png`, await pngOf(draw()))}>PNG</SaveButton>
-    </Way>
+    </ExportOption>
   );
 }

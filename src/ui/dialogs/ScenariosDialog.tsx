@@ -1,26 +1,26 @@
 import { useState } from 'react';
 import { ENSEMBLE_SIZES, type EnsembleSize } from '../../runtime/api/session.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 
 /** Lists the scenarios. Choosing one starts a new run. */
 export function ScenariosDialog() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const scenarios = usePlayground((state) => state.status?.scenarios ?? null);
   const current = usePlayground((state) => state.view.run.scenario);
   const [servers, setServers] = useState<EnsembleSize | null>(null);
   const open = (name: string): void => {
-    changeLook(playground.store, { dialog: null });
+    setUiState(playground.store, { dialog: null });
     playground.openScenario({ name, ...(servers === null ? {} : { zookeeperServers: servers }) });
   };
   return (
     <Modal title={words.dialog.scenarios}>
       <p className="note">{words.dialog.scenariosHint}</p>
-      <button type="button" className="btn" onClick={() => changeLook(playground.store, { dialog: 'open', given: '' })}>
+      <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'open', given: '' })}>
         <Icon name="open" size={14} />
         {words.sharing.openOwn}
       </button>

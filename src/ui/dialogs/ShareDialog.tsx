@@ -1,42 +1,42 @@
 import { useEffect, useMemo, useState } from 'react';
 import { contentsOf } from '../../scenario/links/describe-link.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
-import { runNow } from '../../app/sharing/run-now.ts';
-import { momentProblem, type SharedLook, type SharedRun } from '../../scenario/links/shared-run.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { requestCurrentRun } from '../../app/sharing/current-run.ts';
+import { validateLinkTime, type SharedUiState, type SharedRun } from '../../scenario/links/shared-run.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { copyText } from '../interactions/copy-text.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { Modal } from '../components/Modal.tsx';
-import { NotMade } from './NotMade.tsx';
+import { ExportError } from './ExportError.tsx';
 
 type Form = 'link' | 'embed';
 
 /** Shows the link to the displayed time and its content, and copies it as a URL or as embed HTML. */
 export function ShareDialog() {
   const { playground } = usePage();
-  const words = useWords().sharing;
+  const words = useStrings().sharing;
   const { run, error } = useSharedRun();
   const [form, setForm] = useState<Form>('link');
-  const [said, setSaid] = useState<'nothing' | 'copied' | 'notCopied'>('nothing');
+  const [copyState, setCopyState] = useState<'nothing' | 'copied' | 'notCopied'>('nothing');
   const encoded = useMemo(() => (run === null ? null : encodeLink(run)), [run]);
   const text =
     encoded === null || !encoded.ok ? '' : form === 'link' ? pageAddress() + encoded.link : embedding(encoded.link);
-  const isTooLate = run !== null && momentProblem(run.momentUs) !== null;
+  const isTooLate = run !== null && validateLinkTime(run.momentUs) !== null;
   const problem = isTooLate ? words.tooLate : encoded?.ok === false ? encoded.reason : error;
-  const copy = async (): Promise<void> => setSaid((await copyText(text)) ? 'copied' : 'notCopied');
+  const copy = async (): Promise<void> => setCopyState((await copyText(text)) ? 'copied' : 'notCopied');
   return (
     <Modal
       title={words.title}
-      submit={said === 'copied' ? words.copied : form === 'link' ? words.copyLink : words.copyEmbed}
+      submit={copyState === 'copied' ? words.copied : form === 'link' ? words.copyLink : words.copyEmbed}
       disabled={text === ''}
       onSubmit={() => void copy()}
     >
       {problem !== null ? (
-        <NotMade problem={problem} />
+        <ExportError problem={problem} />
       ) : (
         <>
           <div className="seg" role="radiogroup" aria-label={words.what}>
@@ -48,7 +48,7 @@ export function ShareDialog() {
                 aria-checked={name === form}
                 onClick={() => {
                   setForm(name);
-                  setSaid('nothing');
+                  setCopyState('nothing');
                 }}
               >
                 {words[name]}
@@ -65,9 +65,9 @@ export function ShareDialog() {
           />
         </>
       )}
-      {said === 'notCopied' ? <p role="status">{words.notCopied}</p> : null}
-      {run === null ? null : <Carried run={run} length={encoded?.ok === true ? encoded.link : null} />}
-      <button type="button" className="btn" onClick={() => changeLook(playground.store, { dialog: 'save' })}>
+      {copyState === 'notCopied' ? <p role="status">{words.notCopied}</p> : null}
+      {run === null ? null : <LinkSummary run={run} length={encoded?.ok === true ? encoded.link : null} />}
+      <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'save' })}>
         <Icon name="save" size={14} />
         {words.saveInstead}
       </button>
@@ -82,7 +82,7 @@ function useSharedRun(): { readonly run: SharedRun | null; readonly error: unkno
   const [error, setError] = useState<unknown>(null);
   useEffect(() => {
     let isOpen = true;
-    runNow(playground).then((now) => (isOpen ? setRun(now) : undefined), setError);
+    requestCurrentRun(playground).then((now) => (isOpen ? setRun(now) : undefined), setError);
     return () => {
       isOpen = false;
     };
@@ -95,8 +95,8 @@ function embedding(link: string): string {
 }
 
 /** Lists what the link contains. */
-function Carried({ run, length }: { readonly run: SharedRun; readonly length: string | null }) {
-  const words = useWords();
+function LinkSummary({ run, length }: { readonly run: SharedRun; readonly length: string | null }) {
+  const words = useStrings();
   const { sharing } = words;
   const language = usePlayground((state) => state.preferences.language);
   const contents = contentsOf(run);
@@ -108,7 +108,7 @@ function Carried({ run, length }: { readonly run: SharedRun; readonly length: st
       sharing.branch,
       run.branch === null ? null : sharing.branchFrom(run.branch.name, clockText(run.branch.forkUs, 'millis')),
     ],
-    [sharing.looksAt, lookText(run.look, words)],
+    [sharing.looksAt, uiStateText(run.look, words)],
     [sharing.language, sharing.languageName],
     [
       sharing.engine,
@@ -150,7 +150,7 @@ function commandsText(run: SharedRun, { sharing }: Dictionary): string {
   return toCome === 0 ? done : done + sharing.commandsToCome(toCome);
 }
 
-function lookText(look: SharedLook, { sharing, panel, files, narrator }: Dictionary): string {
+function uiStateText(look: SharedUiState, { sharing, panel, files, narrator }: Dictionary): string {
   const { selected } = look;
   const parts = [
     look.partition ?? null,

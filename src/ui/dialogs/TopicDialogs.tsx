@@ -1,14 +1,14 @@
 import { useState } from 'react';
 import { aliveBrokers } from '../../projection/topics/alive-brokers.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
 
 /** Adds partitions to the focused topic. Kafka validates the count. */
 export function AddPartitionsDialog() {
-  const words = useWords();
+  const words = useStrings();
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
   const count = usePlayground((state) => state.view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0);
   const [total, setTotal] = useState(() => String(count + 1));
@@ -30,7 +30,7 @@ export function AddPartitionsDialog() {
 
 /** Previews what deleting the topic removes and which brokers it will wait for. */
 export function DeleteTopicDialog() {
-  const words = useWords();
+  const words = useStrings();
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
   const partitions = usePlayground((state) => state.view.partitions);
   const metadata = usePlayground((state) => state.view.metadata);

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import {
@@ -19,7 +19,7 @@ import { useCommand } from '../commands/use-command.ts';
 /** Edits the config overrides of the focused topic. */
 export function TopicSettingsDialog() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
   const [before] = useState<TopicSettings>(
     () => playground.store.getState().view.topics.find((row) => row.topic === topic)?.configs ?? {},
@@ -31,7 +31,7 @@ export function TopicSettingsDialog() {
   const { progress, give } = useCommand('byKafka');
   const submit = (): void => {
     const command = alterCommand(topic, before, { ...form, ...parseLines(lines) });
-    if (command === null) changeLook(playground.store, { dialog: null });
+    if (command === null) setUiState(playground.store, { dialog: null });
     else give(command);
   };
   return (
@@ -74,14 +74,14 @@ interface ValueProps {
 }
 
 function Value({ name, value, onChange }: ValueProps) {
-  const standing = usePlayground((state) => valueWithoutOverride(name, state.view.configs));
+  const inherited = usePlayground((state) => valueWithoutOverride(name, state.view.configs));
   const choices = CHOICES[name];
   if (choices === undefined) {
     return (
       <input
         className="mono"
         value={value}
-        placeholder={standing}
+        placeholder={inherited}
         spellCheck={false}
         onChange={(event) => onChange(event.currentTarget.value)}
       />
@@ -89,7 +89,7 @@ function Value({ name, value, onChange }: ValueProps) {
   }
   return (
     <select value={value} onChange={(event) => onChange(event.currentTarget.value)}>
-      <option value="">{`(${standing})`}</option>
+      <option value="">{`(${inherited})`}</option>
       {choices.map((choice) => (
         <option key={choice} value={choice}>
           {choice}
@@ -101,7 +101,7 @@ function Value({ name, value, onChange }: ValueProps) {
 
 /** Deletes the focused partition's records below an offset. */
 export function DeleteRecordsDialog() {
-  const words = useWords();
+  const words = useStrings();
   const partition = usePlayground(focusPartition);
   const [beforeOffset, setBeforeOffset] = useState('-1');
   const { progress, give } = useCommand('byKafka');

@@ -6,15 +6,15 @@ import type { Session, SessionListener } from '../../runtime/api/session.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { mountPage } from '../app/mount.tsx';
-import { loadParts } from '../app/parts.ts';
+import { preloadChunks } from '../app/lazy-chunks.ts';
 
 const EVIL = '<img src=x onerror=alert(1)><script>alert(2)</script>';
 
 let unmount = (): void => undefined;
 
-await loadParts();
+await preloadChunks();
 
 beforeEach(() => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
@@ -69,7 +69,7 @@ test("previews a link's content as plain text before it is copied", async () => 
     commands: [{ atUs: 5, command: { type: 'killProcess', machine: EVIL } }],
     script: 'replaced',
   });
-  const text = await show(() => changeLook(playground.store, { dialog: 'share', chosenPartition: EVIL }));
+  const text = await show(() => setUiState(playground.store, { dialog: 'share', chosenPartition: EVIL }));
   expect(text).toContain(`${EVIL}, from 00:02.000`);
   const [area] = document.querySelectorAll('textarea');
   const link = decodeLink(area?.value.slice(area.value.indexOf('#')) ?? '');
@@ -118,7 +118,7 @@ test('explains that a link from another engine version cannot be played', async 
 
 test('Share produces a 600 by 400 iframe for the same link', async () => {
   const { playground } = await pageWith({});
-  await show(() => changeLook(playground.store, { dialog: 'share' }));
+  await show(() => setUiState(playground.store, { dialog: 'share' }));
   const written = (): string => document.querySelector('textarea')?.value ?? '';
   const link = written().slice(written().indexOf('#'));
   await show(() =>
@@ -134,7 +134,7 @@ test('Share produces a 600 by 400 iframe for the same link', async () => {
 test('previews an imported cluster with its omissions and opens it on request', async () => {
   const { playground, opened } = await pageWith({});
   const given = 'Topic: pay Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1\nhello <b>there</b>';
-  const text = await show(() => changeLook(playground.store, { dialog: 'open', given }));
+  const text = await show(() => setUiState(playground.store, { dialog: 'open', given }));
   expect(text).toContain('2 brokers, 1 topic with 1 partition, 1 client, 1 command.');
   expect(text).toContain('Brokers in no ISR and leading nothing are dead: 2.');
   expect(text).toContain('Line 2 was not understood: hello <b>there</b>');

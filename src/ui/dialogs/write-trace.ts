@@ -2,13 +2,13 @@ import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { FromTraceWorker } from '../../app/files/trace-worker.ts';
 
 /** A trace export in progress. */
-export interface TraceWriting {
+export interface TraceExportJob {
   readonly whole: Promise<Blob>;
   stop(): void;
 }
 
 /** Replays the run in a Worker and collects its trace as JSON Lines. `onProgress` receives the virtual time reached. */
-export function writeTrace(run: SharedRun, onProgress: (atUs: number) => void): TraceWriting {
+export function writeTrace(run: SharedRun, onProgress: (atUs: number) => void): TraceExportJob {
   const worker = new Worker(new URL('../../app/files/trace-worker.ts', import.meta.url), {
     type: 'module',
     name: 'trace',

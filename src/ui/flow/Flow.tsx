@@ -1,25 +1,25 @@
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { FLOW_GROUPS, type FlowMark, type FlowView, type FlowWatch } from '../../projection/flow/flow-view.ts';
+import { FLOW_GROUPS, type FlowMarker, type FlowView, type FlowWatch } from '../../projection/flow/flow-view.ts';
 import { selectMessage } from '../../app/show-message.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { focusKey, hasNoPicture } from '../../app/store/selectors.ts';
-import { useFrame, usePage, usePlayground, useWords } from '../context/playground-context.tsx';
-import { usePort } from '../context/ports.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { focusKey, isAwaitingFirstView } from '../../app/store/selectors.ts';
+import { useFrame, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePaletteHandle } from '../context/palette-handles.ts';
 import { useSize, type Size } from '../interactions/use-size.ts';
 import { AXIS_PIXELS } from '../layout/flow-layout.ts';
 import { flowScale } from '../layout/flow-scale.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { FlowBar } from './FlowBar.tsx';
-import { FlowFold, FlowGround } from './FlowGround.tsx';
-import { FlowHeads, HEAD_PIXELS } from './FlowHeads.tsx';
+import { CollapsedInterval, FlowBackground } from './FlowBackground.tsx';
+import { FlowHeaders, HEAD_PIXELS } from './FlowHeaders.tsx';
 import { FlowLegend } from './FlowLegend.tsx';
 import { FlowLines } from './FlowLines.tsx';
 import { FlowList } from './FlowList.tsx';
 import { FlowMarks } from './FlowMarks.tsx';
 import { FlowNow } from './FlowNow.tsx';
-import { FlowScroller, type FlowStand } from './flow-scroller.ts';
-import { markLook } from './flow-text.ts';
-import { useColumns, useSpeakers } from './use-columns.ts';
+import { FlowScroller, type FlowViewport } from './flow-scroller.ts';
+import { markStyle } from './flow-text.ts';
+import { useColumns, useActiveColumns } from './use-columns.ts';
 import { useFlowLayout } from './use-flow-layout.ts';
 
 /**
@@ -27,11 +27,11 @@ import { useFlowLayout } from './use-flow-layout.ts';
  * send to its arrival.
  */
 export function Flow() {
-  return usePlayground(hasNoPicture) ? null : <FramedFlow />;
+  return usePlayground(isAwaitingFirstView) ? null : <FramedFlow />;
 }
 
 function FramedFlow() {
-  const words = useWords();
+  const words = useStrings();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   return (
@@ -48,26 +48,26 @@ function FramedFlow() {
 /** The time scale for each timing, chosen so that a typical message has a visible slope. */
 const PIXELS_PER_US = { classroom: 0.00028, kafka: 0.11 } as const;
 /** Narrow columns crowd the lines, so time is stretched if the view is tall enough. */
-const UPRIGHT = { greatestWidth: 600, leastHeight: 380, stretch: 1.4 } as const;
-const LEAST_COLUMN_PIXELS = 46;
+const UPRIGHT = { maxWidth: 600, leastHeight: 380, stretch: 1.4 } as const;
+const MIN_COLUMN_PIXELS = 46;
 /** Below this column width, nodes without messages are hidden. */
-const GOOD_COLUMN_PIXELS = 64;
+const PREFERRED_COLUMN_PIXELS = 64;
 /** The share of the height below the current time, for messages in flight. */
-const AHEAD_PART = 0.16;
-const LEAST_AHEAD_PIXELS = 46;
-const MOST_SCREENS = 32;
+const AHEAD_FRACTION = 0.16;
+const MIN_AHEAD_PIXELS = 46;
+const MAX_SCREENS = 32;
 
 function SizedFlow({ size }: { readonly size: Size }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const look = usePlayground((state) => state.look.flow);
-  const stretch = size.width < UPRIGHT.greatestWidth && size.height >= UPRIGHT.leastHeight ? UPRIGHT.stretch : 1;
+  const stretch = size.width < UPRIGHT.maxWidth && size.height >= UPRIGHT.leastHeight ? UPRIGHT.stretch : 1;
   const pixelsPerUs = usePlayground((state) => PIXELS_PER_US[state.view.run.timing]) * look.zoom * stretch;
   const view = usePlayground((state) => state.flow);
-  const all = useColumns(look.serversApart);
-  const wished = useMemo(() => all.filter(({ id }) => !look.hidden.includes(id)), [all, look.hidden]);
+  const all = useColumns(look.separatesServers);
+  const allColumns = useMemo(() => all.filter(({ id }) => !look.hidden.includes(id)), [all, look.hidden]);
   const height = size.height - HEAD_PIXELS;
   const [heldUs, setHeldUs] = useState<number | null>(null);
   const [screens, setScreens] = useState(2);
@@ -79,11 +79,11 @@ function SizedFlow({ size }: { readonly size: Size }) {
       : heldUs === null && selected === null
         ? lastScreen(view, { height, pixelsPerUs })
         : view.messages;
-  const columns = useSpeakers(wished, inReach, (size.width - AXIS_PIXELS) / GOOD_COLUMN_PIXELS);
+  const columns = useActiveColumns(allColumns, inReach, (size.width - AXIS_PIXELS) / PREFERRED_COLUMN_PIXELS);
   useWatch({ untilUs: heldUs, screens, screenUs: Math.round(height / pixelsPerUs) });
-  const width = Math.max(size.width, AXIS_PIXELS + columns.length * LEAST_COLUMN_PIXELS);
+  const width = Math.max(size.width, AXIS_PIXELS + columns.length * MIN_COLUMN_PIXELS);
   const layout = useFlowLayout(view, { width, columns, pixelsPerUs });
-  const aheadPixels = Math.max(LEAST_AHEAD_PIXELS, Math.round(height * AHEAD_PART));
+  const aheadPixels = Math.max(MIN_AHEAD_PIXELS, Math.round(height * AHEAD_FRACTION));
   const scroller = useScroller({ layout, height, aheadPixels, heldUs });
   // While following, the current time is ahead of the last update.
   const lastUs = layout.scale.stretches.at(-1)?.stretch.toUs ?? 0;
@@ -101,19 +101,22 @@ function SizedFlow({ size }: { readonly size: Size }) {
   const unfold = useCallback(
     (atUs: number) => {
       const { flow } = playground.store.getState().look;
-      changeLook(playground.store, { flow: { ...flow, unfolded: [...flow.unfolded, atUs] } });
+      setUiState(playground.store, { flow: { ...flow, unfolded: [...flow.unfolded, atUs] } });
     },
     [playground],
   );
-  const lookOf = useCallback((mark: FlowMark) => markLook(servers, words, language, mark), [servers, words, language]);
+  const lookOf = useCallback(
+    (mark: FlowMarker) => markStyle(servers, words, language, mark),
+    [servers, words, language],
+  );
   const reachBack = (): void => {
-    if (view?.hasEarlier === true) setScreens(Math.min(MOST_SCREENS, screens * 2));
+    if (view?.hasEarlier === true) setScreens(Math.min(MAX_SCREENS, screens * 2));
   };
   const earlier = (): void => {
     if (scroller.pageBack()) reachBack();
     setHeldUs(heldUs ?? playground.session.presentUs());
   };
-  usePort('flow', { isHeld: heldUs !== null, earlier, toNow: () => setHeldUs(null) });
+  usePaletteHandle('flow', { isHeld: heldUs !== null, earlier, toNow: () => setHeldUs(null) });
   const onScroll = (): void => {
     const meant = scroller.scrolled();
     if (meant === 'hold') setHeldUs(playground.session.presentUs());
@@ -123,7 +126,7 @@ function SizedFlow({ size }: { readonly size: Size }) {
   return (
     <>
       <div ref={(element) => scroller.attach(element)} className="flow-scroll" tabIndex={0} onScroll={onScroll}>
-        <FlowHeads columns={columns} layout={layout} />
+        <FlowHeaders columns={columns} layout={layout} />
         <svg
           className="flow-drawing"
           data-picture="flow"
@@ -132,16 +135,16 @@ function SizedFlow({ size }: { readonly size: Size }) {
           role="group"
           aria-label={words.flow.label}
         >
-          <FlowGround
+          <FlowBackground
             layout={layout}
             columns={columns}
             downtimes={view?.downtimes ?? NONE}
-            reigns={view?.reigns ?? NONE}
+            leaderships={view?.leaderships ?? NONE}
             height={whole}
           />
           <FlowLines lines={layout.lines} selected={selected} cursor={cursor} onPress={open} />
           {layout.scale.stretches.map((placed) => (
-            <FlowFold key={placed.stretch.fromUs} placed={placed} width={width} onOpen={unfold} />
+            <CollapsedInterval key={placed.stretch.fromUs} placed={placed} width={width} onOpen={unfold} />
           ))}
           <FlowNow layout={layout} heldUs={heldUs} height={whole} />
           {/* Drawn last, so that the time line and its packets do not cover the labels. */}
@@ -185,7 +188,7 @@ function lastScreen(
 /** Subscribes to the flow with the user's filters while the component is mounted. */
 function useWatch({ untilUs, screens, screenUs }: Pick<FlowWatch, 'untilUs' | 'screens' | 'screenUs'>): void {
   const { playground } = usePage();
-  const { hidden, without, serversApart, allPartitions, unfolded } = usePlayground((state) => state.look.flow);
+  const { hidden, without, separatesServers, allPartitions, unfolded } = usePlayground((state) => state.look.flow);
   const focus = usePlayground(focusKey);
   useEffect(() => {
     const groups = FLOW_GROUPS.filter((group) => !without.includes(group));
@@ -193,17 +196,17 @@ function useWatch({ untilUs, screens, screenUs }: Pick<FlowWatch, 'untilUs' | 's
       focus: allPartitions ? null : focus,
       hidden,
       groups,
-      serversApart,
+      separatesServers,
       untilUs,
       screenUs,
       screens,
       unfolded,
     });
-  }, [playground, hidden, without, serversApart, allPartitions, unfolded, focus, untilUs, screenUs, screens]);
+  }, [playground, hidden, without, separatesServers, allPartitions, unfolded, focus, untilUs, screenUs, screens]);
   useEffect(() => () => playground.watchFlow(null), [playground]);
 }
 
-function useScroller({ layout, height, aheadPixels, heldUs }: FlowStand): FlowScroller {
+function useScroller({ layout, height, aheadPixels, heldUs }: FlowViewport): FlowScroller {
   const { playground } = usePage();
   const [scroller] = useState(() => new FlowScroller());
   useLayoutEffect(

@@ -1,7 +1,7 @@
 import { FLOW_GROUPS, type FlowGroup } from '../../projection/flow/flow-view.ts';
-import { changeLook, type FlowLook } from '../../app/store/playground-store.ts';
+import { setUiState, type FlowUiState } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { FLOW_ZOOMS } from '../layout/flow-scale.ts';
@@ -10,9 +10,9 @@ import { useColumns } from './use-columns.ts';
 /** The flow's toolbar, with filters for message kinds, partition and columns, and the zoom. */
 export function FlowBar() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const look = usePlayground((state) => state.look.flow);
-  const change = (part: Partial<FlowLook>): void => changeLook(playground.store, { flow: { ...look, ...part } });
+  const change = (part: Partial<FlowUiState>): void => setUiState(playground.store, { flow: { ...look, ...part } });
   const toggled = <T,>(list: readonly T[], item: T): readonly T[] =>
     list.includes(item) ? list.filter((one) => one !== item) : [...list, item];
   const zoomAt = FLOW_ZOOMS.findIndex((zoom) => zoom === look.zoom);
@@ -75,7 +75,7 @@ function Toggle({ text, hint, isOn, onPress }: ToggleProps) {
 /** Selects the partition whose messages and leadership are drawn. */
 function PartitionPick({ look, change }: BarPart) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const focus = usePlayground(focusKey);
   const keys = usePlayground((state) => state.view.partitions.map(({ key }) => key).join(' '));
   if (focus === null) return null;
@@ -87,7 +87,7 @@ function PartitionPick({ look, change }: BarPart) {
       value={look.allPartitions ? '' : focus}
       onChange={({ target: { value } }) => {
         change({ allPartitions: value === '' });
-        if (value !== '') changeLook(playground.store, { chosenPartition: value });
+        if (value !== '') setUiState(playground.store, { chosenPartition: value });
       }}
     >
       <option value="">{words.flow.allPartitions}</option>
@@ -101,13 +101,13 @@ function PartitionPick({ look, change }: BarPart) {
 }
 
 interface BarPart {
-  readonly look: FlowLook;
-  readonly change: (part: Partial<FlowLook>) => void;
+  readonly look: FlowUiState;
+  readonly change: (part: Partial<FlowUiState>) => void;
 }
 
 function ColumnPicks({ look, change }: BarPart) {
-  const words = useWords();
-  const columns = useColumns(look.serversApart);
+  const words = useStrings();
+  const columns = useColumns(look.separatesServers);
   const shown = columns.filter(({ id }) => !look.hidden.includes(id));
   return (
     <details className="flow-columns">
@@ -135,10 +135,10 @@ function ColumnPicks({ look, change }: BarPart) {
         <label className="apart">
           <input
             type="checkbox"
-            checked={look.serversApart}
-            onChange={() => change({ serversApart: !look.serversApart })}
+            checked={look.separatesServers}
+            onChange={() => change({ separatesServers: !look.separatesServers })}
           />
-          {words.flow.serversApart}
+          {words.flow.separatesServers}
         </label>
       </div>
     </details>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../projection/view.ts';
 import { focusKey } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { PacketShape } from '../stage/PacketShape.tsx';
 
@@ -9,10 +9,12 @@ const KINDS: readonly MessageKind[] = ['produce', 'fetch', 'data', 'control', 'z
 
 /** The legend of the message flow. */
 export function FlowLegend() {
-  const words = useWords();
+  const words = useStrings();
   const focus = usePlayground(focusKey);
   const unseen = usePlayground((state) => state.flow?.unseenCount ?? 0);
-  const isStale = usePlayground((state) => state.flow?.reigns.some((reign) => reign.staleFromUs !== null) ?? false);
+  const isStale = usePlayground(
+    (state) => state.flow?.leaderships.some((reign) => reign.staleFromUs !== null) ?? false,
+  );
   const { legend } = words.flow;
   return (
     <ul className="flow-legend" aria-label={legend.label} data-control={legend.label} tabIndex={0}>

@@ -32,7 +32,7 @@ export const FlowLines = memo(function FlowLines({ lines, selected, cursor, onPr
         {ahead.map((line) => (
           <path
             key={line.message.id}
-            d={wayOf(line)}
+            d={pathOf(line)}
             stroke={colorOf(line.message)}
             strokeWidth={1.4}
             strokeDasharray="2 4"
@@ -52,13 +52,13 @@ export const FlowLines = memo(function FlowLines({ lines, selected, cursor, onPr
         ))}
       </g>
       {lines.map((line) => (
-        <FlowName key={line.message.id} line={line} isSelected={line.message.id === selected} onPress={onPress} />
+        <FlowLabel key={line.message.id} line={line} isSelected={line.message.id === selected} onPress={onPress} />
       ))}
     </g>
   );
 });
 
-function wayOf({ from, to }: PlacedLine): string {
+function pathOf({ from, to }: PlacedLine): string {
   return `M${from.x} ${from.y.toFixed(1)}L${to.x} ${to.y.toFixed(1)}`;
 }
 
@@ -77,13 +77,15 @@ const FlowLine = memo(function FlowLine({ line, isSelected, isCursor = false, on
   const isBold = isSelected || message.said.type === 'records' || message.said.type === 'produce';
   return (
     <g className="flow-line" data-message={message.id} onClick={() => onPress(message.id)}>
-      <path d={wayOf(line)} className="flow-hit" />
-      {isSelected ? <path d={wayOf(line)} stroke={color} strokeWidth={9} strokeLinecap="round" opacity={0.24} /> : null}
+      <path d={pathOf(line)} className="flow-hit" />
+      {isSelected ? (
+        <path d={pathOf(line)} stroke={color} strokeWidth={9} strokeLinecap="round" opacity={0.24} />
+      ) : null}
       {isCursor ? (
-        <path d={wayOf(line)} stroke="var(--focus)" strokeWidth={6} strokeLinecap="round" opacity={0.5} />
+        <path d={pathOf(line)} stroke="var(--focus)" strokeWidth={6} strokeLinecap="round" opacity={0.5} />
       ) : null}
       <path
-        d={wayOf(line)}
+        d={pathOf(line)}
         stroke={color}
         strokeWidth={isSelected ? 2.6 : isBold ? 1.8 : 1.3}
         strokeDasharray={isGone ? '5 3' : undefined}
@@ -103,7 +105,7 @@ const FlowLine = memo(function FlowLine({ line, isSelected, isCursor = false, on
 }, isSame);
 
 /** Draws a label on a solid background, because lines would show through a text outline. */
-const FlowName = memo(function FlowName({ line, isSelected, onPress }: LineProps) {
+const FlowLabel = memo(function FlowLabel({ line, isSelected, onPress }: LineProps) {
   const { message, label } = line;
   if (label === null) return null;
   const { halfWidth, halfHeight } = label.box;

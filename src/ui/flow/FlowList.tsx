@@ -1,5 +1,5 @@
 import { useId, type KeyboardEvent } from 'react';
-import { useWords } from '../context/playground-context.tsx';
+import { useStrings } from '../context/playground-context.tsx';
 import type { PlacedLine } from '../layout/flow-layout.ts';
 import { messageLine } from './flow-text.ts';
 import type { FlowColumn } from './use-columns.ts';
@@ -14,7 +14,7 @@ interface ListProps {
 
 /** Lists the messages for screen readers and keyboard users. Arrow keys move and Enter opens. */
 export function FlowList({ lines, columns, cursor, onWalk, onOpen }: ListProps) {
-  const words = useWords();
+  const words = useStrings();
   const id = useId();
   const nameOf = (column: string): string => columns.find((one) => one.id === column)?.name ?? column;
   const at = lines.findIndex(({ message }) => message.id === cursor);

@@ -1,9 +1,9 @@
 import { memo } from 'react';
 import { Glyph } from '../components/Icon.tsx';
 import type { PlacedMark } from '../layout/flow-layout.ts';
-import type { MarkLook } from './flow-text.ts';
+import type { MarkStyle } from './flow-text.ts';
 
-const TONES: Readonly<Record<MarkLook['tone'], string>> = {
+const TONES: Readonly<Record<MarkStyle['tone'], string>> = {
   out: 'var(--out)',
   isr: 'var(--isr)',
   leader: 'var(--leader)',
@@ -21,7 +21,7 @@ const GLYPHS = {
 
 interface MarksProps {
   readonly marks: readonly PlacedMark[];
-  readonly lookOf: (mark: PlacedMark['mark']) => MarkLook | null;
+  readonly lookOf: (mark: PlacedMark['mark']) => MarkStyle | null;
 }
 
 /** Draws each event as a disc on its node's column, with a label. */
@@ -36,7 +36,7 @@ export const FlowMarks = memo(function FlowMarks({ marks, lookOf }: MarksProps) 
   );
 });
 
-function Mark({ placed, look }: { readonly placed: PlacedMark; readonly look: MarkLook }) {
+function Mark({ placed, look }: { readonly placed: PlacedMark; readonly look: MarkStyle }) {
   const { at, pill, text } = placed;
   const color = TONES[look.tone];
   const isCrown = look.shape === 'crown';

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { useFrame, useWords } from '../context/playground-context.tsx';
+import { useFrame, useStrings } from '../context/playground-context.tsx';
 import { AXIS_PIXELS, type FlowLayout, type PlacedLine } from '../layout/flow-layout.ts';
 import { secondsText } from '../layout/flow-scale.ts';
 import { PacketShape } from '../stage/PacketShape.tsx';
@@ -15,7 +15,7 @@ const MILLISECOND_US = 1000;
 
 /** Draws the current time line and the packets on it, updated every frame. */
 export function FlowNow({ layout, heldUs, height }: NowProps) {
-  const words = useWords();
+  const words = useStrings();
   const passed = useRef<SVGRectElement>(null);
   const ahead = useRef<SVGGElement>(null);
   const rest = useRef<SVGRectElement>(null);

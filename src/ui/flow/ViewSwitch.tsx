@@ -1,11 +1,11 @@
 import { showView } from '../../app/store/panels.ts';
 import { MAIN_VIEWS } from '../../scenario/links/view-state.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 
 /** Switches between the cluster and the message flow. */
 export function ViewSwitch() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const view = usePlayground((state) => state.look.view);
   return (
     <div className="seg view-switch" role="radiogroup" aria-label={words.flow.view}>

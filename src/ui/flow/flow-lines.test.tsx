@@ -2,7 +2,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import type { FlowMessage } from '../../projection/flow/flow-view.ts';
-import { uprightBox } from '../layout/slanted-box.ts';
+import { uprightBox } from '../layout/rotated-box.ts';
 import { FlowLines } from './FlowLines.tsx';
 
 test('draws labels on backgrounds of their own size, above all lines', () => {

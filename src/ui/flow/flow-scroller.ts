@@ -1,7 +1,7 @@
 import type { FlowLayout } from '../layout/flow-layout.ts';
 
 /** The layout and viewport of the flow. */
-export interface FlowStand {
+export interface FlowViewport {
   readonly layout: FlowLayout;
   readonly height: number;
   readonly aheadPixels: number;
@@ -10,12 +10,12 @@ export interface FlowStand {
 }
 
 /** The action that a user's scroll implies. */
-export type Scrolled = 'nothing' | 'hold' | 'follow' | 'earlier';
+export type ScrollAction = 'nothing' | 'hold' | 'follow' | 'earlier';
 
 /** Scroll positions within this many pixels count as equal. */
 const SLACK = 3;
 /** The share of the viewport that one page scrolls. The rest stays visible for context. */
-const PAGE_PART = 0.8;
+const PAGE_FRACTION = 0.8;
 
 /**
  * Manages the flow's scroll position. It follows the current time, or keeps the user's position when content above it
@@ -23,7 +23,7 @@ const PAGE_PART = 0.8;
  */
 export class FlowScroller {
   private box: HTMLElement | null = null;
-  private stand: FlowStand | null = null;
+  private stand: FlowViewport | null = null;
   /** The last programmatic scroll position, used to detect scrolling by the user. */
   private placed = 0;
   /** The time at the top edge. */
@@ -34,7 +34,7 @@ export class FlowScroller {
   }
 
   /** Applies a new layout and keeps the visible content in place. */
-  take(stand: FlowStand, nowUs: number): void {
+  take(stand: FlowViewport, nowUs: number): void {
     const { topUs } = this;
     this.stand = stand;
     if (stand.heldUs === null) this.follow(nowUs);
@@ -55,7 +55,7 @@ export class FlowScroller {
     const line = stand?.layout.lines.find(({ message }) => message.id === id);
     if (box === null || stand === null || line === undefined) return false;
     if (line.from.y >= box.scrollTop + 8 && line.from.y <= box.scrollTop + stand.height) return false;
-    this.leavePresent(stand);
+    this.leaveLiveMode(stand);
     this.put(line.from.y - stand.height / 3);
     return true;
   }
@@ -64,13 +64,13 @@ export class FlowScroller {
   pageBack(): boolean {
     const { box, stand } = this;
     if (box === null || stand === null) return false;
-    this.leavePresent(stand);
-    this.put(box.scrollTop - stand.height * PAGE_PART);
+    this.leaveLiveMode(stand);
+    this.put(box.scrollTop - stand.height * PAGE_FRACTION);
     return box.scrollTop < stand.height;
   }
 
   /** Handles a scroll event. */
-  scrolled(): Scrolled {
+  scrolled(): ScrollAction {
     const { box, stand } = this;
     if (box === null || stand === null || Math.abs(box.scrollTop - this.placed) < SLACK) return 'nothing';
     const isDown = box.scrollTop > this.placed;
@@ -80,14 +80,14 @@ export class FlowScroller {
     if (isAtEnd(box)) return isDown && stand.heldUs !== null ? 'follow' : 'nothing';
     if (isDown) return 'nothing';
     if (stand.heldUs === null) {
-      this.leavePresent(stand);
+      this.leaveLiveMode(stand);
       return 'hold';
     }
     return box.scrollTop < stand.height / 4 ? 'earlier' : 'nothing';
   }
 
   /** Stops following immediately, before React provides the held time. */
-  private leavePresent(stand: FlowStand): void {
+  private leaveLiveMode(stand: FlowViewport): void {
     if (stand.heldUs === null) this.stand = { ...stand, heldUs: Infinity };
   }
 

@@ -1,12 +1,12 @@
-import type { FlowMark, FlowMessage, Said } from '../../projection/flow/flow-view.ts';
+import type { FlowMarker, FlowMessage, MessageSummary } from '../../projection/flow/flow-view.ts';
 import { markerOf, type Marker } from '../../projection/narration/markers.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
-import { offsetRange, registeredBroker } from '../../projection/narration/words.ts';
+import { offsetRange, registeredBroker } from '../../projection/narration/format.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 
 /** Returns a short label for a message's content. */
-export function saidText({ flow }: Pick<Dictionary, 'flow'>, said: Said): string {
+export function summaryText({ flow }: Pick<Dictionary, 'flow'>, said: MessageSummary): string {
   switch (said.type) {
     case 'produce':
       return flow.produce(said.recordCount);
@@ -41,17 +41,17 @@ export function shortPath(path: string): string {
   return topic === undefined ? path : `${topic}-${partition ?? ''} state`;
 }
 
-export type MarkLook = Pick<Marker, 'shape' | 'tone'> & { readonly text: string };
+export type MarkStyle = Pick<Marker, 'shape' | 'tone'> & { readonly text: string };
 
 /** Returns an event's label and style, or null if it has none. The column header identifies the node. */
-export function markLook(
+export function markStyle(
   servers: Servers,
   { flow }: Pick<Dictionary, 'flow'>,
   language: Language,
-  { event, host }: FlowMark,
-): MarkLook | null {
+  { event, host }: FlowMarker,
+): MarkStyle | null {
   const marker = markerOf(servers, language, { event, host });
-  const said = (text: string): MarkLook | null =>
+  const said = (text: string): MarkStyle | null =>
     marker === null ? null : { shape: marker.shape, tone: marker.tone, text };
   switch (event.type) {
     case 'BecameLeader':
@@ -83,5 +83,5 @@ export function messageLine(
 ): string {
   const { flow } = words;
   const fate = message.fate === 'taken' ? '' : `, ${flow.fates[message.fate]}`;
-  return `${saidText(words, message.said)}, ${flow.route(nameOf(message.from), nameOf(message.to))}${fate}`;
+  return `${summaryText(words, message.said)}, ${flow.route(nameOf(message.from), nameOf(message.to))}${fate}`;
 }

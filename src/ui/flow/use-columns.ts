@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import { ENSEMBLE, type FlowMessage } from '../../projection/flow/flow-view.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { isAtWork } from '../../projection/standing.ts';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { isServing } from '../../projection/cluster-health.ts';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 
 /** A column of the flow and its node's current state. */
@@ -14,14 +14,14 @@ export interface FlowColumn {
   readonly kind: 'producer' | 'broker' | 'zookeeper' | 'consumer' | 'admin';
   /** The role or process state shown below the name, or empty if there is nothing to note. */
   readonly state: string;
-  readonly isOffice: boolean;
+  readonly isRole: boolean;
   readonly isDown: boolean;
 }
 
 /** Returns the columns in a stable order: producers, brokers, ZooKeeper, consumers and the rest. */
-export function useColumns(serversApart: boolean): readonly FlowColumn[] {
-  const words = useWords();
-  const text = usePlayground((state) => JSON.stringify(columnsOf(state, words, serversApart)));
+export function useColumns(separatesServers: boolean): readonly FlowColumn[] {
+  const words = useStrings();
+  const text = usePlayground((state) => JSON.stringify(columnsOf(state, words, separatesServers)));
   return useMemo(() => JSON.parse(text) as readonly FlowColumn[], [text]);
 }
 
@@ -29,24 +29,24 @@ export function useColumns(serversApart: boolean): readonly FlowColumn[] {
  * Limits the columns to brokers and nodes that appear in `messages` if space is tight. A column stays once it has been
  * shown.
  */
-export function useSpeakers(
+export function useActiveColumns(
   columns: readonly FlowColumn[],
   messages: readonly FlowMessage[],
-  most: number,
+  maxColumns: number,
 ): readonly FlowColumn[] {
-  const [heard, setHeard] = useState<readonly string[]>([]);
-  const isTight = columns.length > most;
-  const speaks = (id: string): boolean => messages.some(({ from, to }) => from === id || to === id);
-  const fresh = isTight ? columns.map(({ id }) => id).filter((id) => !heard.includes(id) && speaks(id)) : [];
-  if (fresh.length > 0) setHeard([...heard, ...fresh]);
+  const [seen, setSeen] = useState<readonly string[]>([]);
+  const isTight = columns.length > maxColumns;
+  const isActive = (id: string): boolean => messages.some(({ from, to }) => from === id || to === id);
+  const fresh = isTight ? columns.map(({ id }) => id).filter((id) => !seen.includes(id) && isActive(id)) : [];
+  if (fresh.length > 0) setSeen([...seen, ...fresh]);
   return useMemo(
     () =>
-      isTight ? columns.filter(({ id, kind, isDown }) => kind === 'broker' || isDown || heard.includes(id)) : columns,
-    [columns, heard, isTight],
+      isTight ? columns.filter(({ id, kind, isDown }) => kind === 'broker' || isDown || seen.includes(id)) : columns,
+    [columns, seen, isTight],
   );
 }
 
-function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: boolean): readonly FlowColumn[] {
+function columnsOf({ view }: PlaygroundState, words: Dictionary, separatesServers: boolean): readonly FlowColumn[] {
   const { stage, flow } = words;
   const column = (
     id: string,
@@ -60,8 +60,8 @@ function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: b
     shortName: kind === 'broker' ? id : name,
     kind,
     state: process === 'running' ? special : stage.processes[process],
-    isOffice: process === 'running',
-    isDown: !isAtWork(process) && process !== 'paused',
+    isRole: process === 'running',
+    isDown: !isServing(process) && process !== 'paused',
   });
   const { servers } = view.quorum;
   const leading = servers.find((server) => server.role === 'leading');
@@ -79,7 +79,7 @@ function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: b
         view.metadata.controller === row.brokerId ? flow.controller : '',
       ),
     ),
-    ...(serversApart
+    ...(separatesServers
       ? servers.map((row) =>
           column(row.host, row.host, 'zookeeper', row.process, row.role === 'leading' ? stage.roles.leading : ''),
         )
@@ -90,7 +90,7 @@ function columnsOf({ view }: PlaygroundState, words: Dictionary, serversApart: b
             shortName: 'ZK',
             kind: 'zookeeper' as const,
             state: leading === undefined ? stage.noQuorum : flow.leads(leading.host),
-            isOffice: leading !== undefined,
+            isRole: leading !== undefined,
             isDown: false,
           },
         ]),

@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { FlowView } from '../../projection/flow/flow-view.ts';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { layoutFlow, type FlowLayout } from '../layout/flow-layout.ts';
-import { markLook, saidText } from './flow-text.ts';
+import { markStyle, summaryText } from './flow-text.ts';
 import type { FlowColumn } from './use-columns.ts';
 
 const EMPTY: FlowView = {
@@ -11,7 +11,7 @@ const EMPTY: FlowView = {
   stretches: [],
   messages: [],
   unseenCount: 0,
-  reigns: [],
+  leaderships: [],
   waits: [],
   marks: [],
   downtimes: [],
@@ -19,7 +19,7 @@ const EMPTY: FlowView = {
 };
 
 /** Remembers which messages were labelled last, so that labels stay stable. */
-class NamedMessages {
+class LabelledMessages {
   private ids: ReadonlySet<number> = new Set();
 
   get(): ReadonlySet<number> {
@@ -31,18 +31,18 @@ class NamedMessages {
   }
 }
 
-interface FlowRoom {
+interface FlowBounds {
   readonly width: number;
   readonly columns: readonly FlowColumn[];
   readonly pixelsPerUs: number;
 }
 
 /** Computes the layout of a flow view. */
-export function useFlowLayout(view: FlowView | null, { width, columns, pixelsPerUs }: FlowRoom): FlowLayout {
+export function useFlowLayout(view: FlowView | null, { width, columns, pixelsPerUs }: FlowBounds): FlowLayout {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = useWords();
+  const words = useStrings();
   const language = usePlayground((state) => state.preferences.language);
-  const [named] = useState(() => new NamedMessages());
+  const [named] = useState(() => new LabelledMessages());
   const layout = useMemo(
     () =>
       layoutFlow({
@@ -51,8 +51,8 @@ export function useFlowLayout(view: FlowView | null, { width, columns, pixelsPer
         columns: columns.map(({ id }) => id),
         pixelsPerUs,
         measure,
-        textOf: (message) => saidText(words, message.said),
-        markText: (mark) => markLook(servers, words, language, mark)?.text ?? null,
+        textOf: (message) => summaryText(words, message.said),
+        markText: (mark) => markStyle(servers, words, language, mark)?.text ?? null,
         named: named.get(),
       }),
     [servers, view, width, columns, pixelsPerUs, words, language, named],

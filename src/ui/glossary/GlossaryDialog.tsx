@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'react';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Field, Modal } from '../components/Modal.tsx';
 import { findTerms } from './find-terms.ts';
-import { explanationsIn, Meaning } from './TermCard.tsx';
+import { explanationsIn, Definition } from './TermCard.tsx';
 
 /** Lists the terms alphabetically, searchable by name, definition or Kafka's term. */
 export function GlossaryDialog() {
-  const words = useWords();
+  const words = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const [wanted, setWanted] = useState('');
   const explanations = explanationsIn(language);
@@ -22,7 +22,7 @@ export function GlossaryDialog() {
           <div key={term}>
             <dt>{explanations[term].name}</dt>
             <dd>
-              <Meaning term={term} text={explanations[term].text} onLeave={() => undefined} />
+              <Definition term={term} text={explanations[term].text} onLeave={() => undefined} />
             </dd>
           </div>
         ))}

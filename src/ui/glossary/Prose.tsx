@@ -14,7 +14,7 @@ import {
   type RefObject,
 } from 'react';
 import { usePlayground } from '../context/playground-context.tsx';
-import { Unbroken } from '../components/Unbroken.tsx';
+import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { markTerms, type MarkedPart } from './mark-terms.ts';
 import { TERM_IDS, type TermId } from '../i18n/terms.ts';
 
@@ -45,7 +45,7 @@ export function Marked({
     <>
       {parts.map((part, i) =>
         part.term === null ? (
-          <Unbroken key={i} text={part.text} />
+          <NoWrapNames key={i} text={part.text} />
         ) : (
           <Term key={i} id={part.term} text={part.text} isStop={within === 'paragraph'} />
         ),
@@ -151,7 +151,7 @@ export function Term({ id, text, isStop }: { readonly id: TermId; readonly text:
  * Shows definitions on hover for elements with `data-term` inside `drawing`. Clicks on a clickable ancestor keep their
  * usual action.
  */
-export function DrawnTerms({ drawing }: { readonly drawing: RefObject<HTMLElement | null> }) {
+export function SvgTerms({ drawing }: { readonly drawing: RefObject<HTMLElement | null> }) {
   const [shown, setShown] = useState<{ readonly word: SVGElement; readonly term: TermId } | null>(null);
   const timer = useRef(0);
   const cardId = useId();

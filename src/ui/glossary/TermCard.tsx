@@ -1,13 +1,13 @@
 import { PreviewCard } from '@base-ui/react/preview-card';
 import { useRef } from 'react';
 import { showPanel } from '../../app/store/panels.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { glossaryEn } from '../i18n/glossary-en.ts';
 import { glossaryKo } from '../i18n/glossary-ko.ts';
-import { TERM_FACTS } from './term-facts.ts';
+import { TERM_INFO } from './term-info.ts';
 import type { Explanation, Explanations, TermId } from '../i18n/terms.ts';
 
 interface TermCardProps {
@@ -62,7 +62,7 @@ export function TermCard({ id, term, word, onStay, onLeave, onClose }: TermCardP
             onBlur={(event) => (box.current?.contains(event.relatedTarget) === true ? undefined : onLeave())}
           >
             <b>{explanation.name}</b>
-            <Meaning term={term} text={explanation.text} onLeave={onClose} />
+            <Definition term={term} text={explanation.text} onLeave={onClose} />
           </PreviewCard.Popup>
         </PreviewCard.Positioner>
       </PreviewCard.Portal>
@@ -79,7 +79,7 @@ export function explanationsIn(language: Language): Explanations {
 }
 
 /** Renders a term's definition. `onLeave` is called before navigating to a panel. */
-export function Meaning({
+export function Definition({
   term,
   text,
   onLeave,
@@ -89,11 +89,11 @@ export function Meaning({
   readonly onLeave: () => void;
 }) {
   const { playground } = usePage();
-  const words = useWords();
-  const { kafka, tab } = TERM_FACTS[term];
+  const words = useStrings();
+  const { kafka, tab } = TERM_INFO[term];
   const show = (opened: PanelTab): void => {
     onLeave();
-    changeLook(playground.store, { dialog: null });
+    setUiState(playground.store, { dialog: null });
     showPanel(playground.store, opened);
   };
   return (

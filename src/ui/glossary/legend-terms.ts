@@ -1,9 +1,9 @@
 import type { Dictionary } from '../i18n/en.ts';
 import type { TermId } from '../i18n/terms.ts';
 
-type LegendWords = Dictionary['stage']['legend'];
+type LegendStrings = Dictionary['stage']['legend'];
 
-const EXPLAINED: readonly (readonly [keyof LegendWords, TermId])[] = [
+const EXPLAINED: readonly (readonly [keyof LegendStrings, TermId])[] = [
   ['committed', 'highWatermark'],
   ['dry', 'highWatermark'],
   ['open', 'transaction'],
@@ -22,6 +22,6 @@ const EXPLAINED: readonly (readonly [keyof LegendWords, TermId])[] = [
 ];
 
 /** Returns the glossary term that explains a legend entry. */
-export function legendTerm(words: LegendWords, text: string): TermId | undefined {
+export function legendTerm(words: LegendStrings, text: string): TermId | undefined {
   return EXPLAINED.find(([entry]) => words[entry] === text)?.[1];
 }

@@ -1,8 +1,8 @@
 import { withParticle } from '../../projection/narration/particles.ts';
-import type { PanelWords } from './panel-words-en.ts';
+import type { PanelStrings } from './panel-strings-en.ts';
 
 /** The Korean translation of the English strings of the same name. */
-export const clientsKo: PanelWords['clients'] = {
+export const clientsKo: PanelStrings['clients'] = {
   pick: '프로듀서, 그룹 또는 컨슈머',
   nobody: '아직 프로듀서도 컨슈머도 없습니다.',
   notRunning: '프로세스가 돌지 않아 어큐뮬레이터도 함께 사라졌습니다.',

@@ -47,4 +47,4 @@ export const controllerEn = {
   },
 };
 
-export type ControllerWords = typeof controllerEn;
+export type ControllerStrings = typeof controllerEn;

@@ -1,7 +1,7 @@
-import type { ControllerWords } from './controller-en.ts';
+import type { ControllerStrings } from './controller-en.ts';
 
 /** Korean strings for the Controller panel. */
-export const controllerKo: ControllerWords = {
+export const controllerKo: ControllerStrings = {
   reading: '읽는 중…',
   none: '지금은 컨트롤러가 없습니다. /controller를 먼저 만드는 브로커가 컨트롤러가 됩니다.',
   pick: '컨트롤러',

@@ -8,14 +8,14 @@ const FETCH: Readonly<Record<Language, () => Promise<Dictionary>>> = {
 const fetched = new Map<Language, Dictionary>();
 
 /** Loads and caches a language's dictionary. */
-export async function fetchWords(language: Language): Promise<Dictionary> {
+export async function loadStrings(language: Language): Promise<Dictionary> {
   const words = fetched.get(language) ?? (await FETCH[language]());
   fetched.set(language, words);
   return words;
 }
 
 /** Returns a language's dictionary. Until it has loaded, returns the other language's, or null if there is none. */
-export function wordsOf(language: Language): Dictionary | null {
+export function stringsOf(language: Language): Dictionary | null {
   return fetched.get(language) ?? Array.from(fetched.values())[0] ?? null;
 }
 

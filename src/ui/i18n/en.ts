@@ -6,10 +6,10 @@ import { dialogsEn } from './dialogs-en.ts';
 import { runStatesEn } from './run-states-en.ts';
 import { codecsEn, filesEn } from './files-en.ts';
 import { lessonsEn } from './lessons-en.ts';
-import { oldRulesEn } from './old-rules-en.ts';
+import { legacyEn } from './legacy-en.ts';
 import { operatorEn } from './operator-en.ts';
 import { flowEn } from './flow-en.ts';
-import { glossaryWordsEn } from './glossary-words-en.ts';
+import { glossaryUiEn } from './glossary-ui-en.ts';
 import { paletteEn, shortcutsEn } from './palette-en.ts';
 import { sharingEn } from './sharing-en.ts';
 import { whyEn } from './why-en.ts';
@@ -50,11 +50,11 @@ export const en = {
   why: whyEn,
   flow: flowEn,
   lessons: lessonsEn,
-  oldRules: oldRulesEn,
+  oldRules: legacyEn,
   files: filesEn,
   operator: operatorEn,
   codecs: codecsEn,
-  glossary: glossaryWordsEn,
+  glossary: glossaryUiEn,
   palette: paletteEn,
   shortcuts: shortcutsEn,
   narrator: narratorEn,

@@ -1,5 +1,5 @@
 import { timeText } from '../../projection/files/content.ts';
-import type { FieldWords } from './field-words.ts';
+import type { FieldStrings } from './field-strings.ts';
 
 const plural = (count: number, one: string): string => `${count} ${one}${count === 1 ? '' : 's'}`;
 const checksum = ({ stored, computed }: { readonly stored: number; readonly computed: number }): string =>
@@ -8,7 +8,7 @@ const relative = ({ delta, offset }: { readonly delta: number; readonly offset: 
   `${delta}: offset ${offset}`;
 
 /** English descriptions of the fields in Kafka's files. */
-export const fieldsEn: FieldWords = {
+export const fieldsEn: FieldStrings = {
   emptyContent: '(empty)',
   cutContent: (shown, sizeBytes) => `${shown}… (${sizeBytes} bytes)`,
   tombstone: 'null, a tombstone',
@@ -159,8 +159,8 @@ export const fieldsEn: FieldWords = {
   reasons: {
     tooFewForBatch: ({ leftBytes }) => `${plural(leftBytes, 'byte')} at the end are too few for a batch.`,
     batchTooShort: ({ batchLength }) => `A batchLength of ${batchLength} is less than the header of a batch takes.`,
-    batchCut: ({ saidBytes, leftBytes }) =>
-      `The batch says it has ${saidBytes} bytes, but the file ends after ${leftBytes}.`,
+    batchCut: ({ declaredBytes, leftBytes }) =>
+      `The batch says it has ${declaredBytes} bytes, but the file ends after ${leftBytes}.`,
     otherMagic: ({ magic }) =>
       `magic is ${magic}. Only record batches of magic 2 are read here, which Kafka writes since 0.11.`,
     wrongCrc: ({ stored, computed }) =>

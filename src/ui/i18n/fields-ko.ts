@@ -1,5 +1,5 @@
 import { timeText } from '../../projection/files/content.ts';
-import type { FieldWords } from './field-words.ts';
+import type { FieldStrings } from './field-strings.ts';
 
 const checksum = ({ stored, computed }: { readonly stored: number; readonly computed: number }): string =>
   stored === computed ? `${stored}, 맞음` : `${stored}, 바이트로 계산하면 ${computed}`;
@@ -7,7 +7,7 @@ const relative = ({ delta, offset }: { readonly delta: number; readonly offset: 
   `${delta}: 오프셋 ${offset}`;
 
 /** Korean descriptions of the fields in Kafka's files. */
-export const fieldsKo: FieldWords = {
+export const fieldsKo: FieldStrings = {
   emptyContent: '(비어 있음)',
   cutContent: (shown, sizeBytes) => `${shown}… (${sizeBytes}바이트)`,
   tombstone: 'null, 툼스톤',
@@ -156,8 +156,8 @@ export const fieldsKo: FieldWords = {
   reasons: {
     tooFewForBatch: ({ leftBytes }) => `끝에 남은 ${leftBytes}바이트는 배치 하나가 되기에 모자랍니다.`,
     batchTooShort: ({ batchLength }) => `batchLength가 ${batchLength}이면 배치 헤더보다도 짧습니다.`,
-    batchCut: ({ saidBytes, leftBytes }) =>
-      `배치는 ${saidBytes}바이트라고 하는데 파일은 ${leftBytes}바이트 뒤에 끝납니다.`,
+    batchCut: ({ declaredBytes, leftBytes }) =>
+      `배치는 ${declaredBytes}바이트라고 하는데 파일은 ${leftBytes}바이트 뒤에 끝납니다.`,
     otherMagic: ({ magic }) => `magic이 ${magic}입니다. 여기서는 Kafka 0.11부터 쓰는 magic 2 배치만 읽습니다.`,
     wrongCrc: ({ stored, computed }) =>
       `파일에 적힌 체크섬은 ${stored}인데 바이트로 계산하면 ${computed}입니다. 적어도 비트 하나가 바뀌었습니다.`,

@@ -1,4 +1,4 @@
-import type { DiskTrouble } from '../../app/store/disk-trouble.ts';
+import type { DiskFault } from '../../app/store/disk-fault.ts';
 /** English strings for the Files panel. */
 export const filesEn = {
   label: 'Files',
@@ -122,7 +122,7 @@ export const filesEn = {
   },
 };
 
-export type FilesWords = typeof filesEn;
+export type FilesStrings = typeof filesEn;
 
 /** English strings for the codec comparison dialog. */
 export const codecsEn = {
@@ -142,16 +142,16 @@ export const codecsEn = {
     `${records} records in ${batches} batches, headers included. Sizes are the same on every machine; times were measured on this one just now.`,
 };
 
-export type CodecsWords = typeof codecsEn;
+export type CodecsStrings = typeof codecsEn;
 
 /** English strings for disk faults on a broker's card. */
-export const diskTroubleEn = {
-  word: ({ kind, dirs, slowFactor, freeBytes }: DiskTrouble) => {
+export const diskFaultEn = {
+  word: ({ kind, dirs, slowFactor, freeBytes }: DiskFault) => {
     if (kind === 'slow') return `disk ${slowFactor}× slower`;
     if (kind === 'full') return freeBytes === 0 ? 'disk full' : `${freeBytes} bytes free`;
     return `${dirs.length === 0 ? 'disk' : dirs.join(', ')} ${kind}`;
   },
-  meaning: ({ kind, downCount, replicaCount, isOnlyDir }: DiskTrouble) => {
+  meaning: ({ kind, downCount, replicaCount, isOnlyDir }: DiskFault) => {
     if (kind === 'slow') return 'flushes take longer';
     if (downCount === 0) return isOnlyDir ? 'the next write stops the broker' : 'the next write takes it offline';
     return downCount === replicaCount

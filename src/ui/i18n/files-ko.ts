@@ -1,8 +1,8 @@
-import type { DiskTrouble } from '../../app/store/disk-trouble.ts';
-import type { CodecsWords, FilesWords } from './files-en.ts';
+import type { DiskFault } from '../../app/store/disk-fault.ts';
+import type { CodecsStrings, FilesStrings } from './files-en.ts';
 
 /** Korean strings for the Files panel. */
-export const filesKo: FilesWords = {
+export const filesKo: FilesStrings = {
   label: '파일',
   title: '파일',
   droppedTitle: '가져온 파일',
@@ -125,7 +125,7 @@ export const filesKo: FilesWords = {
 };
 
 /** The Korean translation of the English strings of the same name. */
-export const codecsKo: CodecsWords = {
+export const codecsKo: CodecsStrings = {
   title: '코덱 비교',
   open: '내 텍스트로 모든 코덱 비교하기',
   text: '내 텍스트',
@@ -143,13 +143,13 @@ export const codecsKo: CodecsWords = {
 };
 
 /** The Korean translation of the English strings of the same name. */
-export const diskTroubleKo = {
-  word: ({ kind, dirs, slowFactor, freeBytes }: DiskTrouble) => {
+export const diskFaultKo = {
+  word: ({ kind, dirs, slowFactor, freeBytes }: DiskFault) => {
     if (kind === 'slow') return `디스크 ${slowFactor}배 느림`;
     if (kind === 'full') return freeBytes === 0 ? '디스크 가득 참' : `${freeBytes}바이트 남음`;
     return `${dirs.length === 0 ? '디스크' : dirs.join(', ')} ${kind === 'broken' ? '고장' : '오프라인'}`;
   },
-  meaning: ({ kind, downCount, replicaCount, isOnlyDir }: DiskTrouble) => {
+  meaning: ({ kind, downCount, replicaCount, isOnlyDir }: DiskFault) => {
     if (kind === 'slow') return '플러시가 오래 걸림';
     if (downCount === 0) return isOnlyDir ? '다음 쓰기에서 브로커가 멈춤' : '다음 쓰기에서 오프라인이 됨';
     return downCount === replicaCount

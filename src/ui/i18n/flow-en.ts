@@ -1,4 +1,4 @@
-import { many } from '../../projection/narration/words.ts';
+import { pluralize } from '../../projection/narration/format.ts';
 
 /** English strings for the message flow. */
 export const flowEn = {
@@ -7,12 +7,12 @@ export const flowEn = {
   flow: 'Flow',
   label: 'Message flow',
   /** The screen reader label of the message list. */
-  listLabel: (count: number) => `${many(count, 'message')}, oldest first. Arrow keys walk, Enter opens.`,
+  listLabel: (count: number) => `${pluralize(count, 'message')}, oldest first. Arrow keys walk, Enter opens.`,
   route: (from: string, to: string) => `${from} to ${to}`,
   ensemble: 'ZooKeeper',
   leads: (server: string) => `${server} leads`,
   controller: 'controller',
-  produce: (records: number) => `Produce, ${many(records, 'record')}`,
+  produce: (records: number) => `Produce, ${pluralize(records, 'record')}`,
   acknowledged: (offset: string) => `ack ${offset}`,
   fetch: (offset: string) => `Fetch ${offset}`,
   records: (range: string, count: number) => `${count === 1 ? 'record' : 'records'} ${range}`,
@@ -43,7 +43,7 @@ export const flowEn = {
     fetch: (count: number) => `${count} about fetching`,
     control: (count: number) => `${count} of the controller`,
     zk: (count: number) => `${count} to ZooKeeper`,
-    pulse: (count: number) => many(count, 'ping'),
+    pulse: (count: number) => pluralize(count, 'ping'),
     lost: (count: number) => `${count} lost`,
   },
   noEvent: 'no event',
@@ -61,7 +61,7 @@ export const flowEn = {
   allPartitions: 'all partitions',
   onlyFocus: (key: string) => `about ${key}`,
   foldAgain: 'Fold again',
-  serversApart: 'each ZooKeeper server',
+  separatesServers: 'each ZooKeeper server',
   pulseHint: 'Pings and heartbeats: said all the time, and only that somebody is there',
   zoomIn: 'Draw time larger',
   zoomOut: 'Draw time smaller',

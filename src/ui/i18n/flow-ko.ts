@@ -54,7 +54,7 @@ export const flowKo: Dictionary['flow'] = {
   allPartitions: '모든 파티션',
   onlyFocus: (key) => `${key}만`,
   foldAgain: '다시 접기',
-  serversApart: 'ZooKeeper 서버별로',
+  separatesServers: 'ZooKeeper 서버별로',
   pulseHint: '핑과 하트비트: 살아 있다는 것만 늘 알립니다',
   zoomIn: '시간을 더 크게',
   zoomOut: '시간을 더 작게',

@@ -6,10 +6,10 @@ import { dialogsKo } from './dialogs-ko.ts';
 import { runStatesKo } from './run-states-ko.ts';
 import { codecsKo, filesKo } from './files-ko.ts';
 import { lessonsKo } from './lessons-ko.ts';
-import { oldRulesKo } from './old-rules-ko.ts';
+import { legacyKo } from './legacy-ko.ts';
 import { operatorKo } from './operator-ko.ts';
 import { flowKo } from './flow-ko.ts';
-import { glossaryWordsKo } from './glossary-words-ko.ts';
+import { glossaryUiKo } from './glossary-ui-ko.ts';
 import { paletteKo, shortcutsKo } from './palette-ko.ts';
 import { sharingKo } from './sharing-ko.ts';
 import { whyKo } from './why-ko.ts';
@@ -50,11 +50,11 @@ export const ko: Dictionary = {
   why: whyKo,
   flow: flowKo,
   lessons: lessonsKo,
-  oldRules: oldRulesKo,
+  oldRules: legacyKo,
   files: filesKo,
   operator: operatorKo,
   codecs: codecsKo,
-  glossary: glossaryWordsKo,
+  glossary: glossaryUiKo,
   palette: paletteKo,
   shortcuts: shortcutsKo,
   narrator: narratorKo,

@@ -1,7 +1,7 @@
-import type { PanelWords } from './panel-words-en.ts';
+import type { PanelStrings } from './panel-strings-en.ts';
 
 /** The Korean translation of the English strings of the same name. */
-export const metricsKo: PanelWords['metrics'] = {
+export const metricsKo: PanelStrings['metrics'] = {
   offsetsOf: (key) => `${key}: 각자의 위치`,
   offsets: '오프셋',
   committed: '커밋',

@@ -81,4 +81,4 @@ export const operatorEn = {
   spreadPoor: (keys: string) => `${keys}: all replicas on one rack.`,
 };
 
-export type OperatorWords = typeof operatorEn;
+export type OperatorStrings = typeof operatorEn;

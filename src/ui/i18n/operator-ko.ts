@@ -1,8 +1,8 @@
 import { withParticle } from '../../projection/narration/particles.ts';
-import type { OperatorWords } from './operator-en.ts';
+import type { OperatorStrings } from './operator-en.ts';
 
 /** Korean strings for topic and partition operations. */
-export const operatorKo: OperatorWords = {
+export const operatorKo: OperatorStrings = {
   menuOf: (key: string) => `${key} 메뉴`,
   reassign: '복제본 옮기기…',
   reassignHint: '다른 브로커로',

@@ -1,6 +1,6 @@
-import { crowdEn } from './crowd-en.ts';
-import { carryEn, zoomEn } from './hand-en.ts';
-import { diskTroubleEn } from './files-en.ts';
+import { denseEn } from './dense-en.ts';
+import { dragEn, zoomEn } from './gestures-en.ts';
+import { diskFaultEn } from './files-en.ts';
 
 /** English strings for the stage. */
 export const stageEn = {
@@ -74,7 +74,7 @@ export const stageEn = {
   logEnd: (offset: number) => `LEO ${offset}`,
   disk: (size: string) => `disk ${size}`,
   diskKeeps: (size: string) => `disk ${size}`,
-  diskTrouble: diskTroubleEn,
+  diskTrouble: diskFaultEn,
   allFlushed: 'all flushed',
   notFlushed: (size: string) => `${size} not flushed`,
   inPageCache: (size: string) => `${size} in cache`,
@@ -144,8 +144,8 @@ export const stageEn = {
   admin: 'admin client',
   /** Packet labels other than Kafka's API names. */
   tag: { empty: 'empty', refused: 'refused', epoch: 'epoch' },
-  crowd: crowdEn,
-  carry: carryEn,
+  crowd: denseEn,
+  carry: dragEn,
   zoom: zoomEn,
   legend: {
     label: 'Legend',

@@ -1,6 +1,6 @@
-import { crowdKo } from './crowd-ko.ts';
-import { carryKo, zoomKo } from './hand-ko.ts';
-import { diskTroubleKo } from './files-ko.ts';
+import { denseKo } from './dense-ko.ts';
+import { dragKo, zoomKo } from './gestures-ko.ts';
+import { diskFaultKo } from './files-ko.ts';
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { Dictionary } from './en.ts';
 
@@ -68,7 +68,7 @@ export const stageKo: Dictionary['stage'] = {
   logEnd: (offset) => `LEO ${offset}`,
   disk: (size) => `디스크 ${size}`,
   diskKeeps: (size) => `디스크 ${size}`,
-  diskTrouble: diskTroubleKo,
+  diskTrouble: diskFaultKo,
   allFlushed: '모두 플러시됨',
   notFlushed: (size) => `${size} 플러시 전`,
   inPageCache: (size) => `${size} 캐시에만`,
@@ -133,8 +133,8 @@ export const stageKo: Dictionary['stage'] = {
   reads: { read_committed: '커밋된 것만', read_uncommitted: '미커밋 포함' },
   admin: '관리 클라이언트',
   tag: { empty: '빈 응답', refused: '거부됨', epoch: '에포크' },
-  crowd: crowdKo,
-  carry: carryKo,
+  crowd: denseKo,
+  carry: dragKo,
   zoom: zoomKo,
   legend: {
     label: '범례',

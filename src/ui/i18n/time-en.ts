@@ -3,7 +3,7 @@ export const timeEn = {
   past: 'This is the past. The cluster waits.',
   pastHint: 'Play, or do anything here, and another future begins.',
   again: 'Watching the past again.',
-  watchAgain: 'Watch again',
+  replayHistory: 'Watch again',
   toPresent: (clock: string) => `Back to the present, ${clock}`,
   branching: 'Another future begins.',
   branches: 'Futures of this run',

@@ -5,7 +5,7 @@ export const timeKo: typeof timeEn = {
   past: '과거를 보는 중입니다. 클러스터는 멈춰 있습니다.',
   pastHint: '여기서 재생하거나 무언가를 바꾸면 다른 미래가 시작됩니다.',
   again: '과거를 다시 재생하는 중입니다.',
-  watchAgain: '다시 보기',
+  replayHistory: '다시 보기',
   toPresent: (clock) => `현재(${clock})로 돌아가기`,
   branching: '다른 미래를 시작하는 중입니다.',
   branches: '이 실행의 미래들',

@@ -108,4 +108,4 @@ export const znodesEn = {
   },
 };
 
-export type ZnodesWords = typeof znodesEn;
+export type ZnodesStrings = typeof znodesEn;

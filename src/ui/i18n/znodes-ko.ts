@@ -1,7 +1,7 @@
-import type { ZnodesWords } from './znodes-en.ts';
+import type { ZnodesStrings } from './znodes-en.ts';
 
 /** Korean strings for the Znodes panel. */
-export const znodesKo: ZnodesWords = {
+export const znodesKo: ZnodesStrings = {
   servers: 'ZooKeeper 서버',
   treeLabel: (host: string) => `${host}에 있는 znode`,
   reading: '읽는 중…',

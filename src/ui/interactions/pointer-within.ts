@@ -1,4 +1,4 @@
-import type { PressPlace } from './press.ts';
+import type { PressPoint } from './press.ts';
 
 /** How much larger than its own pixels an element is drawn: projector mode enlarges the page (browsers that cannot say so do not), and a low stage is scaled down. */
 export function zoomOf(element: Element): number {
@@ -10,7 +10,7 @@ export function zoomOf(element: Element): number {
 export function pointerWithin(
   element: Element,
   pointer: { readonly clientX: number; readonly clientY: number },
-): PressPlace {
+): PressPoint {
   const box = element.getBoundingClientRect();
   const zoom = zoomOf(element);
   return { x: (pointer.clientX - box.left) / zoom, y: (pointer.clientY - box.top) / zoom };

@@ -1,7 +1,7 @@
 import type { KeyboardEvent, MouseEvent } from 'react';
 
 /** The position of a click, used to place the menu that it opens. */
-export interface PressPlace {
+export interface PressPoint {
   readonly x: number;
   readonly y: number;
 }
@@ -14,7 +14,7 @@ export interface PressProps {
 }
 
 /** Returns the props that make an SVG element a button, activated by click, Enter or Space. */
-export function pressable(press: (at: PressPlace) => void): PressProps {
+export function pressable(press: (at: PressPoint) => void): PressProps {
   return {
     role: 'button',
     tabIndex: 0,

@@ -12,7 +12,7 @@ export interface Bands {
   readonly at: (index: number) => number;
 }
 
-export interface BandsRoom {
+export interface BandsOptions {
   readonly from: number;
   readonly length: number;
   readonly gap: number;
@@ -23,7 +23,7 @@ export interface BandsRoom {
 }
 
 /** Fits `count` bands into the space, using D3's band scale with a gap in pixels. */
-export function bandsOf(count: number, { from, length, gap, greatest = Infinity, align = 0.5 }: BandsRoom): Bands {
+export function bandsOf(count: number, { from, length, gap, greatest = Infinity, align = 0.5 }: BandsOptions): Bands {
   const indexes = range(Math.max(1, count));
   const step = Math.max(gap + 1, Math.min(greatest + gap, Math.floor((length + gap) / indexes.length)));
   const span = indexes.length * step - gap;

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import type { Branch } from '../../runtime/api/time.ts';
 import { branchPaths } from './branch-lines.ts';
 
-const branch = (id: number, parent: number | null, forkUs: number, edgeUs: number): Branch => ({
+const branch = (id: number, parent: number | null, forkUs: number, headUs: number): Branch => ({
   id,
   parent,
   forkUs,
-  edgeUs,
+  headUs,
   name: '',
   firstCommand: null,
 });

@@ -28,6 +28,6 @@ export function branchPaths(branches: readonly Branch[], openBranch: BranchId): 
     const own = sharedUntil.get(branch.id);
     const parents = branch.parent === null ? undefined : sharedUntil.get(branch.parent);
     const fromUs = own ?? (parents !== undefined && branch.forkUs <= parents ? branch.forkUs : Infinity);
-    return fromUs === Infinity || branch.edgeUs < fromUs ? [] : [{ branch, fromUs, toUs: branch.edgeUs }];
+    return fromUs === Infinity || branch.headUs < fromUs ? [] : [{ branch, fromUs, toUs: branch.headUs }];
   });
 }

@@ -1,5 +1,5 @@
 import { clamp, type Rect } from './geometry.ts';
-import { layoutField, type ReplicaField, type TopicLoad } from './replica-field.ts';
+import { layoutReplicaGrid, type ReplicaGrid, type TopicLoad } from './replica-grid.ts';
 
 /** The layout of a broker's card, relative to its top left corner. All cards on a stage share it. */
 export interface CardLayout {
@@ -19,10 +19,10 @@ export interface CardLayout {
   /** The gap between the tanks of two topics. */
   readonly groupGap: number;
   /** The grid of replicas without their own tank, or null if all have one. */
-  readonly field: ReplicaField | null;
-  readonly beliefTop: number;
+  readonly field: ReplicaGrid | null;
+  readonly roleTop: number;
   /** 0 if there is no space for it. */
-  readonly beliefHeight: number;
+  readonly roleHeight: number;
   /** Null if there is no space for it. */
   readonly diskTop: number | null;
 }
@@ -57,39 +57,39 @@ export interface CardInput {
 
 export const CARD_PAD = 10;
 const GROUP_GAP = 8;
-const GREATEST_GROUP_GAP = 32;
-const GREATEST_SLOT = 24;
+const MAX_GROUP_GAP = 32;
+const MAX_SLOT = 24;
 const WIDE_SLOT = 116;
 const TAGGED_SLOT = 98;
 const TAGLESS_SLOT = 62;
-const LEAST_NUMBERED_SLOT = 14;
-const LEAST_SLOT = 6;
+const MIN_NUMBERED_SLOT = 14;
+const MIN_SLOT = 6;
 const ROW_PIXELS = 13.4;
-const GREATEST_ROWS = 24;
+const MAX_ROWS = 24;
 const FULL_HEIGHT = 380;
 /** The space below a narrow tank for its partition number and high watermark. */
 const NUMBERS_HEIGHT = 24;
 
 /** The pixel dimensions for each density. */
-const FULL = { tankTop: 108, fieldTop: 60, belowTank: 126, belief: 42, beliefHeight: 38, disk: 98 } as const;
-const COMPACT = { tankTop: 62, fieldTop: 41, belowTank: 66, belief: 34, beliefHeight: 24, disk: null } as const;
-const TINY = { tankTop: 62, fieldTop: 41, belowTank: 28, belief: 28, beliefHeight: 0, disk: null } as const;
-const LEAST_HEIGHT_FOR_BELIEF = 176;
+const FULL = { tankTop: 108, fieldTop: 60, belowTank: 126, belief: 42, roleHeight: 38, disk: 98 } as const;
+const COMPACT = { tankTop: 62, fieldTop: 41, belowTank: 66, belief: 34, roleHeight: 24, disk: null } as const;
+const TINY = { tankTop: 62, fieldTop: 41, belowTank: 28, belief: 28, roleHeight: 0, disk: null } as const;
+const MIN_HEIGHT_FOR_ROLE = 176;
 /** A shorter card cannot show a tank with distinguishable records. */
-export const LEAST_HEIGHT_FOR_TANKS = 150;
+export const MIN_HEIGHT_FOR_TANKS = 150;
 /** The minimum card size for a wide tank beside a replica grid. */
-const LEAST_FOR_BOTH = { width: 180, height: 330 } as const;
+const MIN_SIZE_FOR_TANK_AND_GRID = { width: 180, height: 330 } as const;
 const DENSE = { roomy: { top: 52, pad: 9 }, tight: { top: 45, pad: 6 } } as const;
 /** A narrower card uses tight padding. */
-const LEAST_ROOMY_DENSE = 100;
+const MIN_WIDTH_FOR_PADDING = 100;
 
 export function layoutCard(input: CardInput): CardLayout {
-  const inOneRow = hasRoomForTanks(input);
-  if (!hasRoomForDetail(input, inOneRow)) return denseCard(input);
+  const inOneRow = fitsTanks(input);
+  if (!fitsDetail(input, inOneRow)) return denseCard(input);
   const density = input.height >= FULL_HEIGHT ? 'full' : 'compact';
-  const sizes = density === 'full' ? FULL : input.height < LEAST_HEIGHT_FOR_BELIEF ? TINY : COMPACT;
+  const sizes = density === 'full' ? FULL : input.height < MIN_HEIGHT_FOR_ROLE ? TINY : COMPACT;
   const tankHeight = Math.max(30, Math.floor(input.height - sizes.tankTop - sizes.belowTank));
-  const rows = clamp(Math.floor(tankHeight / ROW_PIXELS), 3, GREATEST_ROWS);
+  const rows = clamp(Math.floor(tankHeight / ROW_PIXELS), 3, MAX_ROWS);
   const tankBottom = sizes.tankTop + tankHeight;
   const band = {
     tankTop: sizes.tankTop,
@@ -106,25 +106,25 @@ export function layoutCard(input: CardInput): CardLayout {
     tankHeight,
     rows,
     groupGap: 0,
-    ...(inOneRow ? layoutSlots(input, band) : layoutTankAndField(input, band)),
-    beliefTop: tankBottom + sizes.belief,
-    beliefHeight: sizes.beliefHeight,
+    ...(inOneRow ? layoutSlots(input, band) : layoutTankAndGrid(input, band)),
+    roleTop: tankBottom + sizes.belief,
+    roleHeight: sizes.roleHeight,
     diskTop: sizes.disk === null ? null : tankBottom + sizes.disk,
   };
 }
 
 /** A short card uses the dense layout if the broker hosts less than this share of the partitions. */
-const LEAST_SHARE = 0.6;
+const MIN_SHARE = 0.6;
 
-function hasRoomForDetail({ width, height, partitions, loads }: CardInput, inOneRow: boolean): boolean {
-  if (!inOneRow) return width >= LEAST_FOR_BOTH.width && height >= LEAST_FOR_BOTH.height;
+function fitsDetail({ width, height, partitions, loads }: CardInput, inOneRow: boolean): boolean {
+  if (!inOneRow) return width >= MIN_SIZE_FOR_TANK_AND_GRID.width && height >= MIN_SIZE_FOR_TANK_AND_GRID.height;
   const own = loads.reduce((sum, load) => sum + load.count, 0);
-  return height >= FULL_HEIGHT || (height >= LEAST_HEIGHT_FOR_TANKS && own >= LEAST_SHARE * partitions.length);
+  return height >= FULL_HEIGHT || (height >= MIN_HEIGHT_FOR_TANKS && own >= MIN_SHARE * partitions.length);
 }
 
 /** Lays out a dense card with a two-line header above all replicas. */
 export function denseCard(input: CardInput): CardLayout {
-  const { top, pad } = input.width < LEAST_ROOMY_DENSE ? DENSE.tight : DENSE.roomy;
+  const { top, pad } = input.width < MIN_WIDTH_FOR_PADDING ? DENSE.tight : DENSE.roomy;
   const room = { x: pad, y: top, width: input.width - 2 * pad, height: Math.max(8, input.height - top - pad + 1) };
   return {
     width: input.width,
@@ -132,13 +132,13 @@ export function denseCard(input: CardInput): CardLayout {
     density: 'dense',
     tankTop: room.y,
     tankHeight: room.height,
-    rows: GREATEST_ROWS,
+    rows: MAX_ROWS,
     slots: [],
     groups: [],
     groupGap: 0,
-    field: layoutField(room, input.loads),
-    beliefTop: input.height,
-    beliefHeight: 0,
+    field: layoutReplicaGrid(room, input.loads),
+    roleTop: input.height,
+    roleHeight: 0,
     diskTop: null,
   };
 }
@@ -156,7 +156,7 @@ interface Band {
 
 type Slots = Pick<CardLayout, 'slots' | 'groups' | 'field'>;
 
-interface RowRoom {
+interface RowSpace {
   readonly topics: readonly string[];
   readonly others: number;
   /** The width of the wide tank, or 0 if there is none. */
@@ -165,7 +165,7 @@ interface RowRoom {
   readonly left: number;
 }
 
-function rowRoom(input: CardInput): RowRoom {
+function rowSpace(input: CardInput): RowSpace {
   const room = input.width - 2 * CARD_PAD;
   const topics = distinctTopics(input.partitions);
   const hasFocus = input.partitions.some((partition) => partition.key === input.focus);
@@ -176,20 +176,17 @@ function rowRoom(input: CardInput): RowRoom {
 }
 
 /** Returns whether all partitions fit as tanks in one row. */
-function hasRoomForTanks(input: CardInput): boolean {
-  const { others, left } = rowRoom(input);
-  return others * LEAST_SLOT <= left;
+function fitsTanks(input: CardInput): boolean {
+  const { others, left } = rowSpace(input);
+  return others * MIN_SLOT <= left;
 }
 
 /** Lays out a wide tank for the focused partition and narrow ones for the rest, in partition order. */
 function layoutSlots(input: CardInput, band: Band): Slots & Pick<CardLayout, 'groupGap'> {
-  const { topics, others, focusWidth, left } = rowRoom(input);
-  const slot = others === 0 ? GREATEST_SLOT : clamp(Math.floor(left / others), LEAST_SLOT, GREATEST_SLOT);
+  const { topics, others, focusWidth, left } = rowSpace(input);
+  const slot = others === 0 ? MAX_SLOT : clamp(Math.floor(left / others), MIN_SLOT, MAX_SLOT);
   // Spare width goes to the gaps, which leaves space for topic names.
-  const groupGap = Math.min(
-    GREATEST_GROUP_GAP,
-    GROUP_GAP + Math.floor(Math.max(0, left - others * slot) / topics.length),
-  );
+  const groupGap = Math.min(MAX_GROUP_GAP, GROUP_GAP + Math.floor(Math.max(0, left - others * slot) / topics.length));
   const slots: TankSlot[] = [];
   const groups: TopicGroup[] = [];
   let x = CARD_PAD;
@@ -211,11 +208,11 @@ function layoutSlots(input: CardInput, band: Band): Slots & Pick<CardLayout, 'gr
 }
 
 /** Lays out the wide tank with a replica grid beside it, for partitions that do not fit in one row. */
-function layoutTankAndField(input: CardInput, band: Band): Slots {
+function layoutTankAndGrid(input: CardInput, band: Band): Slots {
   const focus = input.partitions.find((partition) => partition.key === input.focus);
   const focusWidth = focus === undefined ? 0 : TAGGED_SLOT;
   const x = CARD_PAD + focusWidth + 3;
-  const field = layoutField(
+  const field = layoutReplicaGrid(
     { x, y: band.fieldTop, width: input.width - CARD_PAD - x, height: band.top + band.height - band.fieldTop },
     input.loads,
   );
@@ -235,7 +232,7 @@ function focusSlotWidth(room: number, beside: { readonly others: number; readonl
   if (room < 110) return beside.others === 0 ? room : Math.min(room, TAGLESS_SLOT);
   const slotWith = (width: number): number => (room - width - beside.gaps) / Math.max(1, beside.others);
   // Narrow the labels if that leaves space for the other tanks' numbers.
-  return room < 170 || (slotWith(WIDE_SLOT) < LEAST_NUMBERED_SLOT && slotWith(TAGGED_SLOT) >= LEAST_NUMBERED_SLOT)
+  return room < 170 || (slotWith(WIDE_SLOT) < MIN_NUMBERED_SLOT && slotWith(TAGGED_SLOT) >= MIN_NUMBERED_SLOT)
     ? TAGGED_SLOT
     : WIDE_SLOT;
 }
@@ -255,8 +252,8 @@ function focusSlot(partition: { key: string; partition: number }, x: number, wid
 }
 
 function narrowSlot(partition: { key: string; partition: number }, x: number, slot: number, band: Band): TankSlot {
-  const gap = slot >= LEAST_NUMBERED_SLOT ? 6 : slot >= 8 ? 2 : 1;
-  const form = slot >= LEAST_NUMBERED_SLOT ? 'narrow' : 'bar';
+  const gap = slot >= MIN_NUMBERED_SLOT ? 6 : slot >= 8 ? 2 : 1;
+  const form = slot >= MIN_NUMBERED_SLOT ? 'narrow' : 'bar';
   return {
     key: partition.key,
     partition: partition.partition,

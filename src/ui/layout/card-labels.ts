@@ -11,12 +11,12 @@ export const HEAD_TITLE: TextStyle = { size: 13, bold: true };
 export const NOTE: TextStyle = { size: 11 };
 export const TAG: TextStyle = { size: 11, bold: true };
 const TITLE_X = 28;
-const MARK_ROOM = 18;
+const MARK_WIDTH = 18;
 const EDGE = 10;
-const APART = 8;
+const MIN_GAP = 8;
 
 /** The header of a dense card: the broker's name, the controller marker and a status. */
-export interface CardHead {
+export interface CardHeader {
   readonly title: PlacedLabel;
   /** The position of the controller marker, if any. */
   readonly markX: number | null;
@@ -24,7 +24,7 @@ export interface CardHead {
   readonly word: PlacedLabel | null;
 }
 
-export function placeHead(
+export function placeCardHeader(
   input: {
     readonly name: string;
     readonly brokerId: number;
@@ -33,8 +33,8 @@ export function placeHead(
     readonly width: number;
   },
   measure: Measure,
-): CardHead {
-  const markRoom = input.hasMark ? MARK_ROOM : 0;
+): CardHeader {
+  const markRoom = input.hasMark ? MARK_WIDTH : 0;
   const widthOf = (text: string): number => measure(text, HEAD_TITLE);
   // Use the id alone instead of truncating it off the name.
   const text = widthOf(input.name) <= input.width - TITLE_X - EDGE - markRoom ? input.name : String(input.brokerId);
@@ -45,12 +45,12 @@ export function placeHead(
   return {
     title,
     markX: input.hasMark ? TITLE_X + title.width + 4 : null,
-    word: input.word === '' || wordX < end + APART ? null : { text: input.word, x: wordX, width: wordWidth },
+    word: input.word === '' || wordX < end + MIN_GAP ? null : { text: input.word, x: wordX, width: wordWidth },
   };
 }
 
 /** The header of a topic's block: its name, its replica count and a label above the focused partition. */
-export interface BlockHead {
+export interface BlockHeader {
   readonly name: PlacedLabel;
   readonly count: PlacedLabel | null;
   readonly chosen: PlacedLabel | null;
@@ -58,7 +58,7 @@ export interface BlockHead {
 
 const TAG_PAD = 5;
 
-export function placeBlockHead(
+export function placeBlockHeader(
   input: {
     readonly topic: string;
     readonly count: number;
@@ -67,13 +67,13 @@ export function placeBlockHead(
     readonly chosen: { readonly key: string; readonly at: number } | null;
   },
   measure: Measure,
-): BlockHead {
+): BlockHeader {
   const { x, width, chosen } = input;
   const name = { text: input.topic, x, width: Math.min(width, measure(input.topic, NOTE)) };
   const text = String(input.count);
   const countWidth = measure(text, NOTE);
   const count =
-    name.width + countWidth + APART <= width ? { text, x: x + width - countWidth, width: countWidth } : null;
+    name.width + countWidth + MIN_GAP <= width ? { text, x: x + width - countWidth, width: countWidth } : null;
   const from = x + name.width + TAG_PAD;
   const to = count === null ? x + width : count.x - TAG_PAD;
   const tagWidth = chosen === null ? 0 : measure(chosen.key, TAG) + 2 * TAG_PAD;

@@ -19,9 +19,9 @@ export function cutLabels(layout: StageLayout, isCut: (a: string, b: string) => 
   const each = brokerPairs(layout).flatMap((pair) =>
     isCut(pair[0].host, pair[1].host) ? (cutLabel(layout, pair, measure) ?? []) : [],
   );
-  const wished = layout.form === 'phone' ? joined(each, measure) : each;
-  return [...new Set(wished.map(({ y }) => y))].flatMap((y) => {
-    const all = wished.filter((label) => label.y === y);
+  const preferred = layout.form === 'phone' ? joined(each, measure) : each;
+  return [...new Set(preferred.map(({ y }) => y))].flatMap((y) => {
+    const all = preferred.filter((label) => label.y === y);
     const apart = Math.max(...all.map(({ width }) => width)) + GAP;
     const inLane = all.slice(0, Math.floor((layout.width - GAP) / apart)).sort((a, b) => a.x - b.x);
     const lefts = centreLabels(

@@ -7,13 +7,13 @@ import { rebalance } from '../../scenario/built-in/rebalance.ts';
 import { ENSEMBLE, FLOW_GROUPS, type FlowView } from '../../projection/flow/flow-view.ts';
 import { FlowProjector } from '../../projection/flow/project-flow.ts';
 import { FlowRecording } from '../../projection/flow/recording.ts';
-import { playedFlow } from '../../testing/played-flow.ts';
-import { markLook, saidText } from '../flow/flow-text.ts';
+import { playReplayableRun } from '../../testing/replayable-run.ts';
+import { markStyle, summaryText } from '../flow/flow-text.ts';
 import { en } from '../i18n/en.ts';
 import { layoutFlow, type FlowLayout } from './flow-layout.ts';
 import { flowScale, flowTicks, secondsText } from './flow-scale.ts';
 import type { Point } from './geometry.ts';
-import { boxesTouch, uprightBox, type SlantedBox } from './slanted-box.ts';
+import { boxesIntersect, uprightBox, type RotatedBox } from './rotated-box.ts';
 import { roughMeasure } from './text-measure.ts';
 import { servers } from '../../testing/servers.ts';
 
@@ -22,14 +22,14 @@ const SECOND_US = 1_000_000;
 function views(scenario: Scenario, fromS: number, atS: readonly number[]): readonly FlowView[] {
   const untilS = Math.max(...atS);
   const recording = new FlowRecording(
-    playedFlow(scenario, { keptMs: fromS * 1000, untilMs: untilS * 1000 }),
+    playReplayableRun(scenario, { keptMs: fromS * 1000, untilMs: untilS * 1000 }),
     fromS * SECOND_US,
   );
   recording.extend(untilS * SECOND_US);
   const watch = {
     hidden: [],
     groups: FLOW_GROUPS,
-    serversApart: false,
+    separatesServers: false,
     untilUs: null,
     screenUs: 2 * SECOND_US,
     screens: 3,
@@ -48,14 +48,14 @@ function laidOut(view: FlowView, width: number): FlowLayout {
     columns: [...columns].sort(),
     pixelsPerUs: 0.0003,
     measure: roughMeasure,
-    textOf: ({ said }) => saidText(en, said),
-    markText: (mark) => markLook(servers, en, 'en', mark)?.text ?? null,
+    textOf: ({ said }) => summaryText(en, said),
+    markText: (mark) => markStyle(servers, en, 'en', mark)?.text ?? null,
     named: new Set(),
   });
 }
 
 /** Samples the points of a box densely enough that no text fits between them. */
-function pointsOf({ middle, halfWidth, halfHeight, along }: SlantedBox): readonly Point[] {
+function pointsOf({ middle, halfWidth, halfHeight, along }: RotatedBox): readonly Point[] {
   const points: Point[] = [];
   for (let u = -1; u <= 1; u += 0.1) {
     for (let v = -1; v <= 1; v += 0.25)
@@ -67,7 +67,7 @@ function pointsOf({ middle, halfWidth, halfHeight, along }: SlantedBox): readonl
   return points;
 }
 
-function holds({ middle, halfWidth, halfHeight, along }: SlantedBox, { x, y }: Point): boolean {
+function holds({ middle, halfWidth, halfHeight, along }: RotatedBox, { x, y }: Point): boolean {
   const [dx, dy] = [x - middle.x, y - middle.y];
   return Math.abs(dx * along.x + dy * along.y) < halfWidth && Math.abs(dy * along.x - dx * along.y) < halfHeight;
 }
@@ -89,7 +89,7 @@ describe('message flow layout', () => {
         return lines.filter(({ label, message }) => {
           if (label === null || message.weight >= 8) return false;
           const letters = { ...label.box, halfWidth: label.box.halfWidth - 3, halfHeight: label.box.halfHeight - 2 };
-          return bars.some((bar) => boxesTouch(letters, bar));
+          return bars.some((bar) => boxesIntersect(letters, bar));
         });
       });
     expect(covering.map(({ label }) => label?.text)).toEqual([]);
@@ -123,7 +123,9 @@ describe('message flow layout', () => {
       const { lines, scale } = laidOut(view, 390);
       const present = uprightBox(0, scale.yOf(view.stretches.at(-1)?.toUs ?? 0) + 3, 390, 1);
       expect(
-        lines.filter(({ label }) => label !== null && boxesTouch(label.box, present)).map(({ label }) => label?.text),
+        lines
+          .filter(({ label }) => label !== null && boxesIntersect(label.box, present))
+          .map(({ label }) => label?.text),
       ).toEqual([]);
     }
   });
@@ -172,7 +174,7 @@ test('two rotated boxes intersect if they share a point', () => {
       h: fc.integer({ min: 4, max: 12 }),
       turn: fc.integer({ min: -80, max: 80 }),
     })
-    .map(({ x, y, w, h, turn }): SlantedBox => ({
+    .map(({ x, y, w, h, turn }): RotatedBox => ({
       middle: { x, y },
       halfWidth: w,
       halfHeight: h,
@@ -180,7 +182,7 @@ test('two rotated boxes intersect if they share a point', () => {
     }));
   fc.assert(
     fc.property(box, box, (a, b) => {
-      expect(boxesTouch(a, b) || !pointsOf(a).some((point) => holds(b, point))).toBe(true);
+      expect(boxesIntersect(a, b) || !pointsOf(a).some((point) => holds(b, point))).toBe(true);
     }),
   );
 });

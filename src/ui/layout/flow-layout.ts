@@ -1,7 +1,7 @@
-import type { FlowMark, FlowMessage, FlowView, FlowWait } from '../../projection/flow/flow-view.ts';
+import type { FlowMarker, FlowMessage, FlowView, FlowWait } from '../../projection/flow/flow-view.ts';
 import type { Point } from './geometry.ts';
 import { flowScale, type FlowScale } from './flow-scale.ts';
-import { boxesTouch, uprightBox, type SlantedBox } from './slanted-box.ts';
+import { boxesIntersect, uprightBox, type RotatedBox } from './rotated-box.ts';
 import type { Measure, TextStyle } from './text-measure.ts';
 
 export const MESSAGE_TEXT: TextStyle = { size: 12 };
@@ -30,11 +30,11 @@ export interface PlacedLabel {
   readonly text: string;
   readonly at: Point;
   readonly degrees: number;
-  readonly box: SlantedBox;
+  readonly box: RotatedBox;
 }
 
 export interface PlacedMark {
-  readonly mark: FlowMark;
+  readonly mark: FlowMarker;
   readonly text: string;
   /** The position on the column. */
   readonly at: Point;
@@ -58,7 +58,7 @@ export interface FlowInput {
   readonly measure: Measure;
   readonly textOf: (message: FlowMessage) => string;
   /** Returns null for an event without a label. */
-  readonly markText: (mark: FlowMark) => string | null;
+  readonly markText: (mark: FlowMarker) => string | null;
   /** The messages labelled in the previous layout. They keep their labels unless a much more important one appears. */
   readonly named: ReadonlySet<number>;
 }
@@ -76,7 +76,7 @@ export function layoutFlow(input: FlowInput): FlowLayout {
   const { view, width } = input;
   const scale = flowScale(view.stretches, input.pixelsPerUs);
   const columns = placeColumns(input.columns, width);
-  const taken: SlantedBox[] = scale.stretches
+  const taken: RotatedBox[] = scale.stretches
     .filter(({ stretch }) => stretch.folded !== null)
     .map(({ top, bottom }) => uprightBox(0, top, width, bottom - top));
   const marks = placeMarks(input, { scale, columns, taken });
@@ -85,10 +85,10 @@ export function layoutFlow(input: FlowInput): FlowLayout {
   return { scale, width, columns, lines, marks, waits };
 }
 
-interface Ground {
+interface LayoutContext {
   readonly scale: FlowScale;
   readonly columns: ReadonlyMap<string, number>;
-  readonly taken: SlantedBox[];
+  readonly taken: RotatedBox[];
 }
 
 export function placeColumns(names: readonly string[], width: number): ReadonlyMap<string, number> {
@@ -99,7 +99,7 @@ export function placeColumns(names: readonly string[], width: number): ReadonlyM
 /** Places the events first, because they are fewer and more important. */
 function placeMarks(
   { view, measure, markText, width }: FlowInput,
-  { scale, columns, taken }: Ground,
+  { scale, columns, taken }: LayoutContext,
 ): readonly PlacedMark[] {
   const placed: PlacedMark[] = [];
   for (const mark of view.marks) {
@@ -133,24 +133,24 @@ function boxOf({
   readonly y: number;
   readonly width: number;
   readonly height: number;
-}): SlantedBox {
+}): RotatedBox {
   return uprightBox(x - 2, y - 2, width + 4, height + 4);
 }
 
-function isFree(box: SlantedBox, taken: readonly SlantedBox[]): boolean {
-  return taken.every((other) => !boxesTouch(box, other));
+function isFree(box: RotatedBox, taken: readonly RotatedBox[]): boolean {
+  return taken.every((other) => !boxesIntersect(box, other));
 }
 
-const HEAVY = 8;
+const IMPORTANT_WEIGHT = 8;
 /** In a narrower flow, only important labels may cross another line or a wait bar. */
-const LEAST_WIDE = 600;
+const MIN_WIDE_WIDTH = 600;
 const NEAR = BELOW + TEXT_HEIGHT;
 const PRESENT_REACH = 2;
 
-function placeLines(input: FlowInput, ground: Ground, waits: readonly PlacedWait[]): readonly PlacedLine[] {
+function placeLines(input: FlowInput, ground: LayoutContext, waits: readonly PlacedWait[]): readonly PlacedLine[] {
   const { view, named } = input;
   const { scale, columns } = ground;
-  const ways = view.messages.flatMap((message) => {
+  const paths = view.messages.flatMap((message) => {
     const [fromX, toX] = [columns.get(message.from), columns.get(message.to)];
     if (fromX === undefined || toX === undefined) return [];
     const from = { x: fromX, y: scale.yOf(message.sentUs) };
@@ -160,49 +160,51 @@ function placeLines(input: FlowInput, ground: Ground, waits: readonly PlacedWait
     return [{ message, from, to }];
   });
   const rank = ({ message }: { readonly message: FlowMessage }): number =>
-    message.weight >= HEAVY ? 2 : named.has(message.id) ? 1 : 0;
-  const order = ways
+    message.weight >= IMPORTANT_WEIGHT ? 2 : named.has(message.id) ? 1 : 0;
+  const order = paths
     .slice()
     .sort((a, b) => rank(b) - rank(a) || b.message.weight - a.message.weight || a.message.sentUs - b.message.sentUs);
   const nowUs = view.stretches.at(-1)?.toUs ?? 0;
   // Reserve the current time line for in-flight packets.
   const present = uprightBox(0, scale.yOf(nowUs) - PRESENT_REACH, input.width, 2 * PRESENT_REACH);
-  const strokes = input.width < LEAST_WIDE ? ways.map((way) => ({ way, box: strokeOf(passed(way, nowUs)) })) : [];
+  const strokes =
+    input.width < MIN_WIDE_WIDTH ? paths.map((path) => ({ way: path, box: strokeOf(elapsedPart(path, nowUs)) })) : [];
   const bars =
-    input.width < LEAST_WIDE
+    input.width < MIN_WIDE_WIDTH
       ? waits.map(({ x, top, bottom }) => uprightBox(x, top, WAIT_PIXELS - 3, (bottom ?? scale.yOf(nowUs)) - top))
       : [];
-  const labelOf = (way: Way): PlacedLabel | null => {
-    const isNear = ({ way: other }: { readonly way: Way }): boolean =>
-      other !== way && other.from.y < way.to.y + NEAR && other.to.y > way.from.y - NEAR;
-    const lines = way.message.weight >= HEAVY ? [] : [...strokes.filter(isNear).map(({ box }) => box), ...bars];
+  const labelOf = (path: MessagePath): PlacedLabel | null => {
+    const isNear = ({ way: other }: { readonly way: MessagePath }): boolean =>
+      other !== path && other.from.y < path.to.y + NEAR && other.to.y > path.from.y - NEAR;
+    const lines =
+      path.message.weight >= IMPORTANT_WEIGHT ? [] : [...strokes.filter(isNear).map(({ box }) => box), ...bars];
     const place = (text: string): PlacedLabel | null =>
-      placeLabel(text, passed(way, nowUs), input.measure, { ...ground, lines: [present, ...lines] });
-    const { said } = way.message;
+      placeLabel(text, elapsedPart(path, nowUs), input.measure, { ...ground, lines: [present, ...lines] });
+    const { said } = path.message;
     // Omit the epoch instead of abbreviating it.
     return (
-      place(input.textOf(way.message)) ??
+      place(input.textOf(path.message)) ??
       (said.type === 'request' && said.leaderEpoch !== null ? place(said.api) : null)
     );
   };
-  const labels = new Map(order.map((way) => [way.message, labelOf(way)]));
-  return ways.map((way) => ({ ...way, label: labels.get(way.message) ?? null }));
+  const labels = new Map(order.map((path) => [path.message, labelOf(path)]));
+  return paths.map((path) => ({ ...path, label: labels.get(path.message) ?? null }));
 }
 
-interface Way {
+interface MessagePath {
   readonly message: FlowMessage;
   readonly from: Point;
   readonly to: Point;
 }
 
-function strokeOf({ from, to }: Pick<Way, 'from' | 'to'>): SlantedBox {
+function strokeOf({ from, to }: Pick<MessagePath, 'from' | 'to'>): RotatedBox {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const along = length === 0 ? { x: 1, y: 0 } : { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
   return { middle: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, halfWidth: length / 2, halfHeight: 0, along };
 }
 
 /** Returns the part of a line before the current time, since the rest has no labels. */
-function passed({ message, from, to }: Way, nowUs: number): Pick<Way, 'from' | 'to'> {
+function elapsedPart({ message, from, to }: MessagePath, nowUs: number): Pick<MessagePath, 'from' | 'to'> {
   if (message.fate !== 'underWay' || message.arrivesUs <= message.sentUs) return { from, to };
   const part = Math.max(0, Math.min(1, (nowUs - message.sentUs) / (message.arrivesUs - message.sentUs)));
   return { from, to: { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part } };
@@ -211,9 +213,9 @@ function passed({ message, from, to }: Way, nowUs: number): Pick<Way, 'from' | '
 /** Places a label above or below its line, between two columns if it fits and otherwise anywhere along it. */
 function placeLabel(
   text: string,
-  { from, to }: Pick<Way, 'from' | 'to'>,
+  { from, to }: Pick<MessagePath, 'from' | 'to'>,
   measure: Measure,
-  { columns, taken, lines }: Ground & { readonly lines: readonly SlantedBox[] },
+  { columns, taken, lines }: LayoutContext & { readonly lines: readonly RotatedBox[] },
 ): PlacedLabel | null {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const halfWidth = measure(text, MESSAGE_TEXT) / 2;
@@ -221,7 +223,7 @@ function placeLabel(
   const sign = to.x < from.x ? -1 : 1;
   const along = { x: (sign * (to.x - from.x)) / length, y: (sign * (to.y - from.y)) / length };
   const degrees = (Math.atan2(along.y, along.x) * 180) / Math.PI;
-  for (const part of partsOf(from, to, { columns, halfWidth, length })) {
+  for (const part of labelFractions(from, to, { columns, halfWidth, length })) {
     const on = { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
     for (const offset of [ABOVE, BELOW]) {
       const at = { x: on.x - along.y * offset, y: on.y + along.x * offset };
@@ -244,7 +246,7 @@ function placeLabel(
  * Returns candidate label positions as fractions of the line: the middle of each column gap, starting at the sender,
  * then fallbacks.
  */
-function partsOf(
+function labelFractions(
   from: Point,
   to: Point,
   {
@@ -259,14 +261,14 @@ function partsOf(
     .sort((a, b) => (to.x < from.x ? b - a : a - b));
   const gaps: number[] = [];
   for (let i = 1; i < crossed.length; i++) {
-    const [start, end] = [partAt(from, to, crossed[i - 1] as number), partAt(from, to, crossed[i] as number)];
+    const [start, end] = [fractionAt(from, to, crossed[i - 1] as number), fractionAt(from, to, crossed[i] as number)];
     if ((end - start) * length >= 2 * halfWidth + 10) gaps.push((start + end) / 2);
   }
   const edge = (halfWidth + 8) / length;
   return [...gaps, 0.5, Math.max(edge, 0.28), Math.min(1 - edge, 0.72)];
 }
 
-function partAt(from: Point, to: Point, x: number): number {
+function fractionAt(from: Point, to: Point, x: number): number {
   return (x - from.x) / (to.x - from.x);
 }
 

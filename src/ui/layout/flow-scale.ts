@@ -1,16 +1,16 @@
-import type { FlowStretch } from '../../projection/flow/flow-view.ts';
+import type { TimeRange } from '../../projection/flow/flow-view.ts';
 
 /** Maps time to vertical position. Collapsed intervals have a fixed height. */
 export interface FlowScale {
   yOf(atUs: number): number;
   /** Returns the time at a vertical position. */
   timeAt(y: number): number;
-  readonly stretches: readonly PlacedStretch[];
+  readonly stretches: readonly PlacedRange[];
   readonly pixelsPerUs: number;
 }
 
-export interface PlacedStretch {
-  readonly stretch: FlowStretch;
+export interface PlacedRange {
+  readonly stretch: TimeRange;
   readonly top: number;
   readonly bottom: number;
 }
@@ -18,15 +18,15 @@ export interface PlacedStretch {
 /** The zoom levels of the time axis. */
 export const FLOW_ZOOMS = [0.25, 0.5, 1, 2, 4, 8] as const;
 
-export const FOLD_PIXELS = 38;
+export const COLLAPSED_PIXELS = 38;
 const TOP = 14;
 
 /** Builds the scale, which continues linearly after the last interval. */
-export function flowScale(stretches: readonly FlowStretch[], pixelsPerUs: number): FlowScale {
-  const placed: PlacedStretch[] = [];
+export function flowScale(stretches: readonly TimeRange[], pixelsPerUs: number): FlowScale {
+  const placed: PlacedRange[] = [];
   let top = TOP;
   for (const stretch of stretches) {
-    const height = stretch.folded === null ? (stretch.toUs - stretch.fromUs) * pixelsPerUs : FOLD_PIXELS;
+    const height = stretch.folded === null ? (stretch.toUs - stretch.fromUs) * pixelsPerUs : COLLAPSED_PIXELS;
     placed.push({ stretch, top, bottom: top + height });
     top += height;
   }

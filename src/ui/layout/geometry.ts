@@ -24,8 +24,8 @@ export function overlaps(a: Rect, b: Rect, slack = 0): boolean {
   return a.x < rightOf(b) - slack && b.x < rightOf(a) - slack && a.y < bottomOf(b) - slack && b.y < bottomOf(a) - slack;
 }
 
-export function clamp(value: number, least: number, greatest: number): number {
-  return Math.max(least, Math.min(greatest, value));
+export function clamp(value: number, min: number, max: number): number {
+  return Math.max(min, Math.min(max, value));
 }
 
 /** Returns the path of a one-pixel stroke along the inside of a box. */

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { overlaps } from './geometry.ts';
 import { spreadAlong, spreadOver } from './spread.ts';
-import { placeTags, type TagWish } from './tag-placement.ts';
+import { placeTags, type TagRequest } from './tag-placement.ts';
 import { epochAt, levelOf, offsetInRow, ownWindow, centreLabels, spreadLabels, tankWindow } from './tank-window.ts';
 import { fitName, fitText, roughMeasure } from './text-measure.ts';
-import { clockText, partingsOf, placeMarkLabels, ticksOf, timeWindow } from './timeline-layout.ts';
+import { clockText, separatorsOf, placeMarkLabels, ticksOf, timeWindow } from './timeline-layout.ts';
 
 describe('packet tags', () => {
   const room = { x: 0, y: 91, width: 400, height: 18 };
-  const wish = (id: number, x: number, change: Partial<TagWish> = {}): TagWish => ({
+  const wish = (id: number, x: number, change: Partial<TagRequest> = {}): TagRequest => ({
     id,
     at: { x, y: 100 },
     width: 60,
@@ -191,9 +191,9 @@ describe('text fitting', () => {
 describe('timeline layout', () => {
   test('shows the start of the run and later its end, always including the current time', () => {
     const span = 40_000_000;
-    expect(timeWindow({ nowUs: 0, edgeUs: 0, spanUs: span })).toEqual({ fromUs: 0, toUs: span });
+    expect(timeWindow({ nowUs: 0, headUs: 0, spanUs: span })).toEqual({ fromUs: 0, toUs: span });
     for (let nowUs = 0; nowUs < 400_000_000; nowUs += 1_700_000) {
-      const window = timeWindow({ nowUs, edgeUs: nowUs, spanUs: span });
+      const window = timeWindow({ nowUs, headUs: nowUs, spanUs: span });
       expect(window.toUs - window.fromUs).toBe(span);
       expect(nowUs).toBeGreaterThanOrEqual(window.fromUs);
       expect(nowUs).toBeLessThanOrEqual(window.toUs - span / 8 + 1);
@@ -202,17 +202,17 @@ describe('timeline layout', () => {
 
   test('keeps a past time in view and moves rarely for small steps', () => {
     const spanUs = 40_000_000;
-    const edgeUs = 3_600_000_000;
+    const headUs = 3_600_000_000;
     let moved = 0;
     let fromUs = -1;
-    for (let nowUs = 0; nowUs <= edgeUs; nowUs += 250_000) {
-      const window = timeWindow({ nowUs, edgeUs, spanUs });
+    for (let nowUs = 0; nowUs <= headUs; nowUs += 250_000) {
+      const window = timeWindow({ nowUs, headUs, spanUs });
       expect(window.toUs - window.fromUs).toBe(spanUs);
       expect(nowUs >= window.fromUs && nowUs <= window.toUs).toBe(true);
       if (window.fromUs !== fromUs) moved++;
       ({ fromUs } = window);
     }
-    expect(moved).toBeLessThan((edgeUs / spanUs) * 2 + 2);
+    expect(moved).toBeLessThan((headUs / spanUs) * 2 + 2);
   });
 
   test('places ticks at round times and labels every fifth', () => {
@@ -259,7 +259,7 @@ test('shifts a movable label aside as long as it still covers its marker', () =>
   const beside = (x: number) =>
     placeMarkLabels(
       [
-        { x, width: 50, weight: 10, stepsAside: true },
+        { x, width: 50, weight: 10, canShift: true },
         { x: 225, width: 44, weight: 10 },
       ],
       0,
@@ -271,5 +271,5 @@ test('shifts a movable label aside as long as it still covers its marker', () =>
 
 test('adds a separator only between labels that are too close', () => {
   const wishes = [100, 162, 300].map((x) => ({ x, width: 50, weight: 1 }));
-  expect(partingsOf(wishes, placeMarkLabels(wishes, 0, 600))).toEqual([131]);
+  expect(separatorsOf(wishes, placeMarkLabels(wishes, 0, 600))).toEqual([131]);
 });

@@ -1,5 +1,5 @@
 /** The subset of the canvas API that the painters use. */
-export type Pen = Pick<
+export type DrawingContext = Pick<
   CanvasRenderingContext2D,
   | 'arc'
   | 'beginPath'

@@ -1,5 +1,5 @@
 import { bandsOf, type Bands } from './bands.ts';
-import { layoutCard, LEAST_HEIGHT_FOR_TANKS, type CardLayout } from './broker-card.ts';
+import { layoutCard, MIN_HEIGHT_FOR_TANKS, type CardLayout } from './broker-card.ts';
 import { bottomOf, clamp, type Rect } from './geometry.ts';
 import { layoutCellsWithAdd } from './side-column.ts';
 import { topicLoads, type StageInput, type StageLayout } from './stage-types.ts';
@@ -14,13 +14,13 @@ const HEIGHTS = {
 } as const;
 const CLIENT_HEIGHT = 44;
 /** The height of a card whose tank has four rows. */
-const LEAST_PHONE_CARD = 140;
-export const LEAST_PHONE_HEIGHT = HEIGHTS.low.top + LEAST_PHONE_CARD + HEIGHTS.low.below;
-const LEAST_ROOMY_HEIGHT = 360;
+const MIN_PHONE_CARD_HEIGHT = 140;
+export const MIN_PHONE_HEIGHT = HEIGHTS.low.top + MIN_PHONE_CARD_HEIGHT + HEIGHTS.low.below;
+const MIN_ROOMY_HEIGHT = 360;
 /** A narrower card uses smaller padding. */
 export const ROOMY_PHONE_CARD = 104;
 /** A narrower card cannot fit a tank and its tags. */
-const LEAST_PHONE_WIDTH = 80;
+const MIN_PHONE_CARD_WIDTH = 80;
 const SPACINGS = { roomy: { margin: 12, gap: 9 }, tight: { margin: 8, gap: 5 } } as const;
 
 function columnsOf(
@@ -30,8 +30,8 @@ function columnsOf(
   return bandsOf(brokers.length, { from: margin, length: width - 2 * margin, gap, greatest: 180 });
 }
 
-export function hasRoomSideBySide(input: StageInput): boolean {
-  return columnsOf(input, SPACINGS.tight).size >= LEAST_PHONE_WIDTH;
+export function fitsSideBySide(input: StageInput): boolean {
+  return columnsOf(input, SPACINGS.tight).size >= MIN_PHONE_CARD_WIDTH;
 }
 
 /**
@@ -40,7 +40,7 @@ export function hasRoomSideBySide(input: StageInput): boolean {
  */
 export function layoutPhone(input: StageInput): StageLayout {
   const { margin, gap } = columnsOf(input, SPACINGS.roomy).size >= ROOMY_PHONE_CARD ? SPACINGS.roomy : SPACINGS.tight;
-  const heights = input.height < LEAST_ROOMY_HEIGHT ? HEIGHTS.low : HEIGHTS.roomy;
+  const heights = input.height < MIN_ROOMY_HEIGHT ? HEIGHTS.low : HEIGHTS.roomy;
   const { top } = heights;
   const columns = columnsOf(input, { margin, gap });
   const width = columns.size;
@@ -90,7 +90,7 @@ export function phoneCard({ width, height, partitions, focus }: StageInput): Car
   const card = {
     ...layoutCard({
       width,
-      height: Math.max(height, LEAST_HEIGHT_FOR_TANKS),
+      height: Math.max(height, MIN_HEIGHT_FOR_TANKS),
       partitions: focused,
       loads: topicLoads(focused),
       focus,
@@ -98,22 +98,22 @@ export function phoneCard({ width, height, partitions, focus }: StageInput): Car
     height,
   };
   const tankTop = 64;
-  const hasBelief = card.height >= LEAST_HEIGHT_FOR_BELIEF;
-  const tankHeight = Math.max(28, card.height - tankTop - (hasBelief ? 92 : 24));
+  const hasRole = card.height >= MIN_HEIGHT_FOR_ROLE;
+  const tankHeight = Math.max(28, card.height - tankTop - (hasRole ? 92 : 24));
   const tank: Partial<Rect> = card.width < ROOMY_PHONE_CARD ? { x: 7, width: 32 } : {};
   return {
     ...card,
     density: 'compact',
     tankTop,
     tankHeight,
-    rows: clamp(Math.floor(tankHeight / LEAST_ROW_HEIGHT), 2, 14),
+    rows: clamp(Math.floor(tankHeight / MIN_ROW_HEIGHT), 2, 14),
     slots: card.slots.map((slot) => ({ ...slot, ...tank, top: tankTop, height: tankHeight })),
-    beliefTop: tankTop + tankHeight + (hasBelief ? 30 : 20),
-    beliefHeight: hasBelief ? 50 : 0,
+    roleTop: tankTop + tankHeight + (hasRole ? 30 : 20),
+    roleHeight: hasRole ? 50 : 0,
     diskTop: null,
   };
 }
 
 /** The minimum row height at which an offset is readable. */
-const LEAST_ROW_HEIGHT = 13;
-const LEAST_HEIGHT_FOR_BELIEF = 250;
+const MIN_ROW_HEIGHT = 13;
+const MIN_HEIGHT_FOR_ROLE = 250;

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { placeBlockHead, placeHead } from './card-labels.ts';
+import { placeBlockHeader, placeCardHeader } from './card-labels.ts';
 import { cutLabels } from './cut-label.ts';
 import { bottomOf, overlaps, rightOf, type Rect } from './geometry.ts';
-import { FIELD_CAP, fieldPlaces } from './replica-field.ts';
+import { GRID_CAP, gridCells } from './replica-grid.ts';
 import { routeOf } from './routes.ts';
 import { layoutStage } from './stage-layout.ts';
 import type { StageInput, StageLayout } from './stage-types.ts';
-import { placeTags, type TagWish } from './tag-placement.ts';
+import { placeTags, type TagRequest } from './tag-placement.ts';
 import { levelOf, ownWindow, placeTankTags, TANK_TAG_HEIGHT, tankWindow } from './tank-window.ts';
 import { roughMeasure } from './text-measure.ts';
 import { placeMarkLabels } from './timeline-layout.ts';
@@ -141,7 +141,7 @@ function scattered(i: number, seed: number): number {
 }
 
 /** Returns one packet on each route to a broker. */
-function packetsOn(layout: StageLayout, seed: number): TagWish[] {
+function packetsOn(layout: StageLayout, seed: number): TagRequest[] {
   const hosts = [...layout.cards, ...layout.left.boxes.slice(0, 2), ...layout.right.boxes.slice(0, 2)].map(
     ({ host }) => host,
   );
@@ -150,9 +150,9 @@ function packetsOn(layout: StageLayout, seed: number): TagWish[] {
       host === from ? [] : (['fetch', 'control'] as const).flatMap((kind) => routeOf(layout, from, host, kind) ?? []),
     ),
   );
-  return routes.map(({ track, tag, tagRoom }, id) => {
+  return routes.map(({ track, tag, tagBounds }, id) => {
     const at = pointAlong(track, scattered(id, seed) * track.length);
-    return { id, at, tag, room: tagRoom, width: 24 + ((id * 13) % 90), weight: id % 5, before: undefined };
+    return { id, at, tag, room: tagBounds, width: 24 + ((id * 13) % 90), weight: id % 5, before: undefined };
   });
 }
 
@@ -202,7 +202,7 @@ describe('100 random clusters at six sizes', () => {
       expectApart(tanks, 0.01);
       if (card.field === null) return;
       for (const { brokerId } of layout.cards) {
-        const places = fieldPlaces(card.field, { brokerId, partitions: input.partitions });
+        const places = gridCells(card.field, { brokerId, partitions: input.partitions });
         const own = input.partitions.filter((row) => row.replicas.includes(brokerId));
         if (places.length !== own.length) throw new Error(`${places.length} marks for ${own.length} replicas`);
         for (const place of places) expectWithin(place, card.field);
@@ -276,7 +276,7 @@ describe('100 random clusters at six sizes', () => {
         x: scattered(i, input.partitions.length) * width,
         width: 30 + ((i * 37) % 110),
         weight: 3 + (i % 8),
-        stepsAside: i % 2 === 1,
+        canShift: i % 2 === 1,
       }));
       const labels = placeMarkLabels(wishes, 0, width).flatMap((spot, i) => {
         const wish = wishes[i];
@@ -297,10 +297,10 @@ describe('100 random clusters at six sizes', () => {
       const { field } = card;
       if (field === null) return;
       for (const { brokerId } of layout.cards) {
-        const places = fieldPlaces(field, { brokerId, partitions: input.partitions });
+        const places = gridCells(field, { brokerId, partitions: input.partitions });
         const texts: Rect[] = [];
         if (card.density === 'dense') {
-          const head = placeHead(
+          const head = placeCardHeader(
             { name: `Broker ${brokerId}`, brokerId, word: 'catching up', hasMark: brokerId === 2, width: card.width },
             roughMeasure,
           );
@@ -315,7 +315,7 @@ describe('100 random clusters at six sizes', () => {
           const own = places.filter((place) => place.block === block);
           const chosen = own.find((place) => place.key === input.focus);
           const at = chosen === undefined ? null : { key: chosen.key, at: chosen.x };
-          const head = placeBlockHead(
+          const head = placeBlockHeader(
             { topic: block.topics[0] ?? '', count: own.length, x: block.x, width: block.width, chosen: at },
             roughMeasure,
           );
@@ -325,9 +325,7 @@ describe('100 random clusters at six sizes', () => {
         for (const text of texts) expectWithin(text, { x: 0, y: 0, width: card.width, height: card.height });
         expectApart(texts);
         const marks = places.map((place) =>
-          field.form === 'cells'
-            ? place
-            : { ...place, y: place.y - FIELD_CAP + 1, height: place.height + FIELD_CAP - 1 },
+          field.form === 'cells' ? place : { ...place, y: place.y - GRID_CAP + 1, height: place.height + GRID_CAP - 1 },
         );
         for (const text of texts)
           if (marks.some((mark) => overlaps(text, mark, 0.01)))

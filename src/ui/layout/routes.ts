@@ -2,7 +2,7 @@ import type { MessageKind } from '../../projection/view.ts';
 import { bottomOf, rightOf, type Point, type Rect } from './geometry.ts';
 import type { PlacedCard, StageLayout } from './stage-types.ts';
 import { CARD_EDGE, TAG_HEIGHT } from './tag-placement.ts';
-import { reversed, trackMoved, trackThrough, type Track } from './track.ts';
+import { reverseTrack, transformTrack, trackThrough, type Track } from './track.ts';
 import type { Zoom } from './zoom.ts';
 
 /** The path between two machines and where a packet's tag may be placed. */
@@ -11,10 +11,10 @@ export interface Route {
   /** `above` puts the tag over a short route, and `beside` puts it before or after the packet in its lane. */
   readonly tag: 'above' | 'beside' | 'none';
   /** The bounds that tags must stay within. */
-  readonly tagRoom: Rect | null;
+  readonly tagBounds: Rect | null;
 }
 
-const LEAST_GUTTER_FOR_TAGS = 44;
+const MIN_GUTTER_FOR_TAGS = 44;
 
 /** Returns the route of a message, or null if the stage does not show it. */
 export function routeOf(layout: StageLayout, from: string, to: string, kind: MessageKind): Route | null {
@@ -35,15 +35,15 @@ export function routeOf(layout: StageLayout, from: string, to: string, kind: Mes
 }
 
 /** Applies the zoom to a route. The path scales but the tags do not. */
-export function routeInSight(route: Route, { k, x, y }: Zoom): Route {
-  const track = trackMoved(route.track, (point) => ({ x: point.x * k + x, y: point.y * k + y }));
-  if (route.tagRoom === null) return { ...route, track };
-  const { tagRoom: room } = route;
+export function zoomedRoute(route: Route, { k, x, y }: Zoom): Route {
+  const track = transformTrack(route.track, (point) => ({ x: point.x * k + x, y: point.y * k + y }));
+  if (route.tagBounds === null) return { ...route, track };
+  const { tagBounds: room } = route;
   const lineY = route.tag === 'above' ? (route.track.points[0]?.y ?? 0) : room.y + room.height / 2;
   return {
     ...route,
     track,
-    tagRoom: { x: room.x * k + x, y: lineY * k + y - (lineY - room.y), width: room.width * k, height: room.height },
+    tagBounds: { x: room.x * k + x, y: lineY * k + y - (lineY - room.y), width: room.width * k, height: room.height },
   };
 }
 
@@ -60,7 +60,7 @@ function isServer(layout: StageLayout, host: string): boolean {
 }
 
 function backwards(route: Route | null): Route | null {
-  return route === null ? null : { ...route, track: reversed(route.track) };
+  return route === null ? null : { ...route, track: reverseTrack(route.track) };
 }
 
 /** A lane contains only tracks, so a tag may be placed anywhere along it, even past its own route. */
@@ -70,7 +70,7 @@ function laneRoute(layout: StageLayout, corners: readonly Point[], laneY: number
   return {
     track: trackThrough(corners, radius),
     tag: 'beside',
-    tagRoom: { x: left, y: laneY - TAG_HEIGHT / 2, width: Math.max(...xs) - left, height: TAG_HEIGHT },
+    tagBounds: { x: left, y: laneY - TAG_HEIGHT / 2, width: Math.max(...xs) - left, height: TAG_HEIGHT },
   };
 }
 
@@ -92,11 +92,11 @@ function replicationRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard)
   return laneRoute(layout, [portOut, { x: portOut.x, y: laneY }, { x: portIn.x, y: laneY }, portIn], laneY);
 }
 
-const LEAST_GUTTER = 30;
+const MIN_GUTTER = 30;
 
 /** Returns whether two cards are neighbours with space between them for their link. */
 export function haveGutter(layout: StageLayout, a: PlacedCard, b: PlacedCard): boolean {
-  return layout.form === 'wide' && layout.gap >= LEAST_GUTTER && a.row === b.row && Math.abs(a.column - b.column) === 1;
+  return layout.form === 'wide' && layout.gap >= MIN_GUTTER && a.row === b.row && Math.abs(a.column - b.column) === 1;
 }
 
 /** The positions of the two gutter lanes, as fractions of the tank height. */
@@ -112,8 +112,8 @@ function gutterRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard): Rou
   const room = { x: left - CARD_EDGE, y: y - TAG_HEIGHT - 9, width: layout.gap + 2 * CARD_EDGE, height: TAG_HEIGHT };
   return {
     track: trackThrough([start, end]),
-    tag: layout.gap >= LEAST_GUTTER_FOR_TAGS ? 'above' : 'none',
-    tagRoom: room,
+    tag: layout.gap >= MIN_GUTTER_FOR_TAGS ? 'above' : 'none',
+    tagBounds: room,
   };
 }
 
@@ -139,7 +139,7 @@ function controlRoute(layout: StageLayout, from: PlacedCard, to: PlacedCard): Ro
 export function sessionRoute(layout: StageLayout, card: PlacedCard, direction: 'up' | 'down'): Route {
   const corners = sessionCorners(layout, card);
   const track = trackThrough(direction === 'up' ? corners.slice().reverse() : corners);
-  return { track, tag: 'none', tagRoom: null };
+  return { track, tag: 'none', tagBounds: null };
 }
 
 function sessionCorners(layout: StageLayout, card: PlacedCard): Point[] {
@@ -177,7 +177,7 @@ function ensembleRoute(layout: StageLayout, from: string, to: string): Route | n
       { x: into, y: layout.strip.y },
     ]),
     tag: 'none',
-    tagRoom: null,
+    tagBounds: null,
   };
 }
 
@@ -238,19 +238,19 @@ export function clientBusPort({ cards }: StageLayout, box: Rect): Point {
   return { x: above?.x ?? Math.round(box.x + box.width / 2), y: box.y };
 }
 
-interface Seat {
+interface ClientSlot {
   readonly box: Rect;
   readonly lane: number;
 }
 
 /** Upper boxes use the inner channel and upper lane, so that routes nest without crossing. */
-function leftRoute(layout: StageLayout, seat: Seat, to: PlacedCard): Route | null {
+function leftRoute(layout: StageLayout, slot: ClientSlot, to: PlacedCard): Route | null {
   const lanes = layout.lanes[to.row]?.producers ?? [];
-  const laneY = lanes[seat.lane];
+  const laneY = lanes[slot.lane];
   if (laneY === undefined) return null;
-  const start = clientPort(seat.box, 'right');
-  const channel = start.x + 14 + (lanes.length - 1 - seat.lane) * 14;
-  const port = { x: Math.round(to.x + to.width * 0.24) + seat.lane * 10, y: bottomOf(to) };
+  const start = clientPort(slot.box, 'right');
+  const channel = start.x + 14 + (lanes.length - 1 - slot.lane) * 14;
+  const port = { x: Math.round(to.x + to.width * 0.24) + slot.lane * 10, y: bottomOf(to) };
   return laneRoute(
     layout,
     [start, { x: channel, y: start.y }, { x: channel, y: laneY }, { x: port.x, y: laneY }, port],
@@ -258,13 +258,13 @@ function leftRoute(layout: StageLayout, seat: Seat, to: PlacedCard): Route | nul
   );
 }
 
-function rightRoute(layout: StageLayout, seat: Seat, to: PlacedCard): Route | null {
+function rightRoute(layout: StageLayout, slot: ClientSlot, to: PlacedCard): Route | null {
   const lanes = layout.lanes[to.row]?.consumers ?? [];
-  const laneY = lanes[seat.lane];
+  const laneY = lanes[slot.lane];
   if (laneY === undefined) return null;
-  const start = clientPort(seat.box, 'left');
-  const channel = start.x - 14 - (lanes.length - 1 - seat.lane) * 14;
-  const port = { x: Math.round(to.x + to.width * 0.8) - seat.lane * 10, y: bottomOf(to) };
+  const start = clientPort(slot.box, 'left');
+  const channel = start.x - 14 - (lanes.length - 1 - slot.lane) * 14;
+  const port = { x: Math.round(to.x + to.width * 0.8) - slot.lane * 10, y: bottomOf(to) };
   return laneRoute(
     layout,
     [start, { x: channel, y: start.y }, { x: channel, y: laneY }, { x: port.x, y: laneY }, port],

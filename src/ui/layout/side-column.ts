@@ -36,7 +36,7 @@ const GAP = 14;
 const LINE_HEIGHT = 48;
 const ADD_HEIGHT = 34;
 const LINE_GAP = 8;
-const GREATEST_LINE_WIDTH = 128;
+const MAX_LINE_WIDTH = 128;
 
 /** The width of the add button at the end of a row, without and with the hidden client count. */
 const LINE_ADD = { plain: 96, counting: 160 } as const;
@@ -60,7 +60,7 @@ export function layoutLine(
     from: 0,
     length: left,
     gap: LINE_GAP,
-    greatest: GREATEST_LINE_WIDTH,
+    greatest: MAX_LINE_WIDTH,
     align: 0,
   });
   const placeAt = (offset: number, itsWidth: number): number =>
@@ -102,7 +102,7 @@ export function layoutCells(
       from: room.x,
       length: room.width,
       gap: CELL.gap,
-      greatest: GREATEST_LINE_WIDTH,
+      greatest: MAX_LINE_WIDTH,
       align,
     });
     return Array.from({ length: leftCount + rightCount }, (_, i) => ({ ...room, x: at(i), width: size }));
@@ -115,8 +115,8 @@ export function layoutCells(
 
 /** The add button has a text label if client names still fit, and otherwise only an icon. */
 const CELL_ADDS = [
-  { width: LINE_ADD.plain, leastCell: 104 },
-  { width: 44, leastCell: CELL.least },
+  { width: LINE_ADD.plain, minCell: 104 },
+  { width: 44, minCell: CELL.least },
 ] as const;
 
 /** Like `layoutCells`, with an add consumer button at the end if it displaces no client. */
@@ -125,7 +125,7 @@ export function layoutCellsWithAdd(
   room: Rect,
 ): Record<'left' | 'right', ColumnLayout> {
   const count = hosts.left.length + hosts.right.length;
-  const width = CELL_ADDS.find((one) => count * (one.leastCell + CELL.gap) + one.width <= room.width)?.width;
+  const width = CELL_ADDS.find((one) => count * (one.minCell + CELL.gap) + one.width <= room.width)?.width;
   if (width === undefined) return layoutCells(hosts, room);
   const { left, right } = layoutCells(hosts, { ...room, width: room.width - width - CELL.gap });
   return { left, right: { ...right, add: { ...room, x: room.x + room.width - width, width } } };

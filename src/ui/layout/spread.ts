@@ -1,5 +1,5 @@
 /** A label's preferred centre and width along a line. */
-export interface Wish {
+export interface LabelSpan {
   readonly centre: number;
   readonly width: number;
 }
@@ -14,11 +14,11 @@ interface Line {
  * Places labels in a row as close to their preferred positions as possible without overlap. If they do not fit, all are
  * narrowed proportionally and the caller truncates them.
  */
-export function spreadAlong(wishes: readonly Wish[], line: Line): Wish[] {
-  const room = line.to - line.from - line.gap * Math.max(0, wishes.length - 1);
-  const wanted = wishes.reduce((sum, wish) => sum + wish.width, 0);
+export function spreadAlong(preferred: readonly LabelSpan[], line: Line): LabelSpan[] {
+  const room = line.to - line.from - line.gap * Math.max(0, preferred.length - 1);
+  const wanted = preferred.reduce((sum, span) => sum + span.width, 0);
   const scale = wanted > room ? Math.max(0, room) / wanted : 1;
-  const placed = wishes.map((wish) => ({ centre: wish.centre, width: wish.width * scale }));
+  const placed = preferred.map((span) => ({ centre: span.centre, width: span.width * scale }));
   let edge = line.from;
   for (const item of placed) {
     item.centre = Math.max(item.centre, edge + item.width / 2);
@@ -45,7 +45,7 @@ interface Named {
  * Places labels so that each centre stays above its range. If that is impossible, the longest are narrowed and the
  * caller truncates them.
  */
-export function spreadOver(things: readonly Named[], line: Line): Wish[] {
+export function spreadOver(things: readonly Named[], line: Line): LabelSpan[] {
   for (let limit = Math.ceil(Math.max(0, ...things.map((thing) => thing.textWidth))); limit > 0; limit--) {
     const places = placesOver(
       things.map((thing) => ({ ...thing, textWidth: Math.min(thing.textWidth, Math.max(limit, thing.width - limit)) })),
@@ -57,14 +57,14 @@ export function spreadOver(things: readonly Named[], line: Line): Wish[] {
 }
 
 /** Returns null if a label would be pushed off its range. */
-function placesOver(things: readonly Named[], line: Line): Wish[] | null {
+function placesOver(things: readonly Named[], line: Line): LabelSpan[] | null {
   let edge = line.from;
   const leftmost = things.map((thing) => {
     const least = Math.max(thing.x, edge + thing.textWidth / 2);
     edge = least + thing.textWidth / 2 + line.gap;
     return { ...thing, least };
   });
-  const places: Wish[] = [];
+  const places: LabelSpan[] = [];
   edge = line.to;
   for (const { x, width, textWidth, least } of leftmost.toReversed()) {
     if (least > Math.min(x + width, line.to - textWidth / 2)) return null;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { bottomOf, overlaps, rightOf, type Rect } from './geometry.ts';
-import { MARK_RADIUS, placeLessonMarks } from './mark-places.ts';
+import { MARK_RADIUS, placeLessonMarks } from './lesson-markers.ts';
 import { routeOf } from './routes.ts';
 import { fitStage, layoutStage } from './stage-layout.ts';
 import type { StageInput, StageLayout } from './stage-types.ts';
@@ -99,8 +99,8 @@ describe('stage layout', () => {
     const solid = [...layout.cards, ...layout.left.boxes, ...layout.right.boxes];
     for (const [from, to, kind] of pairsOf(layout)) {
       const route = routeOf(layout, from, to, kind);
-      if (route === null || route.tagRoom === null || route.tag !== 'beside') continue;
-      for (const box of solid) expect(overlaps(route.tagRoom, box, 3), `${from} to ${to}`).toBe(false);
+      if (route === null || route.tagBounds === null || route.tag !== 'beside') continue;
+      for (const box of solid) expect(overlaps(route.tagBounds, box, 3), `${from} to ${to}`).toBe(false);
     }
   });
 
@@ -140,7 +140,7 @@ describe('stage layout', () => {
   test("keeps a broker's content within its card", () => {
     for (const change of WIDE) {
       const { card } = layoutStage(inputOf(change));
-      expect(card.beliefTop + card.beliefHeight).toBeLessThanOrEqual(card.height);
+      expect(card.roleTop + card.roleHeight).toBeLessThanOrEqual(card.height);
       if (card.diskTop !== null) expect(card.diskTop + 15).toBeLessThanOrEqual(card.height);
     }
   });
@@ -167,7 +167,7 @@ describe('stage layout', () => {
     const layout = layoutStage(inputOf({ width: 390, height: 514, brokers: 3, producers: 2, consumers: 1 }));
     const below = pairsOf({ ...layout, admins: [] }).filter(([, , kind]) => kind !== 'control');
     const routes = below.flatMap((pair) => routeOf(layout, ...pair) ?? []);
-    expect(new Set(routes.map(({ tagRoom }) => tagRoom?.y)).size).toBe(1);
+    expect(new Set(routes.map(({ tagBounds }) => tagBounds?.y)).size).toBe(1);
     expect(new Set(routes.map(({ track }) => JSON.stringify(track.points[0]))).size).toBe(6);
   });
 
@@ -180,7 +180,7 @@ describe('stage layout', () => {
       expect(layout.matrix === null).toBe(brokers <= 4);
       const boxes = boxesOf(layout);
       boxes.forEach((box, i) => boxes.slice(i + 1).forEach((other) => expect(overlaps(box, other)).toBe(false)));
-      expect(layout.card.beliefTop + layout.card.beliefHeight).toBeLessThanOrEqual(layout.card.height);
+      expect(layout.card.roleTop + layout.card.roleHeight).toBeLessThanOrEqual(layout.card.height);
     }
   });
 });
@@ -225,9 +225,7 @@ test.each([282, 395, 514])(
     ]);
     const y = (mark?.y ?? NaN) - (layout.cards[0]?.y ?? NaN);
     expect(y - MARK_RADIUS).toBeGreaterThan(layout.card.tankTop + layout.card.tankHeight);
-    expect(y + MARK_RADIUS).toBeLessThanOrEqual(
-      layout.card.beliefHeight > 0 ? layout.card.beliefTop : layout.card.height,
-    );
+    expect(y + MARK_RADIUS).toBeLessThanOrEqual(layout.card.roleHeight > 0 ? layout.card.roleTop : layout.card.height);
   },
 );
 
@@ -319,7 +317,7 @@ test('does not clip a lesson marker on ZooKeeper on a short phone', () => {
 
 test('makes space for a requested legend on a short stage', () => {
   const input = inputOf({ width: 960, height: 420, brokers: 3 });
-  const roomBelow = (isLegendAsked: boolean): number =>
-    420 - Math.max(...(layoutStage({ ...input, isLegendAsked }).lanes[0]?.producers ?? []));
+  const roomBelow = (isLegendRequested: boolean): number =>
+    420 - Math.max(...(layoutStage({ ...input, isLegendRequested }).lanes[0]?.producers ?? []));
   expect(roomBelow(true) - roomBelow(false)).toBe(28);
 });

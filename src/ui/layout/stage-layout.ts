@@ -1,9 +1,9 @@
 import { range } from 'd3-array';
 import { bandsFrom, bandsOf, inCells, type Grid } from './bands.ts';
 import { layoutCard } from './broker-card.ts';
-import { CROWD, layoutCrowd, layoutPhoneCrowd } from './crowd-layout.ts';
+import { DENSE_BROKER_COUNT, layoutDense, layoutPhoneDense } from './dense-layout.ts';
 import { clamp, type Rect } from './geometry.ts';
-import { hasRoomSideBySide, layoutPhone, LEAST_PHONE_HEIGHT } from './phone-layout.ts';
+import { fitsSideBySide, layoutPhone, MIN_PHONE_HEIGHT } from './phone-layout.ts';
 import { layoutColumn } from './side-column.ts';
 import { LEGEND, topicLoads, ZOOM_BUTTONS, type RowLanes, type StageInput, type StageLayout } from './stage-types.ts';
 import { layoutStrip, SIDE_GUTTER, STRIP_HEIGHT, STRIP_TOP } from './strip-layout.ts';
@@ -13,8 +13,8 @@ const MARGIN = 14;
 const TOP_LANES = 50;
 const LANE = 17;
 const SESSION_CHANNEL = 18;
-const LEAST_CARD = 166;
-const GREATEST_CARD = 300;
+const MIN_CARD_WIDTH = 166;
+const MAX_CARD_WIDTH = 300;
 const ADMIN_HEIGHT = 40;
 /**
  * The dimensions of the client columns. The space around them shrinks before their width does, unless four or more
@@ -26,12 +26,12 @@ const SIDES = {
   narrow: { margin: MARGIN, sideWidth: 108, gutter: SIDE_GUTTER },
 } as const;
 /** A shorter stage gives the legend's row to the tanks. */
-const LEAST_FOR_LEGEND = 470;
+const MIN_HEIGHT_FOR_LEGEND = 470;
 
 /** The height of a broker's name, its counts and one line of marks. */
-const LEAST_CARD_HEIGHT = 60;
+const MIN_CARD_HEIGHT = 60;
 /** Text is unreadable below this scale. */
-const LEAST_SCALE = 0.5;
+const MIN_SCALE = 0.5;
 const SCALES = [1, 0.95, 0.9, 0.85, 0.8, 0.7, 0.6];
 
 type Frame = Pick<StageInput, 'width' | 'height'>;
@@ -42,9 +42,9 @@ type Frame = Pick<StageInput, 'width' | 'height'>;
 export function fitStage(input: StageInput): Frame & { readonly scale: number } {
   const { width, height } = input;
   if (width >= PHONE_WIDTH) return fitWide(input);
-  if (height >= LEAST_PHONE_HEIGHT) return { width, height, scale: 1 };
-  const scale = height / LEAST_PHONE_HEIGHT;
-  return { width: Math.min(PHONE_WIDTH - 1, Math.floor(width / scale)), height: LEAST_PHONE_HEIGHT, scale };
+  if (height >= MIN_PHONE_HEIGHT) return { width, height, scale: 1 };
+  const scale = height / MIN_PHONE_HEIGHT;
+  return { width: Math.min(PHONE_WIDTH - 1, Math.floor(width / scale)), height: MIN_PHONE_HEIGHT, scale };
 }
 
 function fitWide(input: StageInput): Frame & { readonly scale: number } {
@@ -54,15 +54,17 @@ function fitWide(input: StageInput): Frame & { readonly scale: number } {
   });
   // Only the card height is needed, and it does not depend on the partitions.
   const holds = (scale: number): boolean =>
-    layoutStage({ ...input, ...at(scale), partitions: [] }).card.height >= LEAST_CARD_HEIGHT;
-  const scale = SCALES.find(holds) ?? LEAST_SCALE;
+    layoutStage({ ...input, ...at(scale), partitions: [] }).card.height >= MIN_CARD_HEIGHT;
+  const scale = SCALES.find(holds) ?? MIN_SCALE;
   return scale === 1 ? { width: input.width, height: input.height, scale } : { ...at(scale), scale };
 }
 
 export function layoutStage(input: StageInput): StageLayout {
   if (input.width < PHONE_WIDTH)
-    return input.brokers.length < CROWD && hasRoomSideBySide(input) ? layoutPhone(input) : layoutPhoneCrowd(input);
-  return input.brokers.length >= CROWD ? layoutCrowd(input) : layoutWide(input);
+    return input.brokers.length < DENSE_BROKER_COUNT && fitsSideBySide(input)
+      ? layoutPhone(input)
+      : layoutPhoneDense(input);
+  return input.brokers.length >= DENSE_BROKER_COUNT ? layoutDense(input) : layoutWide(input);
 }
 
 /** The column grid of a wide stage. */
@@ -75,8 +77,8 @@ function layoutWide(input: StageInput): StageLayout {
   const { margin, sideWidth, gutter } =
     input.width >= 1000 ? SIDES.roomy : input.brokers.length <= 3 ? SIDES.close : SIDES.narrow;
   const middle = { x: margin + sideWidth + gutter, width: input.width - 2 * (margin + sideWidth + gutter) };
-  const hasLegend = input.height >= LEAST_FOR_LEGEND;
-  const legendHeight = hasLegend || input.isLegendAsked === true ? LEGEND : 0;
+  const hasLegend = input.height >= MIN_HEIGHT_FOR_LEGEND;
+  const legendHeight = hasLegend || input.isLegendRequested === true ? LEGEND : 0;
   const grid = layoutColumns(input.brokers.length, middle);
   const top = STRIP_TOP + STRIP_HEIGHT + TOP_LANES;
   const laneCount = lanesNeeded(input, grid);
@@ -152,7 +154,7 @@ type Middle = Pick<Rect, 'x' | 'width'>;
 
 function layoutColumns(count: number, middle: Middle): Columns {
   const oneRow = columnsOf(Math.max(1, count), 1, middle);
-  return oneRow.columns.size >= LEAST_CARD || count < 4 ? oneRow : columnsOf(Math.ceil(count / 2), 2, middle);
+  return oneRow.columns.size >= MIN_CARD_WIDTH || count < 4 ? oneRow : columnsOf(Math.ceil(count / 2), 2, middle);
 }
 
 function columnsOf(columnCount: number, rowCount: number, middle: Middle): Columns {
@@ -161,7 +163,7 @@ function columnsOf(columnCount: number, rowCount: number, middle: Middle): Colum
     columnCount,
     rowCount,
     gap,
-    columns: bandsOf(columnCount, { from: middle.x, length: middle.width, gap, greatest: GREATEST_CARD }),
+    columns: bandsOf(columnCount, { from: middle.x, length: middle.width, gap, greatest: MAX_CARD_WIDTH }),
   };
 }
 

@@ -1,6 +1,6 @@
 import type { CardLayout } from './broker-card.ts';
 import type { Rect } from './geometry.ts';
-import type { TopicLoad } from './replica-field.ts';
+import type { TopicLoad } from './replica-grid.ts';
 import type { ColumnClient, ColumnLayout } from './side-column.ts';
 
 /** The cluster's membership without its state, so the layout changes only when membership does. */
@@ -15,7 +15,7 @@ export interface StageInput {
   readonly partitions: readonly StagePartition[];
   readonly focus: string | null;
   /** Reserves the legend's row on a short stage, because the user requested it. */
-  readonly isLegendAsked?: boolean;
+  readonly isLegendRequested?: boolean;
 }
 
 export interface StagePartition {

@@ -7,7 +7,7 @@ export const SIDE_GUTTER = 50;
 const SERVER_WIDTH = 62;
 const STRIP_LABEL = 122;
 /** The width that the cluster metadata needs. The strip may extend over the side columns to provide it. */
-const LEAST_TRUTH = 470;
+const MIN_METADATA_WIDTH = 470;
 
 export function layoutStrip(input: {
   x: number;
@@ -18,7 +18,7 @@ export function layoutStrip(input: {
   top?: number;
 }): Pick<StageLayout, 'strip' | 'servers' | 'truth'> {
   const serverWidth = input.servers.length > 3 ? 54 : SERVER_WIDTH;
-  const least = STRIP_LABEL + input.servers.length * (serverWidth + 6) + LEAST_TRUTH;
+  const least = STRIP_LABEL + input.servers.length * (serverWidth + 6) + MIN_METADATA_WIDTH;
   const width = Math.max(input.width, Math.min(least, input.greatest));
   const x = Math.round(input.x - (width - input.width) / 2);
   const top = input.top ?? STRIP_TOP;

@@ -1,7 +1,7 @@
 import { clamp, overlaps, type Point, type Rect } from './geometry.ts';
 
 /** A request for a packet's tag. */
-export interface TagWish {
+export interface TagRequest {
   readonly id: number;
   readonly at: Point;
   readonly width: number;
@@ -22,7 +22,7 @@ export interface PlacedTag {
 }
 
 export interface TagLimits {
-  readonly mostInLane?: number;
+  readonly maxInLane?: number;
   /** The bounds of other labels in the lanes. */
   readonly texts?: readonly Rect[];
 }
@@ -32,44 +32,44 @@ export const TAG_HEIGHT = 18;
 export const CARD_EDGE = 7;
 const BESIDE = 11;
 /** More tags would not fit or be readable. */
-const MOST_TAGS = 40;
+const MAX_TAGS = 40;
 
 /** Places each tag in its first free position. A tag that would cover text or another tag is omitted. */
 export function placeTags(
-  wishes: readonly TagWish[],
-  { mostInLane = MOST_TAGS, texts = [] }: TagLimits = {},
+  requests: readonly TagRequest[],
+  { maxInLane = MAX_TAGS, texts = [] }: TagLimits = {},
 ): PlacedTag[] {
   const placed: PlacedTag[] = [];
-  const inOrder = wishes
-    .filter((wish) => wish.tag !== 'none')
+  const inOrder = requests
+    .filter((request) => request.tag !== 'none')
     .sort((a, b) => b.weight - a.weight || a.id - b.id)
-    .slice(0, MOST_TAGS);
-  for (const wish of inOrder) {
-    const place = placesFor(wish).find((candidate) => {
-      const rect = rectOf(wish, candidate);
+    .slice(0, MAX_TAGS);
+  for (const request of inOrder) {
+    const place = placesFor(request).find((candidate) => {
+      const rect = rectOf(request, candidate);
       return (
         rect !== null &&
         texts.every((text) => !overlaps(text, rect, -1)) &&
-        placed.filter((other) => Math.abs(other.rect.y - rect.y) < TAG_HEIGHT / 2).length < mostInLane &&
+        placed.filter((other) => Math.abs(other.rect.y - rect.y) < TAG_HEIGHT / 2).length < maxInLane &&
         placed.every((other) => !overlaps(other.rect, rect, -1)) &&
-        wishes.every((other) => other.id === wish.id || !overlaps(packetRect(other.at), rect, 0))
+        requests.every((other) => other.id === request.id || !overlaps(packetRect(other.at), rect, 0))
       );
     });
-    const rect = place === undefined ? null : rectOf(wish, place);
-    if (place !== undefined && rect !== null) placed.push({ id: wish.id, place, rect });
+    const rect = place === undefined ? null : rectOf(request, place);
+    if (place !== undefined && rect !== null) placed.push({ id: request.id, place, rect });
   }
   return placed;
 }
 
-function placesFor(wish: TagWish): TagPlace[] {
-  if (wish.tag === 'above') return ['above'];
+function placesFor(request: TagRequest): TagPlace[] {
+  if (request.tag === 'above') return ['above'];
   const places: TagPlace[] = ['right', 'left'];
-  return wish.before === 'left' ? ['left', 'right'] : places;
+  return request.before === 'left' ? ['left', 'right'] : places;
 }
 
 /** Returns the tag's bounds, or null if it would leave its allowed area. */
-function rectOf(wish: TagWish, place: TagPlace): Rect | null {
-  const { room, at, width } = wish;
+function rectOf(request: TagRequest, place: TagPlace): Rect | null {
+  const { room, at, width } = request;
   if (room === null || width > room.width) return null;
   if (place === 'above') {
     const spared = Math.min(CARD_EDGE, (room.width - width) / 2);

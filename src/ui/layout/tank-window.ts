@@ -14,16 +14,16 @@ export interface TankWindow {
 /** The rows kept free above the newest record, so that arrivals are visible. */
 const HEADROOM_ROWS = 2;
 /** A tank with fewer rows keeps only one free, because it needs the rest for uncommitted records. */
-const LEAST_ROOMY_ROWS = 10;
+const MIN_ROOMY_ROWS = 10;
 /** With fewer rows, the collapsed range starts at the high watermark instead of one record above it. */
-const LEAST_FOR_FIRST_DRY = 7;
+const MIN_ROWS_FOR_FIRST_UNCOMMITTED = 7;
 /**
  * The window scrolls when the high watermark passes this fraction of the height, so that a burst does not move it far.
  */
-const HIGHEST_WATER = 0.7;
+const MAX_WATER_FRACTION = 0.7;
 
 /** Returns the rows reserved for committed records, which is half of them. */
-function wetRowsOf(rows: number): number {
+function committedRowsOf(rows: number): number {
   return Math.floor(rows / 2);
 }
 
@@ -34,14 +34,17 @@ function inSteps(offset: number, rows: number): number {
 }
 
 /** Returns the lowest base at which the newest record has headroom without collapsing. */
-function unfoldedBase(greatestEnd: number, rows: number): number {
-  return inSteps(greatestEnd - rows + (rows < LEAST_ROOMY_ROWS ? 1 : HEADROOM_ROWS), rows);
+function unfoldedBase(maxEndOffset: number, rows: number): number {
+  return inSteps(maxEndOffset - rows + (rows < MIN_ROOMY_ROWS ? 1 : HEADROOM_ROWS), rows);
 }
 
 /** Returns the first offset shown. It follows the greatest high watermark, keeping that near the middle of the tank. */
-export function windowBase(greatestEnd: number, rows: number, water: number): number {
-  const wished = Math.max(unfoldedBase(greatestEnd, rows), inSteps(water - Math.round(rows * HIGHEST_WATER), rows));
-  return Math.max(0, Math.min(wished, water - wetRowsOf(rows)));
+export function windowBase(maxEndOffset: number, rows: number, water: number): number {
+  const preferred = Math.max(
+    unfoldedBase(maxEndOffset, rows),
+    inSteps(water - Math.round(rows * MAX_WATER_FRACTION), rows),
+  );
+  return Math.max(0, Math.min(preferred, water - committedRowsOf(rows)));
 }
 
 /**
@@ -50,15 +53,15 @@ export function windowBase(greatestEnd: number, rows: number, water: number): nu
  */
 export function windowFrom(
   base: number,
-  { greatestEnd, rows }: { readonly greatestEnd: number; readonly rows: number },
+  { maxEndOffset, rows }: { readonly maxEndOffset: number; readonly rows: number },
 ): TankWindow {
-  const hidden = unfoldedBase(greatestEnd, rows) - base;
-  const first = base + wetRowsOf(rows) + (rows < LEAST_FOR_FIRST_DRY ? 0 : 1);
+  const hidden = unfoldedBase(maxEndOffset, rows) - base;
+  const first = base + committedRowsOf(rows) + (rows < MIN_ROWS_FOR_FIRST_UNCOMMITTED ? 0 : 1);
   return { base, rows, fold: hidden > 0 ? { first, end: first + 1 + hidden } : null };
 }
 
-export function tankWindow(greatestEnd: number, rows: number, water: number): TankWindow {
-  return windowFrom(windowBase(greatestEnd, rows, water), { greatestEnd, rows });
+export function tankWindow(maxEndOffset: number, rows: number, water: number): TankWindow {
+  return windowFrom(windowBase(maxEndOffset, rows, water), { maxEndOffset, rows });
 }
 
 /**
@@ -72,7 +75,7 @@ export function ownWindow(
 ): TankWindow {
   const { base, rows, fold } = shared;
   const { logStartOffset, highWatermark, logEndOffset } = replica;
-  const wetRows = Math.min(highWatermark, Math.max(1, Math.min(wetRowsOf(rows) - 1, logEndOffset - base - 2)));
+  const wetRows = Math.min(highWatermark, Math.max(1, Math.min(committedRowsOf(rows) - 1, logEndOffset - base - 2)));
   if (highWatermark <= logStartOffset) {
     const hasSunk = logStartOffset < Math.min(base, logEndOffset) && logEndOffset < base + 2;
     return hasSunk ? { base: logStartOffset, rows, fold: { first: logStartOffset + 1, end: base + 2 } } : shared;
@@ -116,11 +119,11 @@ export function epochAt(
 }
 
 /** Places labels in order near their preferred heights, at least `apart` pixels apart and above `lowest`. */
-export function spreadLabels(wished: readonly number[], apart: number, lowest = Number.POSITIVE_INFINITY): number[] {
+export function spreadLabels(preferred: readonly number[], apart: number, lowest = Number.POSITIVE_INFINITY): number[] {
   const placed: number[] = [];
-  for (const wish of wished) {
+  for (const position of preferred) {
     const before = placed[placed.length - 1];
-    placed.push(before === undefined ? wish : Math.max(wish, before + apart));
+    placed.push(before === undefined ? position : Math.max(position, before + apart));
   }
   let limit = lowest;
   for (let i = placed.length - 1; i >= 0; i--) {
@@ -141,15 +144,15 @@ interface Cluster {
  * between `highest` and `lowest` if they fit.
  */
 export function centreLabels(
-  wished: readonly number[],
+  preferred: readonly number[],
   bounds: { readonly apart: number; readonly highest: number; readonly lowest: number },
 ): number[] {
   const { apart, highest, lowest } = bounds;
   const startOf = ({ count, sum }: Cluster): number =>
     Math.max(highest, Math.min(lowest - (count - 1) * apart, sum / count));
   const clusters: Cluster[] = [];
-  for (const wish of wished) {
-    let cluster: Cluster = { count: 1, sum: wish };
+  for (const position of preferred) {
+    let cluster: Cluster = { count: 1, sum: position };
     for (
       let before = clusters.at(-1);
       before !== undefined && startOf(before) + before.count * apart > startOf(cluster);
@@ -169,7 +172,7 @@ export function centreLabels(
 export const TANK_TAG_HEIGHT = 16;
 /** The minimum distance from a tank's top or bottom to a tag's centre, which keeps it clear of the tank's name. */
 const TAG_INSET = 6;
-const LEAST_TAGS = 2;
+const MIN_TAGS = 2;
 
 /** A tag beside a tank, with the y position of the level that it marks and of its own centre. */
 export interface PlacedTankTag<Tag> {
@@ -186,7 +189,7 @@ export function placeTankTags<Tag extends { readonly at: number }>(
 ): PlacedTankTag<Tag>[] {
   const bottom = tank.top + tank.height;
   const [highest, lowest] = [tank.top + TAG_INSET, bottom - TAG_INSET];
-  const fitting = Math.max(LEAST_TAGS, Math.floor((lowest - highest) / TANK_TAG_HEIGHT) + 1);
+  const fitting = Math.max(MIN_TAGS, Math.floor((lowest - highest) / TANK_TAG_HEIGHT) + 1);
   const inOrder = tags.slice(0, fitting).sort((a, b) => b.at - a.at);
   const levels = inOrder.map(({ at }) =>
     clamp(bottom - ((levelOf(window, at) - window.base) * tank.height) / window.rows, tank.top, bottom),

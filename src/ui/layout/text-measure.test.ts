@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { canvasMeasure, MOST_MEASURED, type Measure } from './text-measure.ts';
+import { canvasMeasure, MAX_CACHED_TEXTS, type Measure } from './text-measure.ts';
 
 const STYLE = { size: 10 };
 
@@ -40,8 +40,8 @@ describe('canvas text measurement', () => {
 
   test('replaces the canvas before it caches too many texts', () => {
     const { measure, asked } = countedMeasure();
-    for (let length = 1; length <= MOST_MEASURED + 2; length++)
+    for (let length = 1; length <= MAX_CACHED_TEXTS + 2; length++)
       expect(measure('a'.repeat(length), STYLE)).toBe(10 * length);
-    expect(asked.map((texts) => texts.length)).toEqual([MOST_MEASURED, 2]);
+    expect(asked.map((texts) => texts.length)).toEqual([MAX_CACHED_TEXTS, 2]);
   });
 });

@@ -25,24 +25,26 @@ export function roughMeasure(text: string, style: TextStyle): number {
 }
 
 /** The part of a canvas context that measures text. */
-export type Ruler = Pick<CanvasRenderingContext2D, 'font'> & { measureText(text: string): { readonly width: number } };
+export type MeasuringContext = Pick<CanvasRenderingContext2D, 'font'> & {
+  measureText(text: string): { readonly width: number };
+};
 
 /** The cache limit, several times the number of texts on a busy page. */
-export const MOST_MEASURED = 3000;
+export const MAX_CACHED_TEXTS = 3000;
 
 /**
  * Returns a cached canvas text measurer. A canvas that never draws retains 2 kB per measured text, so it is replaced
  * when the cache is cleared. Numbers are measured as zeros and corrected per digit, which ignores kerning but avoids a
  * new entry for every value.
  */
-export function canvasMeasure(fontOf: (style: TextStyle) => string, newRuler: () => Ruler): Measure {
+export function canvasMeasure(fontOf: (style: TextStyle) => string, newRuler: () => MeasuringContext): Measure {
   let ruler = newRuler();
   const known = new Map<string, number>();
   const widthOf = (text: string, font: string): number => {
     const key = `${font}|${text}`;
     const before = known.get(key);
     if (before !== undefined) return before;
-    if (known.size >= MOST_MEASURED) {
+    if (known.size >= MAX_CACHED_TEXTS) {
       known.clear();
       ruler = newRuler();
     }

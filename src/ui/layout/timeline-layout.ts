@@ -10,11 +10,11 @@ const SECOND_US = 1_000_000;
 /** The zoom levels span from ten seconds to more than an hour. */
 export const TIMELINE_ZOOMS = [0.25, 0.5, 1, 2, 4, 8, 25, 100] as const;
 
-interface Place {
+interface TimelinePosition {
   /** The displayed time. */
   readonly nowUs: number;
   /** The latest simulated time. */
-  readonly edgeUs: number;
+  readonly headUs: number;
   readonly spanUs: number;
 }
 
@@ -22,10 +22,10 @@ interface Place {
  * Returns the timeline's visible range: the entire run while it is short, then its end with some space ahead, or an
  * earlier range that contains the displayed time. It moves in steps, so that markers mostly stay still.
  */
-export function timeWindow({ nowUs, edgeUs, spanUs }: Place): TimeWindow {
+export function timeWindow({ nowUs, headUs, spanUs }: TimelinePosition): TimeWindow {
   const step = spanUs / 8;
-  if (edgeUs + step <= spanUs) return { fromUs: 0, toUs: spanUs };
-  const toUs = Math.ceil((edgeUs + step) / step) * step;
+  if (headUs + step <= spanUs) return { fromUs: 0, toUs: spanUs };
+  const toUs = Math.ceil((headUs + step) / step) * step;
   if (nowUs >= toUs - spanUs) return { fromUs: toUs - spanUs, toUs };
   const fromUs = Math.max(0, Math.floor(nowUs / (spanUs / 2)) * (spanUs / 2) - spanUs / 4);
   return { fromUs, toUs: fromUs + spanUs };
@@ -76,8 +76,10 @@ const MAJOR_STEPS_US = [
   600 * SECOND_US,
 ];
 
-function majorStep(wishedUs: number): number {
-  return MAJOR_STEPS_US.find((step) => step >= wishedUs) ?? Math.ceil(wishedUs / (600 * SECOND_US)) * 600 * SECOND_US;
+function majorStep(preferredUs: number): number {
+  return (
+    MAJOR_STEPS_US.find((step) => step >= preferredUs) ?? Math.ceil(preferredUs / (600 * SECOND_US)) * 600 * SECOND_US
+  );
 }
 
 /** Formats a time as `00:24`, `00:24.3` or `00:24.310`, with hours only if needed. */
@@ -96,12 +98,12 @@ function two(value: number): string {
   return String(value).padStart(2, '0');
 }
 
-export interface LabelWish {
+export interface PreferredLabelPosition {
   readonly x: number;
   readonly width: number;
   readonly weight: number;
   /** Allows the label to shift off centre instead of being hidden. */
-  readonly stepsAside?: boolean;
+  readonly canShift?: boolean;
 }
 
 export interface LabelSpot {
@@ -117,15 +119,19 @@ const MARK_REACH = 7;
  * Centres labels above their markers within the bounds. Of two overlapping labels, the less important is null unless it
  * can shift aside.
  */
-export function placeMarkLabels(wishes: readonly LabelWish[], x0: number, x1: number): (LabelSpot | null)[] {
-  const spots: (LabelSpot | null)[] = wishes.map(() => null);
+export function placeMarkLabels(
+  labels: readonly PreferredLabelPosition[],
+  x0: number,
+  x1: number,
+): (LabelSpot | null)[] {
+  const spots: (LabelSpot | null)[] = labels.map(() => null);
   const taken: { from: number; to: number }[] = [];
-  const order = wishes.map((_, i) => i).sort((a, b) => (wishes[b]?.weight ?? 0) - (wishes[a]?.weight ?? 0) || b - a);
+  const order = labels.map((_, i) => i).sort((a, b) => (labels[b]?.weight ?? 0) - (labels[a]?.weight ?? 0) || b - a);
   for (const i of order) {
-    const wish = wishes[i];
+    const wish = labels[i];
     if (wish === undefined || wish.x < x0 - 1 || wish.x > x1 + 1) continue;
     const centred = Math.max(x0, Math.min(x1 - wish.width, wish.x - wish.width / 2));
-    const aside = (wish.stepsAside === true ? taken : [])
+    const aside = (wish.canShift === true ? taken : [])
       .flatMap(({ from, to }) => [from - LABEL_GAP - wish.width, to + LABEL_GAP])
       .filter(
         (left) =>
@@ -146,9 +152,12 @@ export function placeMarkLabels(wishes: readonly LabelWish[], x0: number, x1: nu
 const CLEAR_GAP = 20;
 
 /** Returns the x positions of the separators between close labels. */
-export function partingsOf(wishes: readonly LabelWish[], spots: readonly (LabelSpot | null)[]): number[] {
+export function separatorsOf(
+  labels: readonly PreferredLabelPosition[],
+  spots: readonly (LabelSpot | null)[],
+): number[] {
   const taken = spots
-    .flatMap((spot, i) => (spot === null ? [] : [{ from: spot.x, to: spot.x + (wishes[i]?.width ?? 0) }]))
+    .flatMap((spot, i) => (spot === null ? [] : [{ from: spot.x, to: spot.x + (labels[i]?.width ?? 0) }]))
     .sort((a, b) => a.from - b.from);
   return taken.flatMap(({ to }, i) => {
     const gap = (taken[i + 1]?.from ?? Infinity) - to;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { pointAlong, progressOf, reversed, stretchOf, trackPath, trackThrough } from './track.ts';
+import { pointAlong, progressOf, reverseTrack, sliceTrack, trackPath, trackThrough } from './track.ts';
 
 const CORNER = trackThrough([
   { x: 0, y: 0 },
@@ -22,11 +22,11 @@ describe('tracks', () => {
       { x: 110, y: 5 },
     ]);
     expect(pointAlong(straight, 25)).toEqual({ x: 35, y: 5 });
-    expect(pointAlong(reversed(straight), 25)).toEqual({ x: 85, y: 5 });
+    expect(pointAlong(reverseTrack(straight), 25)).toEqual({ x: 85, y: 5 });
   });
 
   test("bends a packet's tail around a corner", () => {
-    const tail = stretchOf(CORNER, 80, CORNER.length - 10);
+    const tail = sliceTrack(CORNER, 80, CORNER.length - 10);
     expect(tail[0]).toEqual(pointAlong(CORNER, 80));
     expect(tail.length).toBeGreaterThan(3);
     expect(tail.every((point) => point.x <= 100 && point.y <= 50)).toBe(true);

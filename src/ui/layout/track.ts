@@ -25,11 +25,11 @@ export function trackThrough(corners: readonly Point[], radius = CORNER_RADIUS):
     if (before === undefined || after === undefined) push(corner);
     else for (const point of roundCorner(before, corner, after, radius)) push(point);
   });
-  return measured(points);
+  return trackOf(points);
 }
 
-function roundCorner(before: Point, corner: Point, after: Point, wished: number): Point[] {
-  const radius = Math.min(wished, distance(before, corner) / 2, distance(corner, after) / 2);
+function roundCorner(before: Point, corner: Point, after: Point, maxRadius: number): Point[] {
+  const radius = Math.min(maxRadius, distance(before, corner) / 2, distance(corner, after) / 2);
   if (radius < 0.5) return [corner];
   const enter = towards(corner, before, radius);
   const leave = towards(corner, after, radius);
@@ -56,7 +56,7 @@ function towards(from: Point, to: Point, by: number): Point {
     : { x: from.x + ((to.x - from.x) / whole) * by, y: from.y + ((to.y - from.y) / whole) * by };
 }
 
-function measured(points: readonly Point[]): Track {
+function trackOf(points: readonly Point[]): Track {
   const lengths: number[] = [];
   let length = 0;
   points.forEach((point, i) => {
@@ -87,7 +87,7 @@ export function pointAlong(track: Track, at: number): Point {
 }
 
 /** Returns the points between two distances along the track, inclusive, for a packet's tail. */
-export function stretchOf(track: Track, from: number, to: number): Point[] {
+export function sliceTrack(track: Track, from: number, to: number): Point[] {
   const points = [pointAlong(track, from)];
   track.points.forEach((point, i) => {
     const at = track.lengths[i] ?? 0;
@@ -98,12 +98,12 @@ export function stretchOf(track: Track, from: number, to: number): Point[] {
 }
 
 /** Returns the track with every point transformed by `place`. */
-export function trackMoved(track: Track, place: (point: Point) => Point): Track {
-  return measured(track.points.map(place));
+export function transformTrack(track: Track, place: (point: Point) => Point): Track {
+  return trackOf(track.points.map(place));
 }
 
-export function reversed(track: Track): Track {
-  return measured(track.points.slice().reverse());
+export function reverseTrack(track: Track): Track {
+  return trackOf(track.points.slice().reverse());
 }
 
 /** Returns the track as SVG path data. */

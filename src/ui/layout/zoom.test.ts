@@ -4,14 +4,14 @@ import { bottomOf, rightOf, type Rect } from './geometry.ts';
 import { layoutStage } from './stage-layout.ts';
 import type { StageInput } from './stage-types.ts';
 import {
-  GREATEST_ZOOM,
+  MAX_ZOOM,
   movedBy,
-  revealing,
-  shownCard,
-  sightOf,
+  panToReveal,
+  zoomedCard,
+  visibleArea,
   toStage,
-  WHOLE,
-  within,
+  NO_ZOOM,
+  clampZoom,
   zoomedBy,
   type Zoom,
 } from './zoom.ts';
@@ -35,11 +35,11 @@ const CROWD: StageInput = {
 
 const zooms = fc
   .record({
-    k: fc.double({ min: 1, max: GREATEST_ZOOM, noNaN: true }),
+    k: fc.double({ min: 1, max: MAX_ZOOM, noNaN: true }),
     x: fc.integer({ min: -9000, max: 900 }),
     y: fc.integer({ min: -9000, max: 900 }),
   })
-  .map((zoom) => within(zoom, STAGE));
+  .map((zoom) => clampZoom(zoom, STAGE));
 
 function isWithin(part: Rect, room: Rect): boolean {
   return (
@@ -55,22 +55,23 @@ describe('the visible area', () => {
 
   test('stays within the stage at any pan and zoom', () => {
     const whole = { x: 0, y: 0, ...STAGE };
-    const inStage = (zoom: Zoom): boolean => isWithin(sightOf(zoom, STAGE), whole);
+    const inStage = (zoom: Zoom): boolean => isWithin(visibleArea(zoom, STAGE), whole);
     expect(
       holds(
         (zoom) =>
           inStage(zoom) && inStage(zoomedBy(zoom, 1.7, STAGE)) && inStage(movedBy(zoom, { x: 500, y: -400 }, STAGE)),
       ),
     ).toBe(true);
-    expect(zoomedBy({ k: 1.2, x: -30, y: -20 }, 0.5, STAGE)).toEqual(WHOLE);
+    expect(zoomedBy({ k: 1.2, x: -30, y: -20 }, 0.5, STAGE)).toEqual(NO_ZOOM);
   });
 
   test('reveals the focused item and does not move if it is already visible', () => {
     const part = { x: 400, y: 300, width: 60, height: 40 };
-    expect(holds((zoom) => isWithin(part, sightOf(revealing(zoom, part, STAGE), STAGE)))).toBe(true);
+    expect(holds((zoom) => isWithin(part, visibleArea(panToReveal(zoom, part, STAGE), STAGE)))).toBe(true);
     expect(
       holds(
-        (zoom) => !isWithin(part, sightOf(zoom, STAGE)) || Math.abs(revealing(zoom, part, STAGE).x - zoom.x) < 0.01,
+        (zoom) =>
+          !isWithin(part, visibleArea(zoom, STAGE)) || Math.abs(panToReveal(zoom, part, STAGE).x - zoom.x) < 0.01,
       ),
     ).toBe(true);
   });
@@ -88,7 +89,7 @@ describe('the visible area', () => {
 test('adds detail to a zoomed card before enlarging it', () => {
   const layout = layoutStage(CROWD);
   const forms = [1, 2.2, 8].map((k) => {
-    const { card, scale } = shownCard(layout, CROWD, k);
+    const { card, scale } = zoomedCard(layout, CROWD, k);
     expect(card.width * scale).toBeCloseTo(layout.card.width * k);
     return { tank: card.slots.length, density: card.density, isLarger: scale > 1.01 };
   });

@@ -10,31 +10,31 @@ export interface Zoom {
   readonly y: number;
 }
 
-export const WHOLE: Zoom = { k: 1, x: 0, y: 0 };
-export const GREATEST_ZOOM = 8;
+export const NO_ZOOM: Zoom = { k: 1, x: 0, y: 0 };
+export const MAX_ZOOM = 8;
 
 /** A card at the current zoom. It gains detail first and is enlarged only once everything is shown. */
-export interface ShownCard {
+export interface ZoomedCard {
   readonly card: CardLayout;
   /** The scale factor of its content. */
   readonly scale: number;
 }
 
 /** The size at which a card shows everything. Beyond it the content is enlarged. */
-const ENOUGH = { width: 300, height: 470 } as const;
-const ENOUGH_FOR_MANY = { width: 900, height: 640 } as const;
+const FULL_DETAIL_SIZE = { width: 300, height: 470 } as const;
+const FULL_DETAIL_SIZE_LARGE = { width: 900, height: 640 } as const;
 const WIDEST_SLOT = 24;
 /** The width at which a phone card switches to the wide form. */
-const LEAST_WIDE_CARD = 190;
+const MIN_WIDE_CARD = 190;
 
-export function shownCard(layout: StageLayout, input: StageInput, k: number): ShownCard {
+export function zoomedCard(layout: StageLayout, input: StageInput, k: number): ZoomedCard {
   if (k === 1) return { card: layout.card, scale: 1 };
   const size = { width: layout.card.width * k, height: layout.card.height * k };
   const oneRow = 2 * CARD_PAD + 116 + input.partitions.length * WIDEST_SLOT;
   const enough =
-    oneRow <= ENOUGH_FOR_MANY.width
-      ? { width: Math.max(ENOUGH.width, oneRow), height: ENOUGH.height }
-      : ENOUGH_FOR_MANY;
+    oneRow <= FULL_DETAIL_SIZE_LARGE.width
+      ? { width: Math.max(FULL_DETAIL_SIZE.width, oneRow), height: FULL_DETAIL_SIZE.height }
+      : FULL_DETAIL_SIZE_LARGE;
   const scale = clamp(Math.min(size.width / enough.width, size.height / enough.height), 1, k);
   const room = { width: size.width / scale, height: size.height / scale };
   if (cardFormAt(layout, k) === 'wide')
@@ -51,17 +51,17 @@ export function shownCard(layout: StageLayout, input: StageInput, k: number): Sh
 }
 
 export function cardFormAt(layout: StageLayout, k: number): StageLayout['cardForm'] {
-  return layout.card.width * k >= LEAST_WIDE_CARD && k > 1 ? 'wide' : layout.cardForm;
+  return layout.card.width * k >= MIN_WIDE_CARD && k > 1 ? 'wide' : layout.cardForm;
 }
 
 /** Clamps a zoom so that nothing outside the stage is visible. */
-export function within(zoom: Zoom, stage: { readonly width: number; readonly height: number }): Zoom {
-  const k = clamp(zoom.k, 1, GREATEST_ZOOM);
+export function clampZoom(zoom: Zoom, stage: { readonly width: number; readonly height: number }): Zoom {
+  const k = clamp(zoom.k, 1, MAX_ZOOM);
   return { k, x: clamp(zoom.x, stage.width * (1 - k), 0), y: clamp(zoom.y, stage.height * (1 - k), 0) };
 }
 
 /** Returns the visible part of the stage. */
-export function sightOf(zoom: Zoom, stage: { readonly width: number; readonly height: number }): Rect {
+export function visibleArea(zoom: Zoom, stage: { readonly width: number; readonly height: number }): Rect {
   return { x: -zoom.x / zoom.k, y: -zoom.y / zoom.k, width: stage.width / zoom.k, height: stage.height / zoom.k };
 }
 
@@ -70,10 +70,10 @@ export function toStage(zoom: Zoom, at: Point): Point {
 }
 
 /** Pans by the minimum needed to make `part` visible. */
-export function revealing(zoom: Zoom, part: Rect, stage: { readonly width: number; readonly height: number }): Zoom {
+export function panToReveal(zoom: Zoom, part: Rect, stage: { readonly width: number; readonly height: number }): Zoom {
   const shift = (from: number, size: number, room: number): number =>
     from < 0 || size > room ? -from : Math.min(0, room - from - size);
-  return within(
+  return clampZoom(
     {
       k: zoom.k,
       x: zoom.x + shift(part.x * zoom.k + zoom.x, part.width * zoom.k, stage.width),
@@ -88,13 +88,13 @@ export function centredOn(at: Point, k: number, stage: { readonly width: number;
 }
 
 export function movedBy(zoom: Zoom, by: Point, stage: { readonly width: number; readonly height: number }): Zoom {
-  return within({ k: zoom.k, x: zoom.x + by.x, y: zoom.y + by.y }, stage);
+  return clampZoom({ k: zoom.k, x: zoom.x + by.x, y: zoom.y + by.y }, stage);
 }
 
 /** Zooms by a factor around the centre of the visible area. */
 export function zoomedBy(zoom: Zoom, factor: number, stage: { readonly width: number; readonly height: number }): Zoom {
-  const k = clamp(zoom.k * factor, 1, GREATEST_ZOOM);
+  const k = clamp(zoom.k * factor, 1, MAX_ZOOM);
   const [x, y] = [stage.width / 2, stage.height / 2];
   const ratio = k / zoom.k;
-  return within({ k, x: x - (x - zoom.x) * ratio, y: y - (y - zoom.y) * ratio }, stage);
+  return clampZoom({ k, x: x - (x - zoom.x) * ratio, y: y - (y - zoom.y) * ratio }, stage);
 }

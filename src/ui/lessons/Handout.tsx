@@ -3,7 +3,7 @@ import { CLASS_PLAN } from '../../lessons/class-plan.ts';
 import { COURSE, INCIDENTS, lessonOf } from '../../lessons/course/course.ts';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import type { Chapter, Lesson } from '../../lessons/format/lesson.ts';
-import { placeInCourse } from '../../lessons/place-in-course.ts';
+import { positionInCourse } from '../../lessons/position-in-course.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { SeedChoice } from './SeedChoice.tsx';
@@ -39,7 +39,7 @@ export function Handout({ language, words }: HandoutProps) {
                 <th scope="row">{paper.minutes(starts[i] ?? 0, (starts[i] ?? 0) + row.minutes)}</th>
                 <td>
                   {lesson === undefined ? null : (
-                    <b>{`${placeInCourse(lesson)?.number ?? ''} ${lesson.title[language]}`.trim()}</b>
+                    <b>{`${positionInCourse(lesson)?.number ?? ''} ${lesson.title[language]}`.trim()}</b>
                   )}
                   <span>{row.does[language]}</span>
                 </td>
@@ -50,19 +50,19 @@ export function Handout({ language, words }: HandoutProps) {
       </table>
       <h2>{paper.all}</h2>
       {[...COURSE, INCIDENTS].map((chapter) => (
-        <ChapterOnPaper key={chapter.id} chapter={chapter} language={language} seed={seed} />
+        <HandoutChapter key={chapter.id} chapter={chapter} language={language} seed={seed} />
       ))}
     </main>
   );
 }
 
-interface ChapterOnPaperProps {
+interface HandoutChapterProps {
   readonly chapter: Chapter;
   readonly seed: number | null;
   readonly language: 'en' | 'ko';
 }
 
-function ChapterOnPaper({ chapter, language, seed }: ChapterOnPaperProps) {
+function HandoutChapter({ chapter, language, seed }: HandoutChapterProps) {
   const address = (lesson: Lesson): string => pageAddress() + encodeLessonLink(lesson, seed ?? lesson.run.seed);
   return (
     <section>
@@ -70,7 +70,7 @@ function ChapterOnPaper({ chapter, language, seed }: ChapterOnPaperProps) {
       <ul>
         {chapter.lessons.map((lesson) => (
           <li key={lesson.id}>
-            <span className="handout-number">{placeInCourse(lesson)?.number ?? '·'}</span>
+            <span className="handout-number">{positionInCourse(lesson)?.number ?? '·'}</span>
             <div>
               <b>{lesson.title[language]}</b>
               <p>{lesson.question[language]}</p>

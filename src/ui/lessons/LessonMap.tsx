@@ -1,19 +1,19 @@
 import { useState } from 'react';
 import { COURSE, INCIDENTS } from '../../lessons/course/course.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { placeInCourse } from '../../lessons/place-in-course.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { positionInCourse } from '../../lessons/position-in-course.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
-import { useGuide, useInLanguage, useLessons } from './use-lesson.ts';
+import { useGuide, useLocalize, useLessons } from './use-lesson.ts';
 
 /** Lists all lessons in course order or by question. */
 export function LessonMap() {
   const { playground } = usePage();
-  const words = useWords().lessons;
+  const words = useStrings().lessons;
   const language = usePlayground((state) => state.preferences.language);
-  const inLanguage = useInLanguage();
+  const inLanguage = useLocalize();
   const finished = useLessons((state) => state.finished);
   const [order, setOrder] = useState<'byOrder' | 'byQuestion'>('byOrder');
   const lessons = COURSE.flatMap((chapter) => chapter.lessons);
@@ -39,7 +39,7 @@ export function LessonMap() {
                 <li key={lesson.id}>
                   <MapEntry
                     lesson={lesson}
-                    number={placeInCourse(lesson)?.number ?? null}
+                    number={positionInCourse(lesson)?.number ?? null}
                     order={order}
                     isFinished={finished.includes(lesson.id)}
                   />
@@ -50,7 +50,7 @@ export function LessonMap() {
         ))}
       </div>
       <div className="lesson-map-foot">
-        <button type="button" className="btn" onClick={() => changeLook(playground.store, { dialog: 'writeLesson' })}>
+        <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'writeLesson' })}>
           <Icon name="pencil" size={14} />
           {words.own}
         </button>
@@ -73,11 +73,11 @@ interface MapEntryProps {
 
 function MapEntry({ lesson, number, order, isFinished }: MapEntryProps) {
   const { playground } = usePage();
-  const words = useWords().lessons;
+  const words = useStrings().lessons;
   const guide = useGuide();
-  const inLanguage = useInLanguage();
+  const inLanguage = useLocalize();
   const open = (): void => {
-    changeLook(playground.store, { dialog: null });
+    setUiState(playground.store, { dialog: null });
     guide.open(lesson);
   };
   const [first, second] = order === 'byOrder' ? [lesson.title, lesson.question] : [lesson.question, lesson.title];

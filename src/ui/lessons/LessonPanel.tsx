@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
-import { canGoOn, textsAt } from '../../app/lessons/lesson-guide.ts';
-import { firstStepOf, partAt, type OpenLesson } from '../../lessons/open-lesson.ts';
-import { placeInCourse } from '../../lessons/place-in-course.ts';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { canAdvance, textsAt } from '../../app/lessons/lesson-guide.ts';
+import { firstStepOf, currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { positionInCourse } from '../../lessons/position-in-course.ts';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';
@@ -10,11 +10,11 @@ import { Outcome } from './Outcome.tsx';
 import { Prediction } from './Prediction.tsx';
 import { Task } from './Task.tsx';
 import { useArrowKeys } from './use-arrow-keys.ts';
-import { useGuide, useInLanguage, useLessons, useSaid } from './use-lesson.ts';
+import { useGuide, useLocalize, useLessons, useLessonText } from './use-lesson.ts';
 
 /** Shows the open lesson to the left of the cluster. */
 export function LessonPanel() {
-  const words = useWords().lessons;
+  const words = useStrings().lessons;
   const open = useLessons((state) => state.open);
   useArrowKeys();
   return open === null ? null : (
@@ -27,10 +27,10 @@ export function LessonPanel() {
 }
 
 function LessonHead({ open }: { readonly open: OpenLesson }) {
-  const words = useWords().lessons;
+  const words = useStrings().lessons;
   const guide = useGuide();
-  const inLanguage = useInLanguage();
-  const place = placeInCourse(open.lesson);
+  const inLanguage = useLocalize();
+  const place = positionInCourse(open.lesson);
   return (
     <header className="lesson-head">
       <div className="lesson-place">
@@ -57,7 +57,7 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
 
 function LessonBody({ open }: { readonly open: OpenLesson }) {
   const body = useRef<HTMLDivElement>(null);
-  const part = partAt(open);
+  const part = currentPhase(open);
   const kind = open.steps[open.at]?.kind;
   const isVerdictNew = open.at === firstStepOf(open, 'after');
   // Scroll to the newest text, or to the verdict when it first appears.
@@ -89,7 +89,7 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
 
 /** Numbered as they are marked on the stage. */
 function Statements({ open }: { readonly open: OpenLesson }) {
-  const say = useSaid(open);
+  const say = useLessonText(open);
   const marks = usePlayground((state) => state.look.marks);
   const texts = textsAt(open);
   return (
@@ -116,13 +116,13 @@ function Statements({ open }: { readonly open: OpenLesson }) {
 }
 
 function LessonFoot({ open }: { readonly open: OpenLesson }) {
-  const words = useWords().lessons;
+  const words = useStrings().lessons;
   const guide = useGuide();
   const isPrediction = open.steps[open.at]?.kind === 'prediction';
   const isLast = open.at === open.steps.length - 1;
-  const may = canGoOn(open);
-  const following = isLast ? (placeInCourse(open.lesson)?.next ?? null) : null;
-  const inLanguage = useInLanguage();
+  const may = canAdvance(open);
+  const following = isLast ? (positionInCourse(open.lesson)?.next ?? null) : null;
+  const inLanguage = useLocalize();
   return (
     <footer className="lesson-foot">
       <button type="button" className="btn" onClick={guide.previous} disabled={open.at === 0}>

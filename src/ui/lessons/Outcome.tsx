@@ -1,43 +1,43 @@
 import { useState, type ReactNode } from 'react';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
-import { cameTrue, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { correctAnswerIndex, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { textsOf } from '../../lessons/texts.ts';
-import { useWords } from '../context/playground-context.tsx';
+import { useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { showNotice } from '../components/notices.ts';
-import { Unbroken } from '../components/Unbroken.tsx';
+import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { copyText } from '../interactions/copy-text.ts';
 import { pageAddress } from '../interactions/page-address.ts';
-import { RecordedBeside } from './RecordedBeside.tsx';
+import { RecordedComparison } from './RecordedComparison.tsx';
 import { SeedChoice } from './SeedChoice.tsx';
-import { useGuide, useInLanguage, useSaid } from './use-lesson.ts';
+import { useGuide, useLocalize, useLessonText } from './use-lesson.ts';
 
 /** Compares the outcome with the learner's prediction. The last step adds the takeaway and next steps. */
 export function Outcome({ open, children }: { readonly open: OpenLesson; readonly children: ReactNode }) {
-  const words = useWords().lessons;
+  const words = useStrings().lessons;
   const isLast = open.at === open.steps.length - 1;
   return (
     <section className="lesson-outcome">
       <Verdict open={open} />
       <h3>{words.why}</h3>
       {children}
-      {isLast ? <Rest open={open} /> : null}
+      {isLast ? <Takeaway open={open} /> : null}
     </section>
   );
 }
 
 function Verdict({ open }: { readonly open: OpenLesson }) {
-  const words = useWords().lessons;
-  const say = useSaid(open);
-  const came = cameTrue(open);
+  const words = useStrings().lessons;
+  const say = useLessonText(open);
+  const correct = correctAnswerIndex(open);
   const answer = (index: number | null): string => {
     const text =
       index === null ? undefined : textsOf(open.lesson).find(({ place }) => place === `prediction.answers[${index}]`);
     return text === undefined ? '' : (say(text) ?? '');
   };
-  if (open.chosen === null || came === null) return null;
-  const isRight = came === open.chosen;
+  if (open.chosen === null || correct === null) return null;
+  const isRight = correct === open.chosen;
   return (
     <div className={`lesson-verdict ${isRight ? 'right' : 'wrong'}`}>
       <Icon name={isRight ? 'check' : 'info'} size={15} />
@@ -45,17 +45,17 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
         <b>{isRight ? words.right : words.wrong}</b>
         {isRight ? (
           <p>
-            <Unbroken text={answer(came)} />
+            <NoWrapNames text={answer(correct)} />
           </p>
         ) : (
           <dl>
             <dt>{words.predicted}</dt>
             <dd>
-              <Unbroken text={answer(open.chosen)} />
+              <NoWrapNames text={answer(open.chosen)} />
             </dd>
             <dt>{words.happened}</dt>
             <dd>
-              <Unbroken text={answer(came)} />
+              <NoWrapNames text={answer(correct)} />
             </dd>
           </dl>
         )}
@@ -64,10 +64,10 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
   );
 }
 
-function Rest({ open }: { readonly open: OpenLesson }) {
-  const words = useWords().lessons;
+function Takeaway({ open }: { readonly open: OpenLesson }) {
+  const words = useStrings().lessons;
   const guide = useGuide();
-  const inLanguage = useInLanguage();
+  const inLanguage = useLocalize();
   const { lesson, seed } = open;
   const [classSeed, setClassSeed] = useState<number | null>(null);
   const copy = async (): Promise<void> => {
@@ -82,12 +82,12 @@ function Rest({ open }: { readonly open: OpenLesson }) {
           <Prose text={inLanguage(lesson.remember)} />
         </p>
       </div>
-      <RecordedBeside lesson={lesson} />
+      <RecordedComparison lesson={lesson} />
       {lesson.simplified === undefined ? null : (
         <details className="lesson-more">
           <summary>{words.simplified}</summary>
           <p>
-            <Unbroken text={inLanguage(lesson.simplified)} />
+            <NoWrapNames text={inLanguage(lesson.simplified)} />
           </p>
         </details>
       )}

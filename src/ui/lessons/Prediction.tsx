@@ -1,14 +1,14 @@
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { textsOf } from '../../lessons/texts.ts';
-import { useWords } from '../context/playground-context.tsx';
+import { useStrings } from '../context/playground-context.tsx';
 import { Prose } from '../glossary/Prose.tsx';
-import { useGuide, useSaid } from './use-lesson.ts';
+import { useGuide, useLessonText } from './use-lesson.ts';
 
 /** Asks for the learner's prediction before the cluster runs. */
 export function Prediction({ open }: { readonly open: OpenLesson }) {
-  const words = useWords().lessons;
+  const words = useStrings().lessons;
   const guide = useGuide();
-  const say = useSaid(open);
+  const say = useLessonText(open);
   const texts = textsOf(open.lesson);
   const question = texts.find(({ place }) => place === 'prediction.question');
   return (

@@ -1,16 +1,16 @@
 import { useEffect, useRef } from 'react';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { textsOf, type LessonText } from '../../lessons/texts.ts';
-import { useWords } from '../context/playground-context.tsx';
+import { useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { Unbroken } from '../components/Unbroken.tsx';
+import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { Prose } from '../glossary/Prose.tsx';
-import { useGuide, useSaid } from './use-lesson.ts';
+import { useGuide, useLessonText } from './use-lesson.ts';
 
 /** Shows the task, its goals and three levels of hints. */
 export function Task({ open }: { readonly open: OpenLesson }) {
-  const words = useWords().lessons;
-  const say = useSaid(open);
+  const words = useStrings().lessons;
+  const say = useLessonText(open);
   const texts = textsOf(open.lesson);
   const at = (place: string): LessonText | undefined => texts.find((text) => text.place === place);
   const sayAt = (place: string): string => {
@@ -38,7 +38,7 @@ export function Task({ open }: { readonly open: OpenLesson }) {
           <li key={i} className={reached === null ? '' : 'goal-reached'}>
             <Icon name={reached === null ? 'clock' : 'check'} size={13} />
             <span>
-              <Unbroken text={sayAt(`task.goals[${i}]`)} />
+              <NoWrapNames text={sayAt(`task.goals[${i}]`)} />
             </span>
             <span className="sr-only">{reached === null ? words.notReached : words.reached}</span>
           </li>
@@ -55,7 +55,7 @@ export function Task({ open }: { readonly open: OpenLesson }) {
 }
 
 function Help({ open }: { readonly open: OpenLesson }) {
-  const words = useWords().lessons;
+  const words = useStrings().lessons;
   const guide = useGuide();
   const hasMove = open.progress.given < open.lesson.solution.length;
   return (

@@ -2,19 +2,19 @@ import { useMachine } from '@xstate/react';
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { ALL_LESSONS } from '../../lessons/course/course.ts';
 import { parseLessonText } from '../../lessons/parse-lesson.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, useWords } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
 import { saveFile } from '../interactions/save-file.ts';
-import { lessonCheck, type FoundProblem } from './lesson-check.ts';
-import { useGuide, useInLanguage } from './use-lesson.ts';
+import { lessonCheck, type SeedError } from './lesson-check.ts';
+import { useGuide, useLocalize } from './use-lesson.ts';
 
 /** The lesson editor, which shows parse errors while typing, verifies the lesson by playing it, and opens it. */
 export function WriteLesson() {
   const { playground } = usePage();
-  const words = useWords().lessons;
+  const words = useStrings().lessons;
   const guide = useGuide();
   const [text, setText] = useState(() => playground.store.getState().look.given);
   const read = useDeferredValue(text);
@@ -24,7 +24,7 @@ export function WriteLesson() {
   const isPlaying = check.matches('playing');
   const play = (): void => {
     if (parsed?.ok !== true) return;
-    changeLook(playground.store, { dialog: null });
+    setUiState(playground.store, { dialog: null });
     guide.open(parsed.lesson);
   };
   return (
@@ -71,11 +71,11 @@ export function WriteLesson() {
         </button>
       </div>
       {parsed === null ? null : !parsed.ok ? (
-        <Problems problems={parsed.problems.map((problem) => ({ ...problem, seed: null }))} />
+        <LessonErrors problems={parsed.problems.map((problem) => ({ ...problem, seed: null }))} />
       ) : isPlaying ? (
         <p role="status">{words.checking(check.context.seed ?? parsed.lesson.run.seed)}</p>
       ) : check.context.problems.length > 0 ? (
-        <Problems problems={check.context.problems} />
+        <LessonErrors problems={check.context.problems} />
       ) : (
         <p role="status">
           {check.context.solvedS === null ? words.wellFormed : words.isTrue(check.context.solvedS.toFixed(1))}
@@ -85,9 +85,9 @@ export function WriteLesson() {
   );
 }
 
-function Problems({ problems }: { readonly problems: readonly FoundProblem[] }) {
-  const words = useWords().lessons;
-  const inLanguage = useInLanguage();
+function LessonErrors({ problems }: { readonly problems: readonly SeedError[] }) {
+  const words = useStrings().lessons;
+  const inLanguage = useLocalize();
   return (
     <div className="refusal" role="alert">
       <Icon name="warning" size={16} />

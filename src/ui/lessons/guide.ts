@@ -1,7 +1,7 @@
 import { ALL_LESSONS } from '../../lessons/course/course.ts';
-import { lessonGuide, type KeptProgress, type LessonGuide } from '../../app/lessons/lesson-guide.ts';
+import { lessonGuide, type ProgressStorage, type LessonGuide } from '../../app/lessons/lesson-guide.ts';
 import type { Playground } from '../../app/playground.ts';
-import { keepLeftLesson } from './left-lesson.ts';
+import { saveOpenLesson } from './saved-lesson.ts';
 
 const KEY = 'highwater.lessons';
 const guides = new WeakMap<Playground, LessonGuide>();
@@ -10,13 +10,13 @@ const guides = new WeakMap<Playground, LessonGuide>();
 export function guideOf(playground: Playground): LessonGuide {
   const known = guides.get(playground);
   if (known !== undefined) return known;
-  const guide = lessonGuide(playground, KEPT);
+  const guide = lessonGuide(playground, PROGRESS_STORAGE);
   guides.set(playground, guide);
-  addEventListener('pagehide', () => keepLeftLesson(guide.store.getState().open));
+  addEventListener('pagehide', () => saveOpenLesson(guide.store.getState().open));
   return guide;
 }
 
-const KEPT: KeptProgress = {
+const PROGRESS_STORAGE: ProgressStorage = {
   read: () => {
     try {
       const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');

@@ -1,22 +1,22 @@
 import { assign, fromCallback, setup } from 'xstate';
-import type { LessonProblem } from '../../lessons/check-lesson.ts';
+import type { LessonError } from '../../lessons/check-lesson.ts';
 import type { FromLessonWorker } from '../../app/lessons/lesson-worker.ts';
 
-export interface FoundProblem extends LessonProblem {
+export interface SeedError extends LessonError {
   /** The seed on which the error occurred, or null if it does not depend on one. */
   readonly seed: number | null;
 }
 
 /** The results of the check so far. */
-interface Found {
+interface CheckResults {
   /** The seed being played. */
   readonly seed: number | null;
-  readonly problems: readonly FoundProblem[];
+  readonly problems: readonly SeedError[];
   /** The solution time on the slowest seed, or null if none has finished. */
   readonly solvedS: number | null;
 }
 
-const NOTHING: Found = { seed: null, problems: [], solvedS: null };
+const NO_RESULTS: CheckResults = { seed: null, problems: [], solvedS: null };
 
 type CheckEvent =
   | { readonly type: 'begin'; readonly text: string }
@@ -40,15 +40,15 @@ const playing = fromCallback<CheckEvent, { readonly text: string }>(({ sendBack,
 
 /** The state machine for checking a lesson in the editor. Editing the text discards the results. */
 export const lessonCheck = setup({
-  types: { context: {} as Found & { readonly text: string }, events: {} as CheckEvent },
+  types: { context: {} as CheckResults & { readonly text: string }, events: {} as CheckEvent },
   actors: { playing },
   guards: { isOver: ({ event }) => event.type === 'told' && event.message.type === 'over' },
 }).createMachine({
-  context: { ...NOTHING, text: '' },
+  context: { ...NO_RESULTS, text: '' },
   initial: 'idle',
   on: {
-    begin: { target: '.playing', reenter: true, actions: assign(({ event }) => ({ ...NOTHING, text: event.text })) },
-    changed: { target: '.idle', actions: assign(() => NOTHING) },
+    begin: { target: '.playing', reenter: true, actions: assign(({ event }) => ({ ...NO_RESULTS, text: event.text })) },
+    changed: { target: '.idle', actions: assign(() => NO_RESULTS) },
   },
   states: {
     idle: {},
@@ -57,7 +57,7 @@ export const lessonCheck = setup({
       on: {
         told: [
           { guard: 'isOver', target: 'over' },
-          { actions: assign(({ context, event }) => foundAfter(context, event.message)) },
+          { actions: assign(({ context, event }) => applyMessage(context, event.message)) },
         ],
       },
     },
@@ -65,7 +65,7 @@ export const lessonCheck = setup({
   },
 });
 
-function foundAfter({ seed, problems, solvedS }: Found, message: FromLessonWorker): Partial<Found> {
+function applyMessage({ seed, problems, solvedS }: CheckResults, message: FromLessonWorker): Partial<CheckResults> {
   switch (message.type) {
     case 'playing':
       return { seed: message.seed };

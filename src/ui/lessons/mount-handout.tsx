@@ -1,10 +1,10 @@
 import { createRoot } from 'react-dom/client';
-import { fetchWords } from '../i18n/dictionary.ts';
+import { loadStrings } from '../i18n/dictionary.ts';
 import { Handout } from './Handout.tsx';
 
 /** Renders the printable course without running a cluster. */
 export async function mountHandout(container: HTMLElement, language: 'en' | 'ko'): Promise<void> {
-  const { lessons } = await fetchWords(language);
+  const { lessons } = await loadStrings(language);
   document.documentElement.lang = language;
   document.documentElement.dataset['theme'] = 'light';
   document.title = lessons.paper.title;

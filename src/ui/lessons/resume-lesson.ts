@@ -1,17 +1,17 @@
 import type { Playground } from '../../app/playground.ts';
 import { guideOf } from './guide.ts';
-import { readLeftLesson } from './left-lesson.ts';
+import { readSavedLesson } from './saved-lesson.ts';
 
 /** Resumes the saved lesson after a reload, if the restored run belongs to it. */
 export function resumeLesson(playground: Playground): void {
-  const left = readLeftLesson();
-  if (left === null) return;
-  const forget = playground.store.subscribe(({ phase }) => {
+  const saved = readSavedLesson();
+  if (saved === null) return;
+  const unsubscribe = playground.store.subscribe(({ phase }) => {
     if (phase === 'loading') return;
-    forget();
+    unsubscribe();
     playground.session.requestRun().then(
       (run) => {
-        if (run.scenario.name === left.lesson.id && run.seed === left.seed) guideOf(playground).resume(left, run);
+        if (run.scenario.name === saved.lesson.id && run.seed === saved.seed) guideOf(playground).resume(saved, run);
       },
       // The page already reports why the run is unavailable.
       () => undefined,

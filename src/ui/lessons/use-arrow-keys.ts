@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { canGoOn, type LessonGuide } from '../../app/lessons/lesson-guide.ts';
+import { canAdvance, type LessonGuide } from '../../app/lessons/lesson-guide.ts';
 import { usePage } from '../context/playground-context.tsx';
 import { useGuide } from './use-lesson.ts';
 
@@ -40,7 +40,7 @@ function actionOf({ key, repeat, target }: KeyboardEvent, guide: LessonGuide): (
   if (open === null) return null;
   if (key === 'ArrowLeft' || key === 'PageUp') return guide.previous;
   const isOn = key === 'ArrowRight' || key === 'PageDown';
-  if (isOn && canGoOn(open)) return guide.next;
+  if (isOn && canAdvance(open)) return guide.next;
   // Key repeat must not answer the prediction or solve the task.
   if (repeat) return null;
   const kind = open.steps[open.at]?.kind;

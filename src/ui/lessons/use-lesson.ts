@@ -2,8 +2,8 @@ import { useStore } from 'zustand';
 import type { LessonGuide, LessonsState } from '../../app/lessons/lesson-guide.ts';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { valuesAt } from '../../lessons/open-lesson.ts';
-import type { Words } from '../../lessons/format/lesson.ts';
-import { said, type LessonText } from '../../lessons/texts.ts';
+import type { LocalizedText } from '../../lessons/format/lesson.ts';
+import { renderLessonText, type LessonText } from '../../lessons/texts.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { guideOf } from './guide.ts';
 
@@ -16,13 +16,13 @@ export function useLessons<T>(selector: (state: LessonsState) => T): T {
 }
 
 /** Returns a function that renders a lesson text in the user's language, or null if its condition does not hold. */
-export function useSaid(open: OpenLesson): (text: LessonText) => string | null {
+export function useLessonText(open: OpenLesson): (text: LessonText) => string | null {
   const language = usePlayground((state) => state.preferences.language);
   const values = valuesAt(open);
-  return (text) => said(text, language, values);
+  return (text) => renderLessonText(text, language, values);
 }
 
-export function useInLanguage(): (words: Words) => string {
+export function useLocalize(): (words: LocalizedText) => string {
   const language = usePlayground((state) => state.preferences.language);
   return (words) => words[language];
 }

@@ -1,10 +1,10 @@
 import type { IconName } from '../components/icons.ts';
 import { showFiles } from '../../app/store/panels.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { Icon } from '../components/Icon.tsx';
-import { useKeptFocus } from '../interactions/use-kept-focus.ts';
-import { actionText, keepsFiles, machineActions, type MachineActionId } from './machine-actions.ts';
+import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
+import { actionText, storesFiles, machineActions, type MachineActionId } from './machine-actions.ts';
 import { useSend } from './use-send.ts';
 
 export const ACTION_ICONS: Readonly<Record<MachineActionId, IconName>> = {
@@ -35,10 +35,10 @@ export function hintOf({ menu }: Dictionary, action: MachineActionId, isClient: 
 /** Shows a machine's menu actions as buttons. */
 export function MachineActions({ host }: { readonly host: string }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const send = useSend();
-  const keptFocus = useKeptFocus();
-  const isClient = usePlayground((state) => !keepsFiles(state.view, host));
+  const keptFocus = usePreservedFocus();
+  const isClient = usePlayground((state) => !storesFiles(state.view, host));
   usePlayground((state) => state.view.brokers);
   usePlayground((state) => state.view.quorum);
   usePlayground((state) => state.view.links);

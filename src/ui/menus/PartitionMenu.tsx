@@ -1,13 +1,13 @@
-import type { WindowPlace } from '../../app/store/playground-store.ts';
+import type { ViewportPoint } from '../../app/store/playground-store.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { partitionItems, topicItems } from './menu-items.ts';
 import { Item, Popover } from './Popover.tsx';
 
 /** The menu of the focused partition and its topic. */
-export function PartitionMenu({ at }: { readonly at: WindowPlace }) {
+export function PartitionMenu({ at }: { readonly at: ViewportPoint }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const partition = usePlayground(focusPartition);
   if (partition === null) return null;
   return (

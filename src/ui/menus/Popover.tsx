@@ -1,10 +1,10 @@
 import { Menu } from '@base-ui/react/menu';
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, useWords } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
-import type { PressPlace } from '../interactions/press.ts';
+import type { PressPoint } from '../interactions/press.ts';
 
 interface ItemProps {
   readonly icon: IconName;
@@ -35,7 +35,7 @@ export function Item({ icon, text, hint, onPress, opens }: ItemProps) {
 const EDGE = 8;
 
 interface PopoverProps {
-  readonly at: PressPlace;
+  readonly at: PressPoint;
   readonly title: string;
   /** The open submenu, which replaces the menu so that it covers no more of the stage. */
   readonly submenu?: { readonly name: string; readonly title: string; readonly onBack: () => void } | undefined;
@@ -45,7 +45,7 @@ interface PopoverProps {
 /** Stands where it was opened, within the window; arrow keys move, also into and out of a submenu; Escape closes and gives the focus back. */
 export function Popover({ at: origin, title, submenu, children }: PopoverProps) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const opened = submenu?.name;
   const lastOpened = useRef<string | undefined>(undefined);
   const [popup, setPopup] = useState<HTMLElement | null>(null);
@@ -74,7 +74,7 @@ export function Popover({ at: origin, title, submenu, children }: PopoverProps) 
     if (details.reason === 'escape-key' && submenu !== undefined) {
       details.cancel();
       submenu.onBack();
-    } else changeLook(playground.store, { menu: null });
+    } else setUiState(playground.store, { menu: null });
   };
 
   // Base UI's submenus open beside their parent. These replace it, so the horizontal arrows are handled here.

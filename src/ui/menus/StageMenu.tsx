@@ -1,12 +1,12 @@
 import { Menu } from '@base-ui/react/menu';
 import { useState } from 'react';
 import { showZnode } from '../../app/store/panels.ts';
-import { changeLook, type MachineMenuPlace, type WindowPlace } from '../../app/store/playground-store.ts';
+import { setUiState, type MachineMenuTarget, type ViewportPoint } from '../../app/store/playground-store.ts';
 import { isCut } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { peersOf } from './machine-actions.ts';
-import { cableItems, machineItems, type MenuItem, type Submenu } from './menu-items.ts';
+import { linkItems, machineItems, type MenuItem, type Submenu } from './menu-items.ts';
 import { MachineTerms } from './MachineTerms.tsx';
 import { PartitionMenu } from './PartitionMenu.tsx';
 import { Item, Popover } from './Popover.tsx';
@@ -31,12 +31,12 @@ const SUBMENUS = [
   { name: 'cables', icon: 'cable' },
 ] as const;
 /** These items are read-only and come last. */
-const LOOKING: ReadonlySet<string> = new Set(['files', 'details']);
+const READ_ONLY_ITEMS: ReadonlySet<string> = new Set(['files', 'details']);
 
-function MachineMenu({ menu }: { readonly menu: MachineMenuPlace }) {
+function MachineMenu({ menu }: { readonly menu: MachineMenuTarget }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const view = usePlayground((state) => state.view);
   const [opened, setOpened] = useState<Submenu | undefined>(undefined);
   const { host } = menu;
@@ -60,9 +60,9 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuPlace }) {
           : { name: opened, title: words.menu[opened], onBack: () => setOpened(undefined) }
       }
     >
-      {opened === 'cables' ? <CableChips host={host} /> : null}
+      {opened === 'cables' ? <LinkChips host={host} /> : null}
       {opened === 'terms' ? <MachineTerms host={host} /> : null}
-      {items.filter(({ id }) => !LOOKING.has(id)).map(line)}
+      {items.filter(({ id }) => !READ_ONLY_ITEMS.has(id)).map(line)}
       {opened === undefined ? <hr className="menu-rule" /> : null}
       {submenus.map(({ name, icon }) => (
         <Item
@@ -74,7 +74,7 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuPlace }) {
           onPress={() => setOpened(name)}
         />
       ))}
-      {items.filter(({ id }) => LOOKING.has(id)).map(line)}
+      {items.filter(({ id }) => READ_ONLY_ITEMS.has(id)).map(line)}
       {opened === undefined ? (
         <Item
           icon="book"
@@ -89,8 +89,8 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuPlace }) {
 }
 
 /** Shows a chip per peer that cuts or restores the network link to it. */
-function CableChips({ host }: { readonly host: string }) {
-  const words = useWords();
+function LinkChips({ host }: { readonly host: string }) {
+  const words = useStrings();
   const send = useSend();
   const view = usePlayground((state) => state.view);
   return (
@@ -115,9 +115,9 @@ function CableChips({ host }: { readonly host: string }) {
 }
 
 /** Lists the ZooKeeper servers, because a phone draws them as one box. */
-function EnsembleMenu({ at }: { readonly at: WindowPlace }) {
+function EnsembleMenu({ at }: { readonly at: ViewportPoint }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const servers = usePlayground((state) => state.view.quorum.servers);
   return (
     <Popover at={at} title="ZooKeeper">
@@ -127,7 +127,7 @@ function EnsembleMenu({ at }: { readonly at: WindowPlace }) {
           icon={server.role === 'leading' ? 'hexagon' : 'disk'}
           text={server.host}
           hint={server.process === 'running' ? words.stage.roles[server.role] : words.stage.processes[server.process]}
-          onPress={() => changeLook(playground.store, { menu: { kind: 'machine', host: server.host, peer: null, at } })}
+          onPress={() => setUiState(playground.store, { menu: { kind: 'machine', host: server.host, peer: null, at } })}
         />
       ))}
       <Item icon="search" text={words.why.quorum} hint="" onPress={() => playground.askWhy({ kind: 'quorum' })} />
@@ -136,14 +136,14 @@ function EnsembleMenu({ at }: { readonly at: WindowPlace }) {
   );
 }
 
-function LinkMenu({ menu }: { readonly menu: MachineMenuPlace }) {
+function LinkMenu({ menu }: { readonly menu: MachineMenuTarget }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const view = usePlayground((state) => state.view);
   const peer = menu.peer ?? '';
   return (
     <Popover at={menu.at} title={`${menu.host} – ${peer}`}>
-      {cableItems(playground, words, view, { from: menu.host, to: peer }).map((item) => (
+      {linkItems(playground, words, view, { from: menu.host, to: peer }).map((item) => (
         <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />
       ))}
     </Popover>

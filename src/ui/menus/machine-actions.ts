@@ -100,7 +100,7 @@ export function processOf(view: View, host: string): ProcessView | null {
 }
 
 /** Returns whether a machine stores files. Brokers and ZooKeeper servers do, and clients do not. */
-export function keepsFiles(view: Pick<View, 'brokers' | 'quorum'>, host: string): boolean {
+export function storesFiles(view: Pick<View, 'brokers' | 'quorum'>, host: string): boolean {
   return view.brokers.some((row) => row.host === host) || view.quorum.servers.some((row) => row.host === host);
 }
 

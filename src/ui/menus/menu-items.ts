@@ -1,12 +1,12 @@
 import type { Playground } from '../../app/playground.ts';
 import { showClient, showFiles, showPanel, showZnode } from '../../app/store/panels.ts';
-import { changeLook, type DialogName } from '../../app/store/playground-store.ts';
+import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
 import { isCut } from '../../app/store/selectors.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import type { IconName } from '../components/icons.ts';
 import type { Dictionary } from '../i18n/en.ts';
-import { atFullSpeed, isSlow, slowed, type Cable } from '../../projection/configs/cable-speed.ts';
-import { actionText, isDiskFault, keepsFiles, machineActions, peersOf } from './machine-actions.ts';
+import { restoreLinkCommand, isSlow, slowLinkCommand, type LinkEnds } from '../../projection/configs/link-speed.ts';
+import { actionText, isDiskFault, storesFiles, machineActions, peersOf } from './machine-actions.ts';
 import { ACTION_ICONS, hintOf } from './MachineActions.tsx';
 import { sendCommands } from './use-send.ts';
 
@@ -29,17 +29,17 @@ export function machineItems(playground: Playground, words: Dictionary, view: Vi
   const { store } = playground;
   const isProducer = view.producers.some((row) => row.host === host);
   const isClient = isProducer || view.consumers.some((row) => row.host === host);
-  const hasFiles = keepsFiles(view, host);
+  const hasFiles = storesFiles(view, host);
   const whose = isProducer ? 'producer' : 'consumer';
   const look = (): void => {
-    changeLook(store, { selected: { kind: 'machine', host } });
+    setUiState(store, { selected: { kind: 'machine', host } });
     showPanel(store, 'details');
   };
   const isBroker = view.brokers.some((row) => row.host === host);
   const cables = peersOf(view, host).map((to) => ({ from: host, to }));
   const corrupt = (): void => {
     showFiles(store, host);
-    changeLook(store, { dialog: 'corruptPage' });
+    setUiState(store, { dialog: 'corruptPage' });
   };
   return [
     {
@@ -94,7 +94,7 @@ export function machineItems(playground: Playground, words: Dictionary, view: Vi
 }
 
 /** Returns the menu items for one network link. */
-export function cableItems(playground: Playground, words: Dictionary, view: View, cable: Cable): readonly MenuItem[] {
+export function linkItems(playground: Playground, words: Dictionary, view: View, cable: LinkEnds): readonly MenuItem[] {
   const cut = isCut(view.links, cable.from, cable.to);
   const press = (): void => sendCommands(playground, [{ type: cut ? 'healLink' : 'cutLink', ...cable }]);
   return [
@@ -108,10 +108,10 @@ function speedItems(
   playground: Playground,
   { menu }: Dictionary,
   view: View,
-  cables: readonly Cable[],
+  cables: readonly LinkEnds[],
 ): readonly MenuItem[] {
-  const slow = cables.filter((cable) => !isSlow(view, cable)).map(slowed);
-  const speed = cables.filter((cable) => isSlow(view, cable)).map((cable) => atFullSpeed(view, cable));
+  const slow = cables.filter((cable) => !isSlow(view, cable)).map(slowLinkCommand);
+  const speed = cables.filter((cable) => isSlow(view, cable)).map((cable) => restoreLinkCommand(view, cable));
   const [slowText, speedText] =
     cables.length === 1 ? [menu.slowCable, menu.speedCable] : [menu.slowCables, menu.speedCables];
   return [
@@ -137,7 +137,7 @@ function only(isThere: boolean, item: MenuItem): readonly MenuItem[] {
 }
 
 function produceBy({ store }: Playground, host: string): void {
-  changeLook(store, { menu: null, dialog: 'produce', selected: { kind: 'machine', host } });
+  setUiState(store, { menu: null, dialog: 'produce', selected: { kind: 'machine', host } });
 }
 
 /** Returns the menu items for a partition. Those that open a dialog focus the partition first. */
@@ -176,7 +176,7 @@ export function partitionItems(playground: Playground, words: Dictionary, row: P
       icon: 'move',
       text: operator.reassign,
       hint: operator.reassignHint,
-      press: opening(playground, 'reassign', key),
+      press: dialogOpener(playground, 'reassign', key),
     },
     ...only(isMoving, {
       id: 'cancelMove',
@@ -190,7 +190,7 @@ export function partitionItems(playground: Playground, words: Dictionary, row: P
       icon: 'crown',
       text: operator.elect,
       hint: operator.electHint,
-      press: opening(playground, 'electLeader', key),
+      press: dialogOpener(playground, 'electLeader', key),
     },
     { id: 'znode', icon: 'tree', text: operator.znode, hint: operator.znodeHint, press: znode },
     {
@@ -198,7 +198,7 @@ export function partitionItems(playground: Playground, words: Dictionary, row: P
       icon: 'cut',
       text: panel.deleteRecords,
       hint: '',
-      press: opening(playground, 'deleteRecords', key),
+      press: dialogOpener(playground, 'deleteRecords', key),
     },
   ];
 }
@@ -215,25 +215,25 @@ export function topicItems(
       icon: 'plus',
       text: operator.addPartitions,
       hint: '',
-      press: opening(playground, 'addPartitions', key),
+      press: dialogOpener(playground, 'addPartitions', key),
     },
     {
       id: 'settings',
       icon: 'gear',
       text: panel.topicSettings,
       hint: '',
-      press: opening(playground, 'topicSettings', key),
+      press: dialogOpener(playground, 'topicSettings', key),
     },
     {
       id: 'delete',
       icon: 'cross',
       text: operator.deleteTopic,
       hint: operator.deleteTopicHint,
-      press: opening(playground, 'deleteTopic', key),
+      press: dialogOpener(playground, 'deleteTopic', key),
     },
   ];
 }
 
-function opening({ store }: Playground, dialog: DialogName, chosenPartition: string): () => void {
-  return () => changeLook(store, { menu: null, dialog, chosenPartition });
+function dialogOpener({ store }: Playground, dialog: DialogName, chosenPartition: string): () => void {
+  return () => setUiState(store, { menu: null, dialog, chosenPartition });
 }

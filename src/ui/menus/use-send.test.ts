@@ -2,9 +2,9 @@ import { beforeEach, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { startPlayground } from '../../app/playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
-import type { ToldEvent } from '../../projection/view.ts';
+import type { DisplayEvent } from '../../projection/view.ts';
 import { notices } from '../components/notices.ts';
-import { sendWatched } from './use-send.ts';
+import { sendWithOutcome } from './use-send.ts';
 
 const ID = 7;
 const client = 'producer-1';
@@ -31,10 +31,10 @@ async function given(command: Command) {
     { ...inner, send: () => Promise.resolve({ ok: true, commandId: ID }) },
     { language: 'en', theme: 'dark' },
   );
-  expect(await sendWatched(playground, [command]).isTaken).toBe(true);
+  expect(await sendWithOutcome(playground, [command]).isTaken).toBe(true);
   const { setState } = playground.store;
   return {
-    tell: (event: ToldEvent) =>
+    tell: (event: DisplayEvent) =>
       setState(({ view }) => ({
         view: { ...view, events: [...view.events, { id: view.events.length, atUs: 0, host: client, event }] },
       })),

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { hasNoPicture } from '../../app/store/selectors.ts';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { isAwaitingFirstView } from '../../app/store/selectors.ts';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 
 const KEY = 'highwater.greeted';
@@ -40,7 +40,11 @@ export function useGreeting(): Greeting | null {
   const [step, setStep] = useState(() => (isFirstVisit() ? 0 : null));
   const hasActed = usePlayground(({ time }) => time.canUndo || time.canRedo);
   const isHeldBack = usePlayground(
-    (state) => state.look.lesson !== null || state.isOpeningLink || state.linkedMoment !== null || hasNoPicture(state),
+    (state) =>
+      state.look.lesson !== null ||
+      state.isOpeningLink ||
+      state.linkVerification !== null ||
+      isAwaitingFirstView(state),
   );
   const [isDue] = useState(step !== null);
   if (hasActed && !isHeldBack && step !== null) setStep(null);
@@ -56,7 +60,7 @@ export function useGreeting(): Greeting | null {
 }
 
 export function GreetingButtons({ step, onStep }: Greeting) {
-  const { steps, next, done, skip } = useWords().greeting;
+  const { steps, next, done, skip } = useStrings().greeting;
   const isLast = step === steps.length - 1;
   return (
     <>

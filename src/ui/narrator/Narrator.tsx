@@ -3,17 +3,17 @@ import { plainText, type Sentence, type Tone } from '../../projection/narration/
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
 import { showPanel } from '../../app/store/panels.ts';
 import { focusKey } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { useKeptFocus } from '../interactions/use-kept-focus.ts';
+import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { markTerms } from '../glossary/mark-terms.ts';
 import { Marked } from '../glossary/Prose.tsx';
 import type { TermId } from '../i18n/terms.ts';
 import { GreetingButtons, useGreeting, type Greeting } from './Greeting.tsx';
-import { sentenceOf } from './reading.ts';
-import { StandingNow } from './StandingNow.tsx';
-import { useReading } from './use-reading.ts';
+import { sentenceOf } from './narration-state.ts';
+import { ClusterHealthStatus } from './ClusterHealthStatus.tsx';
+import { useNarration } from './use-narration.ts';
 
 const TONES: Readonly<Record<Tone, string | undefined>> = {
   plain: undefined,
@@ -30,7 +30,7 @@ const TONES: Readonly<Record<Tone, string | undefined>> = {
 const EPOCH = /^(?:epoch|에포크) \d+$/;
 
 /** Renders a coloured sentence. Its terms show definitions but are not tab stops, because there are many sentences. */
-export function Told({ sentence }: { readonly sentence: Sentence }) {
+export function NarratedSentence({ sentence }: { readonly sentence: Sentence }) {
   const language = usePlayground((state) => state.preferences.language);
   const marked = useMemo(() => {
     const seen = new Set<TermId>();
@@ -59,10 +59,10 @@ export function Told({ sentence }: { readonly sentence: Sentence }) {
 }
 
 /** Shows the number of events skipped while the previous sentence was displayed, and opens the event log. */
-function PassedOver({ count }: { readonly count: number }) {
+function SkippedEvents({ count }: { readonly count: number }) {
   const { store } = usePage().playground;
-  const words = useWords().narrator;
-  const keptFocus = useKeptFocus();
+  const words = useStrings().narrator;
+  const keptFocus = usePreservedFocus();
   // On unmount, move focus to the Why? button.
   useLayoutEffect(
     () => () => document.querySelector<HTMLElement>('.passed-over:focus ~ .why-button')?.focus({ preventScroll: true }),
@@ -97,9 +97,9 @@ export function Narrator() {
 export function NarratorLine({ greeting }: { readonly greeting: Greeting | null }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const language = usePlayground((state) => state.preferences.language);
-  const reading = useReading();
+  const reading = useNarration();
   const { told, alike, passedOver } = reading;
   const sentence = told === null ? null : sentenceOf(servers, language, reading);
   const focus = usePlayground(focusKey);
@@ -128,12 +128,12 @@ export function NarratorLine({ greeting }: { readonly greeting: Greeting | null 
       >
         {/* Remount for each event to avoid layout shift. */}
         <Fragment key={`${told?.id} ${whole}`}>
-          {greets ?? (sentence === null ? whole : <Told sentence={sentence} />)}
+          {greets ?? (sentence === null ? whole : <NarratedSentence sentence={sentence} />)}
           {greeting === null ? more : null}
         </Fragment>
       </p>
-      {passedOver === 0 || greeting !== null ? null : <PassedOver count={passedOver} />}
-      {greeting === null ? <StandingNow /> : <GreetingButtons {...greeting} />}
+      {passedOver === 0 || greeting !== null ? null : <SkippedEvents count={passedOver} />}
+      {greeting === null ? <ClusterHealthStatus /> : <GreetingButtons {...greeting} />}
       <button
         type="button"
         className="btn why-button"

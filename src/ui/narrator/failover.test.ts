@@ -7,9 +7,9 @@ import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
 import { narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Language } from '../../projection/narration/sentence.ts';
 import type { View } from '../../projection/view.ts';
-import { askedRun } from '../../testing/asked-run.ts';
-import { logOf, EVERYTHING } from './log.ts';
-import { NOTHING_READ, readingMs, readOn, sentenceOf, type Reading } from './reading.ts';
+import { createWhyRun } from '../../testing/why-run.ts';
+import { filterLog, NO_FILTER } from './log.ts';
+import { NO_NARRATION, readingMs, nextNarration, sentenceOf, type NarrationState } from './narration-state.ts';
 import { servers } from '../../testing/servers.ts';
 
 const FRAME_MS = 200;
@@ -18,7 +18,7 @@ const UNTIL_MS = 64_000;
 
 /** Returns one view per frame, starting at the kill. */
 function viewsOf(scenario: Scenario, untilMs = UNTIL_MS): readonly View[] {
-  const run = askedRun({ ...scenario, untilMs });
+  const run = createWhyRun({ ...scenario, untilMs });
   return Array.from(
     { length: (untilMs - FROM_MS) / FRAME_MS },
     (_, i) => (run.playTo(FROM_MS + (i + 1) * FRAME_MS), run.view()),
@@ -29,13 +29,17 @@ function viewsOf(scenario: Scenario, untilMs = UNTIL_MS): readonly View[] {
 const FIRST_LOOK = viewsOf({ ...firstLook, commands: killTheLeader.commands.slice(0, 2) });
 const KILL_THE_LEADER = viewsOf(killTheLeader);
 
-function hearing(view: View | undefined, focus: string, language: Language = 'en'): Parameters<typeof readOn>[1] {
+function hearing(
+  view: View | undefined,
+  focus: string,
+  language: Language = 'en',
+): Parameters<typeof nextNarration>[1] {
   if (view === undefined) throw new Error('expected a view');
   return {
     events: view.events,
     cluster: view,
     focus,
-    lastBeforeDeed: null,
+    lastEventBeforeCommand: null,
     oldestUs: 0,
     language,
     nowMs: 0,
@@ -43,22 +47,25 @@ function hearing(view: View | undefined, focus: string, language: Language = 'en
   };
 }
 
-function textOf(reading: Reading, language: Language = 'en'): string {
+function textOf(reading: NarrationState, language: Language = 'en'): string {
   return plainText(sentenceOf(servers, language, reading));
 }
 
 function pausedAt(atMs: number, focus: string, language: Language = 'en'): string {
-  return textOf(readOn(NOTHING_READ, hearing(FIRST_LOOK[(atMs - FROM_MS) / FRAME_MS - 1], focus, language)), language);
+  return textOf(
+    nextNarration(NO_NARRATION, hearing(FIRST_LOOK[(atMs - FROM_MS) / FRAME_MS - 1], focus, language)),
+    language,
+  );
 }
 
 /** Returns all sentences narrated during and shortly after playback, and checks that none is replaced too early. */
-function story(views: readonly View[], speed: number): readonly string[] {
+function narrated(views: readonly View[], speed: number): readonly string[] {
   const read: string[] = [];
-  let reading = NOTHING_READ;
+  let reading = NO_NARRATION;
   let dueMs = 0;
   for (let i = 0; i < views.length + 150 * speed; i++) {
     const nowMs = (i * FRAME_MS) / speed;
-    const next = readOn(reading, { ...hearing(views[i] ?? views.at(-1), 'orders-0'), nowMs, isPlaying: true });
+    const next = nextNarration(reading, { ...hearing(views[i] ?? views.at(-1), 'orders-0'), nowMs, isPlaying: true });
     if (next === reading) continue;
     expect(nowMs).toBeGreaterThanOrEqual(dueMs);
     dueMs = nowMs + readingMs(servers, 'en', next);
@@ -70,7 +77,7 @@ function story(views: readonly View[], speed: number): readonly string[] {
 
 describe('failover narration', () => {
   test('narrates every step in the default scenario', () => {
-    expect(story(FIRST_LOOK, 1)).toEqual([
+    expect(narrated(FIRST_LOOK, 1)).toEqual([
       'Broker 1 was killed (SIGKILL): orders-0 has lost its leader. producer-1 cannot reach it and keeps trying.',
       'The ZooKeeper session of broker 1 expired; gone with it: /brokers/ids/1, /controller.',
       'Broker 2 is the controller, controller epoch 2.',
@@ -83,7 +90,7 @@ describe('failover narration', () => {
 
   test.each([1, 2, 4, 16])('skips no key event of the focused partition at %s times speed', (speed) => {
     for (const views of [FIRST_LOOK, KILL_THE_LEADER])
-      expect(story(views, speed).join('\n')).toMatch(
+      expect(narrated(views, speed).join('\n')).toMatch(
         /orders-0 has lost its leader.*session of broker 1 expired.*to lead orders-0.*in the ISR of orders-0/s,
       );
   });
@@ -106,7 +113,7 @@ describe('failover narration', () => {
     expect(pausedAt(28_000, 'orders-1')).not.toContain('leader');
     const now = hearing(FIRST_LOOK[0], 'orders-0');
     const producers = now.cluster.producers.map((row) => ({ ...row, process: 'paused' }) as const);
-    expect(textOf(readOn(NOTHING_READ, { ...now, cluster: { ...now.cluster, producers } }))).toMatch(
+    expect(textOf(nextNarration(NO_NARRATION, { ...now, cluster: { ...now.cluster, producers } }))).toMatch(
       /has lost its leader\.$/,
     );
   });
@@ -116,23 +123,28 @@ describe('failover narration', () => {
     (trouble) => {
       const now = hearing(FIRST_LOOK[(37_000 - FROM_MS) / FRAME_MS], 'orders-0');
       const brokers = now.cluster.brokers.map((row) => ({ ...row, ...trouble }));
-      expect(textOf(readOn(NOTHING_READ, { ...now, cluster: { ...now.cluster, brokers }, isPlaying: true }))).toMatch(
-        /^orders-0 has no leader/,
-      );
+      expect(
+        textOf(nextNarration(NO_NARRATION, { ...now, cluster: { ...now.cluster, brokers }, isPlaying: true })),
+      ).toMatch(/^orders-0 has no leader/);
     },
   );
 
   test('explains in the log why writes to other partitions time out', () => {
-    const refusals = logOf(servers, FIRST_LOOK.at(-1)?.events ?? [], { ...EVERYTHING, text: 'refuses Produce' }, 'en');
+    const refusals = filterLog(
+      servers,
+      FIRST_LOOK.at(-1)?.events ?? [],
+      { ...NO_FILTER, text: 'refuses Produce' },
+      'en',
+    );
     expect(refusals.map((told) => plainText(narrate(servers, 'en', told))).at(-1)).toContain(
       'REQUEST_TIMED_OUT (acks=all waited in vain for a replica in the ISR)',
     );
   });
 });
 
-type Deed = readonly [seconds: number, command: Command];
+type TimedAction = readonly [seconds: number, command: Command];
 
-function sceneOf(deeds: readonly Deed[], cluster: Partial<Scenario['cluster']> = {}): Scenario {
+function sceneOf(deeds: readonly TimedAction[], cluster: Partial<Scenario['cluster']> = {}): Scenario {
   return {
     ...firstLook,
     cluster: { ...firstLook.cluster, ...cluster },
@@ -140,7 +152,7 @@ function sceneOf(deeds: readonly Deed[], cluster: Partial<Scenario['cluster']> =
   };
 }
 
-function kill(machine: string, seconds = 26): Deed {
+function kill(machine: string, seconds = 26): TimedAction {
   return [seconds, { type: 'killProcess', machine }];
 }
 
@@ -153,15 +165,15 @@ function producersWith(
 
 describe('narration accuracy', () => {
   test("narrates the next leader's failure even if it comes between an election and a start", () => {
-    const start: Deed = [41, { type: 'start', machine: 'b2' }];
-    expect(story(viewsOf(sceneOf([kill('b1'), kill('b2', 40), start])), 1).join('\n')).toMatch(
+    const start: TimedAction = [41, { type: 'start', machine: 'b2' }];
+    expect(narrated(viewsOf(sceneOf([kill('b1'), kill('b2', 40), start])), 1).join('\n')).toMatch(
       /chose broker 2.*Broker 2 was killed .*lost its leader/s,
     );
   });
 
   test('reports a reconnect to another ZooKeeper server, but not a first session', () => {
     const views = viewsOf(sceneOf([kill('zk1')]), 30_000);
-    expect(story(views, 1).at(-1)).toBe('Broker 3 is connected to ZooKeeper again, in the same session.');
+    expect(narrated(views, 1).at(-1)).toBe('Broker 3 is connected to ZooKeeper again, in the same session.');
     expect(views.at(-1)?.events.filter(({ event }) => event.type === 'ZooKeeperSessionBack')).toHaveLength(1);
   });
 
@@ -174,39 +186,39 @@ describe('narration accuracy', () => {
       41_000,
     );
     const said = (language: Language): string =>
-      textOf(readOn(NOTHING_READ, hearing(views.at(-1), 'orders-1', language)), language);
+      textOf(nextNarration(NO_NARRATION, hearing(views.at(-1), 'orders-1', language)), language);
     expect(said('en')).toBe('Broker 2 is disconnected from ZooKeeper and tries to reconnect.');
     expect(said('ko')).toMatch(/다시 연결을 시도합니다.$/);
   });
 
   test('says that a producer retries only if it has records for the dead leader', () => {
-    const idle: Deed = [22, { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 0 } }];
-    expect(story(viewsOf(sceneOf([idle, kill('b1')], producersWith({}, {})), 31_000), 1)).toEqual([
+    const idle: TimedAction = [22, { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 0 } }];
+    expect(narrated(viewsOf(sceneOf([idle, kill('b1')], producersWith({}, {})), 31_000), 1)).toEqual([
       expect.stringContaining('producer-2 cannot reach it'),
     ]);
-    expect(story(viewsOf(sceneOf([kill('b1')], producersWith({ keyCount: 1 })), 31_000), 1)).toEqual([
+    expect(narrated(viewsOf(sceneOf([kill('b1')], producersWith({ keyCount: 1 })), 31_000), 1)).toEqual([
       expect.stringMatching(/has lost its leader\.$/),
     ]);
   });
 
   test('adds a producer that starts retrying later, after the sentence has been read', () => {
-    const byHand: Deed = [
+    const byHand: TimedAction = [
       27,
       { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: null, value: 'a' },
     ];
     const views = viewsOf(sceneOf([kill('b1'), byHand], producersWith({ keyCount: 1 })), 30_000);
-    expect(story(views, 1)).toEqual([expect.stringMatching(/leader\.$/), expect.stringMatching(/keeps trying\.$/)]);
+    expect(narrated(views, 1)).toEqual([expect.stringMatching(/leader\.$/), expect.stringMatching(/keeps trying\.$/)]);
   });
 
   test('names only the broker that left or joined for other partitions, since their ISRs may differ', () => {
     const topics = [{ ...ordersTopic(3), replicationFactor: 2, assignment: { 0: [1, 3], 1: [2, 3], 2: [1, 2] } }];
-    expect(story(viewsOf(sceneOf([kill('b3')], { topics }), 36_000), 1)).toContain(
+    expect(narrated(viewsOf(sceneOf([kill('b3')], { topics }), 36_000), 1)).toContain(
       'Broker 3 is out of the ISR of orders-0; it is now 1. It also left the ISR of orders-1.',
     );
   });
 
   test('gives the reason when a disk failure stops a broker, and narrates only a manual start', () => {
-    const read = story(
+    const read = narrated(
       viewsOf(
         sceneOf([
           [26, { type: 'failDisk', machine: 'b2' }],
@@ -221,7 +233,7 @@ describe('narration accuracy', () => {
   });
 
   test('reports a lost leader once if it is killed and then powered off', () => {
-    const read = story(viewsOf(sceneOf([kill('b1'), [29, { type: 'powerOff', machine: 'b1' }]]), 30_000), 1);
+    const read = narrated(viewsOf(sceneOf([kill('b1'), [29, { type: 'powerOff', machine: 'b1' }]]), 30_000), 1);
     expect(read).toEqual([
       expect.stringContaining('lost its leader'),
       expect.stringMatching(/^Broker 1 lost power(?!.*leader)/),
@@ -231,7 +243,7 @@ describe('narration accuracy', () => {
   test("narrates the focused partition's leader among brokers killed together", () => {
     const [view] = viewsOf(sceneOf(['b1', 'b2', 'b3'].map((host) => kill(host))), 27_000);
     for (const partition of [0, 1, 2]) {
-      const reading = readOn(NOTHING_READ, hearing(view, `orders-${partition}`));
+      const reading = nextNarration(NO_NARRATION, hearing(view, `orders-${partition}`));
       expect(textOf(reading)).toContain(
         `Broker ${partition + 1} was killed (SIGKILL): orders-${partition} has lost its leader.`,
       );

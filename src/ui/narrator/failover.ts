@@ -1,14 +1,14 @@
 import { partitionOf } from '../../projection/narration/event-subject.ts';
 import type { LostLeader } from '../../projection/narration/for-focus.ts';
-import { registeredBroker } from '../../projection/narration/words.ts';
+import { registeredBroker } from '../../projection/narration/format.ts';
 import type { EventView } from '../../projection/view.ts';
 import { isAlike } from './headline.ts';
-import type { Heard } from './news.ts';
+import type { NarratorInput } from './select-event.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 
 /** Returns the lost leader if the event takes down the focused partition's registered leader, otherwise null. */
-export function lossBy(told: EventView, { events, cluster, focus }: Heard): LostLeader | null {
-  if (!isBlow(told)) return null;
+export function lostLeaderOf(told: EventView, { events, cluster, focus }: NarratorInput): LostLeader | null {
+  if (!isCrash(told)) return null;
   const { id, host } = told;
   const brokerId = brokerIdOf(cluster.run.servers, host);
   const row = cluster.partitions.find(({ key }) => key === focus);
@@ -24,23 +24,23 @@ export function lossBy(told: EventView, { events, cluster, focus }: Heard): Lost
 }
 
 /** Among brokers that fail together, prefers the focused partition's leader. */
-export function leaderFirst(news: EventView | null, now: Heard): EventView | null {
-  if (news === null || !isBlow(news)) return news;
-  return now.events.findLast((told) => isAlike(told, news) && lossBy(told, now) !== null) ?? news;
+export function leaderFirst(news: EventView | null, now: NarratorInput): EventView | null {
+  if (news === null || !isCrash(news)) return news;
+  return now.events.findLast((told) => isAlike(told, news) && lostLeaderOf(told, now) !== null) ?? news;
 }
 
-function isBlow({ event }: EventView): boolean {
+function isCrash({ event }: EventView): boolean {
   return event.type === 'ProcessKilled' || event.type === 'PoweredOff';
 }
 
 function hasEnded(told: EventView): boolean {
-  return isBlow(told) || told.event.type === 'ProcessExited';
+  return isCrash(told) || told.event.type === 'ProcessExited';
 }
 
 /**
  * Returns whether a leaderless state is transient because a successor is available. The election is narrated instead.
  */
-export function isPassing({ event }: EventView, { cluster }: Heard): boolean {
+export function isTransient({ event }: EventView, { cluster }: NarratorInput): boolean {
   if (event.type !== 'LeaderElected' || event.leader >= 0) return false;
   // The last ISR member stays in the ISR even if it is isolated or has lost its disk.
   return cluster.brokers.some(
@@ -56,11 +56,11 @@ export function isPassing({ event }: EventView, { cluster }: Heard): boolean {
  * Returns the first unread key event for the focused partition: its leader's failure, the latest session expiry of one
  * of its brokers, its latest election, or the latest ISR change since then.
  */
-export function nextTurn(unread: readonly EventView[], now: Heard): EventView | undefined {
+export function nextKeyEvent(unread: readonly EventView[], now: NarratorInput): EventView | undefined {
   const replicas = now.cluster.partitions.find(({ key }) => key === now.focus)?.replicas ?? [];
-  const own = unread.filter((told) => partitionOf(told) === now.focus && !isPassing(told, now));
+  const own = unread.filter((told) => partitionOf(told) === now.focus && !isTransient(told, now));
   const turns = [
-    unread.findLast((told) => lossBy(told, now) !== null),
+    unread.findLast((told) => lostLeaderOf(told, now) !== null),
     unread.findLast(
       ({ event }) => event.type === 'ZooKeeperSessionClosed' && replicas.some((id) => id === registeredBroker(event)),
     ),

@@ -1,10 +1,10 @@
 import { partitionOf } from '../../projection/narration/event-subject.ts';
 import { importanceOf } from '../../projection/narration/narrate.ts';
-import { isrChange } from '../../projection/narration/words.ts';
+import { isrChange } from '../../projection/narration/format.ts';
 import type { EventView } from '../../projection/view.ts';
 
 /** Events within this virtual time count as simultaneous. */
-const SAME_MOMENT_US = 60_000;
+const SIMULTANEOUS_US = 60_000;
 /** A broker joins or leaves its ISRs one by one, because each leader requests its own change. */
 const SAME_CHANGE_US = 4_000_000;
 const SEARCHED_EVENTS = 60;
@@ -24,9 +24,9 @@ export function headlineOf(events: readonly EventView[], focus: string | null): 
     const told = events[i];
     if (told === undefined) break;
     if (latest !== null && (i < oldest || latest.atUs - told.atUs > SAME_CHANGE_US)) break;
-    if (importanceOf(told.event) !== 'headline' || isAftermath(events, i) || isOfFailure(events, i)) continue;
-    if (latest === null) latest = returnAfter(events, i) ?? told;
-    if (partitionOf(latest) === null || (latest.atUs - told.atUs > SAME_MOMENT_US && !isAlike(told, latest))) break;
+    if (importanceOf(told.event) !== 'headline' || isAftermath(events, i) || followsFailure(events, i)) continue;
+    if (latest === null) latest = reconnectAfter(events, i) ?? told;
+    if (partitionOf(latest) === null || (latest.atUs - told.atUs > SIMULTANEOUS_US && !isAlike(told, latest))) break;
     if (focus !== null && partitionOf(told) === focus) return told;
   }
   return latest;
@@ -39,7 +39,7 @@ export function headlineOf(events: readonly EventView[], focus: string | null): 
 export function isAlike(a: EventView, b: EventView): boolean {
   const apartUs = Math.abs(a.atUs - b.atUs);
   if (a.event.type !== 'IsrChanged' || b.event.type !== 'IsrChanged')
-    return a.event.type === b.event.type && apartUs <= SAME_MOMENT_US;
+    return a.event.type === b.event.type && apartUs <= SIMULTANEOUS_US;
   return apartUs <= SAME_CHANGE_US && JSON.stringify(isrChange(a.event)) === JSON.stringify(isrChange(b.event));
 }
 
@@ -60,7 +60,7 @@ function isAftermath(events: readonly EventView[], index: number): boolean {
  * Returns whether an event is only a consequence of a reported failure, such as a supervisor restart or a failed
  * consumer's exit.
  */
-function isOfFailure(events: readonly EventView[], index: number): boolean {
+function followsFailure(events: readonly EventView[], index: number): boolean {
   const told = events[index];
   if (told?.event.type !== 'ProcessStarting' && told?.event.type !== 'ProcessExited') return false;
   for (let i = index - 1; i >= 0; i--) {
@@ -69,13 +69,13 @@ function isOfFailure(events: readonly EventView[], index: number): boolean {
     if (before.host !== told.host || importanceOf(before.event) !== 'headline') continue;
     return told.event.type === 'ProcessExited'
       ? before.event.type === 'ConsumerFailed'
-      : before.event.type === 'ProcessExited' && !isOfFailure(events, i);
+      : before.event.type === 'ProcessExited' && !followsFailure(events, i);
   }
   return false;
 }
 
 /** Returns the reconnect that follows a lost ZooKeeper session. It is narrated only to replace that message. */
-function returnAfter(events: readonly EventView[], index: number): EventView | undefined {
+function reconnectAfter(events: readonly EventView[], index: number): EventView | undefined {
   const told = events[index];
   if (told?.event.type !== 'ZooKeeperSessionLost') return undefined;
   return events.slice(index).find(({ host, event }) => host === told.host && event.type === 'ZooKeeperSessionBack');

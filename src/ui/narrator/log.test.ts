@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
 import { partitionOf } from '../../projection/narration/event-subject.ts';
-import { askedRun } from '../../testing/asked-run.ts';
-import { EVERYTHING, logOf } from './log.ts';
+import { createWhyRun } from '../../testing/why-run.ts';
+import { NO_FILTER, filterLog } from './log.ts';
 import { servers } from '../../testing/servers.ts';
 
 test('filters the log by subject, machine, partition and text in the current language', () => {
-  const run = askedRun(killTheLeader);
+  const run = createWhyRun(killTheLeader);
   run.playTo(40_000);
   const { events } = run.view();
-  const typesOf = (filter: Partial<typeof EVERYTHING>, language: 'en' | 'ko' = 'en'): readonly string[] =>
-    logOf(servers, events, { ...EVERYTHING, ...filter }, language).map((told) => told.event.type);
+  const typesOf = (filter: Partial<typeof NO_FILTER>, language: 'en' | 'ko' = 'en'): readonly string[] =>
+    filterLog(servers, events, { ...NO_FILTER, ...filter }, language).map((told) => told.event.type);
   expect(typesOf({})).toContain('ProcessKilled');
   expect(typesOf({ subject: 'replication' })).toContain('LeaderElected');
   expect(typesOf({ subject: 'replication' })).not.toContain('ProcessKilled');
   const elected = events.findLast((told) => told.event.type === 'LeaderElected' && told.event.partition === 0);
-  const ofIt = logOf(servers, events, { ...EVERYTHING, host: elected?.host ?? '', partition: 'orders-0' }, 'en');
+  const ofIt = filterLog(servers, events, { ...NO_FILTER, host: elected?.host ?? '', partition: 'orders-0' }, 'en');
   expect(ofIt).toContain(elected);
   expect(ofIt.every((told) => told.host === elected?.host && partitionOf(told) === 'orders-0')).toBe(true);
   expect(typesOf({ text: 'KILLED' })).toContain('ProcessKilled');

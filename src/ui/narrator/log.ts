@@ -12,10 +12,10 @@ export interface LogFilter {
   readonly text: string;
 }
 
-export const EVERYTHING: LogFilter = { subject: null, host: null, partition: null, text: '' };
+export const NO_FILTER: LogFilter = { subject: null, host: null, partition: null, text: '' };
 
 /** Returns the notable events that match the filter, newest first. */
-export function logOf(
+export function filterLog(
   servers: Servers,
   events: readonly EventView[],
   { subject, host, partition, text }: LogFilter,

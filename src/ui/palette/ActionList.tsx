@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState, type RefObject } from 'react';
-import { useWords } from '../context/playground-context.tsx';
+import { useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { isMac, keyText } from '../shortcuts/shortcuts.ts';
 import type { PaletteAction } from './action.ts';
-import { MOST_FOUND } from './find-actions.ts';
+import { MAX_RESULTS } from './find-actions.ts';
 
 interface ActionListProps {
   readonly id: string;
@@ -21,7 +21,7 @@ export function optionId(id: string, at: number): string {
  * columns that the wheel scrolls.
  */
 export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
-  const words = useWords();
+  const words = useStrings();
   const onMac = isMac();
   const list = useRef<HTMLDivElement>(null);
   const beyond = useCountBeyond(list, actions.length);
@@ -59,7 +59,7 @@ export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
         ))}
       </div>
       <p className="palette-more">
-        {beyond === 0 ? null : words.palette.more(actions.length < MOST_FOUND ? String(beyond) : `${beyond}+`)}
+        {beyond === 0 ? null : words.palette.more(actions.length < MAX_RESULTS ? String(beyond) : `${beyond}+`)}
       </p>
     </>
   );

@@ -1,9 +1,9 @@
 import { useId } from 'react';
 import { useStore } from 'zustand';
-import { withWord } from '../../kafka-tools/commands/complete-line.ts';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { applyCompletion } from '../../kafka-tools/commands/complete-line.ts';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { useOpenDialog, waysOut } from '../components/open-dialog.ts';
+import { useOpenDialog, dismissHandlers } from '../components/open-dialog.ts';
 import { ActionList, optionId } from './ActionList.tsx';
 import { terminal } from './terminal.ts';
 import { TerminalLines } from './TerminalLines.tsx';
@@ -15,14 +15,14 @@ import '../theme/palette.css';
  * so that effects stay visible.
  */
 export function PaletteDialog() {
-  const words = useWords();
+  const words = useStrings();
   const id = useId();
   const dialog = useOpenDialog();
   const isPast = usePlayground((state) => state.time.standing === 'history');
   const palette = usePalette();
   const { text, isLine, hasRun, completions, close } = palette;
   const complete = (word: string): void => {
-    palette.write(withWord(text, word));
+    palette.write(applyCompletion(text, word));
     dialog.current?.querySelector('input')?.focus();
   };
   return (
@@ -30,7 +30,7 @@ export function PaletteDialog() {
       ref={dialog}
       className={hasRun ? 'palette console' : 'palette'}
       aria-label={words.palette.title}
-      {...waysOut(close)}
+      {...dismissHandlers(close)}
     >
       <div className="palette-box">
         <Field id={id} palette={palette} />
@@ -63,7 +63,7 @@ export function PaletteDialog() {
 
 /** The palette's input. It keeps focus and refers to the active option by id. */
 function Field({ id, palette }: { readonly id: string; readonly palette: PaletteState }) {
-  const words = useWords();
+  const words = useStrings();
   const isReading = useStore(terminal, (state) => state.reading !== null);
   const { text, isLine, found, chosen, write, onKeyDown } = palette;
   const asks = isReading ? words.palette.record : words.palette.find;

@@ -1,12 +1,12 @@
 import { useStore } from 'zustand';
-import { useWords } from '../context/playground-context.tsx';
+import { useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Waiting } from '../commands/Progress.tsx';
 import { terminal } from './terminal.ts';
 
 /** Shows the command lines and their output, newest first. */
 export function TerminalLines({ id }: { readonly id: string }) {
-  const words = useWords();
+  const words = useStrings();
   const ran = useStore(terminal, (state) => state.ran);
   return (
     <div id={id} className="terminal" role="log" aria-label={words.palette.printed}>

@@ -13,13 +13,13 @@ export interface PaletteAction extends MenuItem {
 }
 
 /** An action without its subject. */
-export type Made = Omit<PaletteAction, 'hint' | 'about' | 'keys'> & {
+export type ActionDraft = Omit<PaletteAction, 'hint' | 'about' | 'keys'> & {
   readonly hint?: string;
   readonly shortcut?: ShortcutId;
 };
 
-export function about(subject: string, made: readonly Made[]): readonly PaletteAction[] {
-  return made.map((item) => ({
+export function withSubject(subject: string, drafts: readonly ActionDraft[]): readonly PaletteAction[] {
+  return drafts.map((item) => ({
     ...item,
     id: `${subject} ${item.id}`,
     about: subject,

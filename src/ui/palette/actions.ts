@@ -1,21 +1,21 @@
 import type { Playground } from '../../app/playground.ts';
 import { ENSEMBLE_SIZES, SPEEDS } from '../../runtime/api/session.ts';
 import { openPanels, showPanel, showView } from '../../app/store/panels.ts';
-import { changeLook, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
-import { playsOn } from '../../app/store/selectors.ts';
+import { setUiState, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { LINE_TOOLS } from '../../kafka-tools/commands/complete-line.ts';
 import type { View } from '../../projection/view.ts';
 import { PANEL_TABS, type PanelTab } from '../../scenario/links/view-state.ts';
-import type { Ports } from '../context/ports.ts';
-import { withPanelWords } from '../context/use-panel-words.ts';
+import type { PaletteHandles } from '../context/palette-handles.ts';
+import { withPanelStrings } from '../context/use-panel-strings.ts';
 import type { Dictionary } from '../i18n/en.ts';
-import type { PanelDictionary } from '../i18n/panel-words-en.ts';
+import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { peersOf } from '../menus/machine-actions.ts';
-import { cableItems, machineItems, partitionItems, topicItems } from '../menus/menu-items.ts';
+import { linkItems, machineItems, partitionItems, topicItems } from '../menus/menu-items.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
 import { sameChoice, timingChoice } from '../context/timing-choice.ts';
-import { about, type Made, type PaletteAction } from './action.ts';
+import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
 import { clientActions } from './client-actions.ts';
 import { actionsInPanels } from './panel-actions.ts';
 import { viewActions } from './view-actions.ts';
@@ -25,38 +25,40 @@ import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 export function paletteActions(
   playground: Playground,
   pageWords: Dictionary,
-  ports: Ports = {},
+  ports: PaletteHandles = {},
 ): readonly PaletteAction[] {
-  const words = withPanelWords(pageWords);
+  const words = withPanelStrings(pageWords);
   const { view } = playground.store.getState();
   return [
-    ...about(words.palette.time, timeActions(playground, words)),
-    ...about(words.palette.cluster, clusterActions(playground, words)),
-    ...about(
+    ...withSubject(words.palette.time, timeActions(playground, words)),
+    ...withSubject(words.palette.cluster, clusterActions(playground, words)),
+    ...withSubject(
       words.palette.commandLine,
       LINE_TOOLS.map((tool) => ({ id: tool, icon: 'list', text: tool, line: `${tool} `, press: () => undefined })),
     ),
-    ...about(words.palette.page, pageActions(playground, words)),
-    ...about(words.palette.panels, panelActions(playground, words)),
+    ...withSubject(words.palette.page, pageActions(playground, words)),
+    ...withSubject(words.palette.panels, panelActions(playground, words)),
     ...machineActionsOf(playground, words, view),
-    ...about(words.palette.time, speedActions(playground, words)),
+    ...withSubject(words.palette.time, speedActions(playground, words)),
     ...view.partitions.flatMap((row) => [
-      ...about(row.key, [
+      ...withSubject(row.key, [
         {
           id: 'focus',
           icon: 'eye',
           text: words.palette.focus,
-          press: () => changeLook(playground.store, { chosenPartition: row.key }),
+          press: () => setUiState(playground.store, { chosenPartition: row.key }),
         },
         ...partitionItems(playground, words, row),
       ]),
-      ...(row.partition === 0 ? about(words.operator.topicHead(row.topic), topicItems(playground, words, row)) : []),
+      ...(row.partition === 0
+        ? withSubject(words.operator.topicHead(row.topic), topicItems(playground, words, row))
+        : []),
     ]),
     ...view.groups.flatMap(({ groupId }) =>
-      about(words.palette.group(groupId), [groupAction(playground, words, groupId)]),
+      withSubject(words.palette.group(groupId), [groupAction(playground, words, groupId)]),
     ),
-    ...about(words.header.scenarios, scenarioActions(playground, words)),
-    ...cableActions(playground, words, view),
+    ...withSubject(words.header.scenarios, scenarioActions(playground, words)),
+    ...linkActions(playground, words, view),
     ...clientActions(playground, words),
     ...actionsInPanels(playground, words),
     ...viewActions(playground, words, ports),
@@ -66,24 +68,24 @@ export function paletteActions(
 function dialogAction(
   { store }: Playground,
   dialog: DialogName,
-  icon: Made['icon'],
+  icon: ActionDraft['icon'],
   text: string,
   shortcut?: ShortcutId,
-): Made {
+): ActionDraft {
   return {
     id: dialog,
     icon,
     text,
-    press: () => changeLook(store, { dialog, given: '' }),
+    press: () => setUiState(store, { dialog, given: '' }),
     ...(shortcut === undefined ? {} : { shortcut }),
   };
 }
 
-function timeActions(playground: Playground, words: PanelDictionary): readonly Made[] {
+function timeActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
   const { store, session } = playground;
   const { time, phase } = store.getState();
-  const isPlaying = playsOn(store.getState());
-  const keyed = (id: ShortcutId, icon: Made['icon'], text: string, press: () => void): Made => ({
+  const isPlaying = isTimeAdvancing(store.getState());
+  const keyed = (id: ShortcutId, icon: ActionDraft['icon'], text: string, press: () => void): ActionDraft => ({
     id,
     icon,
     text,
@@ -94,7 +96,7 @@ function timeActions(playground: Playground, words: PanelDictionary): readonly M
     const found = SHORTCUTS.find((one) => one.id === id);
     return () => found?.press?.(playground, '');
   };
-  const startOver: Made = {
+  const startOver: ActionDraft = {
     id: 'startOver',
     icon: 'previous',
     text: words.time.startOver,
@@ -115,13 +117,13 @@ function timeActions(playground: Playground, words: PanelDictionary): readonly M
       ? []
       : [{ id: 'live', icon: 'next', text: words.timeline.now, press: () => session.returnToLive() } as const]),
     ...(phase === 'history'
-      ? [{ id: 'again', icon: 'play', text: words.time.watchAgain, press: () => session.watchAgain() } as const]
+      ? [{ id: 'again', icon: 'play', text: words.time.replayHistory, press: () => session.replayHistory() } as const]
       : []),
     ...(phase === 'loading' ? [] : [startOver]),
   ];
 }
 
-function speedActions({ session }: Playground, words: PanelDictionary): readonly Made[] {
+function speedActions({ session }: Playground, words: PanelDictionary): readonly ActionDraft[] {
   return SPEEDS.map((speed) => ({
     id: `speed${speed}`,
     icon: 'clock',
@@ -130,7 +132,7 @@ function speedActions({ session }: Playground, words: PanelDictionary): readonly
   }));
 }
 
-function clusterActions(playground: Playground, words: PanelDictionary): readonly Made[] {
+function clusterActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
   const { stage } = words;
   return [
     dialogAction(playground, 'createTopic', 'plus', stage.add(stage.topic)),
@@ -142,7 +144,7 @@ function clusterActions(playground: Playground, words: PanelDictionary): readonl
   ];
 }
 
-function pageActions(playground: Playground, words: PanelDictionary): readonly Made[] {
+function pageActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
   const { store } = playground;
   const { theme, language, projector } = store.getState().preferences;
   const toLight = theme === 'dark';
@@ -178,7 +180,7 @@ function pageActions(playground: Playground, words: PanelDictionary): readonly M
   ];
 }
 
-function panelActions(playground: Playground, words: PanelDictionary): readonly Made[] {
+function panelActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
   const { store } = playground;
   const show = (tab: PanelTab): void => {
     playground.askWhy(null);
@@ -208,17 +210,20 @@ function machineActionsOf(playground: Playground, words: PanelDictionary, view: 
   const hosts = [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers].map((row) => row.host);
   return hosts.flatMap((host) => {
     const brokerId = brokerIdOf(servers, host);
-    return about(brokerId === null ? host : words.stage.broker(brokerId), machineItems(playground, words, view, host));
+    return withSubject(
+      brokerId === null ? host : words.stage.broker(brokerId),
+      machineItems(playground, words, view, host),
+    );
   });
 }
 
-function groupAction({ store }: Playground, words: PanelDictionary, group: string): Made {
+function groupAction({ store }: Playground, words: PanelDictionary, group: string): ActionDraft {
   return {
     id: 'reset',
     icon: 'undo',
     text: words.palette.resetOffsets,
     press: () =>
-      changeLook(store, {
+      setUiState(store, {
         dialog: 'resetOffsets',
         clients: { ...store.getState().look.clients, shown: { kind: 'group', group } },
       }),
@@ -229,17 +234,17 @@ function groupAction({ store }: Playground, words: PanelDictionary, group: strin
  * Returns actions that open each scenario, optionally with another ensemble size, or restart this one with the other
  * timing.
  */
-function scenarioActions(playground: Playground, words: PanelDictionary): readonly Made[] {
+function scenarioActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
   const { status, preferences, view } = playground.store.getState();
   const other = view.run.timing === 'kafka' ? 'classroom' : 'kafka';
-  const anew: Made = {
+  const restart: ActionDraft = {
     id: other,
     icon: 'clock',
     text: words.palette.timing(words.timing[other]),
     press: () => playground.openScenario(timingChoice(playground.store.getState(), other)),
   };
   return [
-    ...(playground.session.can.changeTiming ? [anew] : []),
+    ...(playground.session.can.changeTiming ? [restart] : []),
     ...(status?.scenarios ?? []).flatMap(({ name, title }) => [
       {
         id: name,
@@ -262,13 +267,13 @@ function scenarioActions(playground: Playground, words: PanelDictionary): readon
 }
 
 /** Returns the actions for each network link. */
-function cableActions(playground: Playground, words: PanelDictionary, view: View): readonly PaletteAction[] {
+function linkActions(playground: Playground, words: PanelDictionary, view: View): readonly PaletteAction[] {
   const servers = view.run.servers;
   return view.brokers.flatMap(({ host }) =>
     peersOf(view, host)
       .filter((peer) => brokerIdOf(servers, peer) === null || host < peer)
       .flatMap((peer) =>
-        about(words.palette.cable(host, peer), cableItems(playground, words, view, { from: host, to: peer })),
+        withSubject(words.palette.cable(host, peer), linkItems(playground, words, view, { from: host, to: peer })),
       ),
   );
 }

@@ -1,14 +1,14 @@
 import type { Playground } from '../../app/playground.ts';
 import { showClient, showPanel } from '../../app/store/panels.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
 import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
 import { otherProtocolChoice } from '../context/other-choices.ts';
-import type { PanelDictionary } from '../i18n/panel-words-en.ts';
+import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { mayCall, TRANSACTION_CALLS } from '../panels/clients/transaction-calls.ts';
-import { about, type Made, type PaletteAction } from './action.ts';
-import { controlAction, reachControl } from './reach-control.ts';
+import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
+import { controlAction, focusControl } from './focus-control.ts';
 
 const PRODUCER_CONFIGS = [
   'linger.ms',
@@ -32,13 +32,16 @@ export function clientActions(playground: Playground, words: PanelDictionary): r
   const groups = new Map(consumers.flatMap(({ group, host }) => (group === null ? [] : [[group, host] as const])));
   return [
     ...producers.flatMap((row) =>
-      about(row.host, [...producerActions(playground, words, row.host), ...transactionActions(playground, words, row)]),
+      withSubject(row.host, [
+        ...producerActions(playground, words, row.host),
+        ...transactionActions(playground, words, row),
+      ]),
     ),
-    ...consumers.flatMap((row) => about(row.host, pauseActions(playground, words, row))),
+    ...consumers.flatMap((row) => withSubject(row.host, pauseActions(playground, words, row))),
     ...[...groups].flatMap(([group, member]) =>
-      about(words.palette.group(group), groupActions(playground, words, { group, member })),
+      withSubject(words.palette.group(group), groupActions(playground, words, { group, member })),
     ),
-    ...about(words.panel.tabs.clients, followActions(playground, words)),
+    ...withSubject(words.panel.tabs.clients, followActions(playground, words)),
   ];
 }
 
@@ -46,7 +49,10 @@ export function clientActions(playground: Playground, words: PanelDictionary): r
  * Returns a factory for actions that focus a client's control by label. A conditional control names a fallback control
  * that reveals it.
  */
-function controlsOf(playground: Playground, host: string): (hint: string, label: string, otherwise?: string) => Made {
+function controlsOf(
+  playground: Playground,
+  host: string,
+): (hint: string, label: string, otherwise?: string) => ActionDraft {
   return (hint, label, otherwise = label) =>
     controlAction(playground, {
       icon: 'gear',
@@ -57,7 +63,7 @@ function controlsOf(playground: Playground, host: string): (hint: string, label:
     });
 }
 
-function producerActions(playground: Playground, { clients }: PanelDictionary, host: string): readonly Made[] {
+function producerActions(playground: Playground, { clients }: PanelDictionary, host: string): readonly ActionDraft[] {
   const control = controlsOf(playground, host);
   return [
     ...[clients.rate, clients.rhythm, clients.keys, clients.skew, clients.lines].map((label) =>
@@ -77,9 +83,9 @@ function transactionActions(
   playground: Playground,
   { clients }: PanelDictionary,
   { host, transactionState: state }: ProducerView,
-): readonly Made[] {
+): readonly ActionDraft[] {
   if (state === null) return [];
-  const calls = TRANSACTION_CALLS.filter((call) => mayCall(state, call)).map((call): Made => {
+  const calls = TRANSACTION_CALLS.filter((call) => mayCall(state, call)).map((call): ActionDraft => {
     const press = (): void => {
       playground.askWhy(null);
       showClient(playground.store, host);
@@ -96,7 +102,7 @@ function pauseActions(
   playground: Playground,
   { clients }: PanelDictionary,
   { host, process, application: { isPaused } }: ConsumerView,
-): readonly Made[] {
+): readonly ActionDraft[] {
   if (process !== 'running') return [];
   const press = (): void =>
     sendCommands(playground, [{ type: isPaused ? 'resumeConsumer' : 'pauseConsumer', client: host }]);
@@ -111,7 +117,7 @@ function groupActions(
   playground: Playground,
   { clients, dialog }: PanelDictionary,
   of: { readonly group: string; readonly member: string },
-): readonly Made[] {
+): readonly ActionDraft[] {
   const control = controlsOf(playground, of.member);
   const { view, status } = playground.store.getState();
   const protocol = view.groups.find((row) => row.groupId === of.group)?.protocol;
@@ -125,16 +131,16 @@ function groupActions(
   return [...made, { id: 'protocol', icon: 'play', text: clients.playOtherProtocol[protocol], hint: 'KIP-848', press }];
 }
 
-function followActions(playground: Playground, { clients }: PanelDictionary): readonly Made[] {
+function followActions(playground: Playground, { clients }: PanelDictionary): readonly ActionDraft[] {
   const { store } = playground;
   const key = focusKey(store.getState());
   const { shown, record } = store.getState().look.clients;
   const follow = (): void => {
     playground.askWhy(null);
     showPanel(store, 'clients');
-    reachControl([clients.follow]);
+    focusControl([clients.follow]);
   };
-  const stop = (): void => changeLook(store, { clients: { shown, record: null } });
+  const stop = (): void => setUiState(store, { clients: { shown, record: null } });
   return [
     ...(key === null
       ? []

@@ -4,37 +4,35 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { Command } from '../../engine/world/command.ts';
-import { slowed } from '../../projection/configs/cable-speed.ts';
+import { type Command, COMMANDS } from '../../engine/world/command.ts';
+import { slowLinkCommand } from '../../projection/configs/link-speed.ts';
 import { fixtureFiles } from '../../testing/fixtures/fixture-files.ts';
 import { fixtureControllers } from '../../testing/fixtures/fixture-znodes.ts';
 import { showClient, showFiles, showPanel, showView } from '../../app/store/panels.ts';
-import { changeLook, type Look, type PlaygroundState } from '../../app/store/playground-store.ts';
+import { setUiState, type UiState, type PlaygroundState } from '../../app/store/playground-store.ts';
 import type { View } from '../../projection/view.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
-import { loadParts } from '../app/parts.ts';
-import { InWords, nothingPainted, PageContext } from '../context/playground-context.tsx';
+import { preloadChunks } from '../app/lazy-chunks.ts';
+import { StringsProvider, emptyStagePainter, PageContext } from '../context/playground-context.tsx';
 import { PREPARED_FLOW } from '../../testing/fixtures/fixture-flow.ts';
 import { clientsEn } from '../i18n/clients-en.ts';
 import { configsEn } from '../i18n/configs-en.ts';
 import { controllerEn } from '../i18n/controller-en.ts';
-import { fetchWords } from '../i18n/dictionary.ts';
+import { loadStrings } from '../i18n/dictionary.ts';
 import { en } from '../i18n/en.ts';
 import { znodesEn } from '../i18n/znodes-en.ts';
 import { ClientsPanel } from '../panels/clients/ClientsPanel.tsx';
 import { TRANSACTION_CALLS } from '../panels/clients/transaction-calls.ts';
 import { paletteActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
-import { opened, pressAKey, typeInto, wholePage } from './palette.test-support.ts';
+import { openFixture, pressAKey, typeInto, renderPage } from './palette.test-support.ts';
 
 /** These tests check that the palette can perform, or navigate to, everything that the page can do to the cluster. */
 
 /** Returns the command types that the UI source issues, ignoring files that only format commands. */
 function typesOfThePage(): readonly string[] {
   const calls = TRANSACTION_CALLS.map((call) => `${call}Transaction`);
-  const types = [...readFileSync('src/engine/world/command.ts', 'utf8').matchAll(/readonly type: '(\w+)'/g)].map(
-    ([, type = '']) => type,
-  );
+  const types = Object.keys(COMMANDS);
   const sources = ['src/ui', 'src/projection/configs'].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|branch-words|^(?:i18n|palette)/.test(file))
@@ -44,37 +42,38 @@ function typesOfThePage(): readonly string[] {
 }
 
 /** For each command that needs a value, the search text and the UI state that it leads to. */
-const ASKED: { readonly [Type in Command['type']]?: readonly [wanted: string, look: Partial<Look>] } = {
-  addBroker: ['add a broker', { dialog: 'addBroker' }],
-  addProducer: ['add a producer', { dialog: 'addProducer' }],
-  addConsumer: ['add a consumer', { dialog: 'addConsumer' }],
-  createTopic: ['add a topic', { dialog: 'createTopic' }],
-  createPartitions: ['more partitions', { dialog: 'addPartitions' }],
-  deleteTopic: ['delete the topic', { dialog: 'deleteTopic' }],
-  deleteRecords: ['delete records', { dialog: 'deleteRecords' }],
-  alterPartitionReassignments: ['move its replicas', { dialog: 'reassign' }],
-  electLeaders: ['elect its leader', { dialog: 'electLeader' }],
-  resetOffsets: ['reset its offsets', { dialog: 'resetOffsets' }],
-  produce: ['send a record', { dialog: 'produce' }],
-  corruptPage: ['corrupt a page', { dialog: 'corruptPage' }],
-  alterConfig: ['change a config orders', { tab: 'configs', configsOf: 'topic orders' }],
-  alterProducer: [
-    'producer-1 linger',
-    { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } },
-  ],
-  sendOffsetsToTransaction: [
-    'send offsets',
-    { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } },
-  ],
-  alterConsumer: [
-    'billing failures',
-    { tab: 'clients', clients: { shown: { kind: 'group', group: 'billing' }, record: null } },
-  ],
-};
+const COMMANDS_WITH_INPUT: { readonly [Type in Command['type']]?: readonly [wanted: string, look: Partial<UiState>] } =
+  {
+    addBroker: ['add a broker', { dialog: 'addBroker' }],
+    addProducer: ['add a producer', { dialog: 'addProducer' }],
+    addConsumer: ['add a consumer', { dialog: 'addConsumer' }],
+    createTopic: ['add a topic', { dialog: 'createTopic' }],
+    createPartitions: ['more partitions', { dialog: 'addPartitions' }],
+    deleteTopic: ['delete the topic', { dialog: 'deleteTopic' }],
+    deleteRecords: ['delete records', { dialog: 'deleteRecords' }],
+    alterPartitionReassignments: ['move its replicas', { dialog: 'reassign' }],
+    electLeaders: ['elect its leader', { dialog: 'electLeader' }],
+    resetOffsets: ['reset its offsets', { dialog: 'resetOffsets' }],
+    produce: ['send a record', { dialog: 'produce' }],
+    corruptPage: ['corrupt a page', { dialog: 'corruptPage' }],
+    alterConfig: ['change a config orders', { tab: 'configs', configsOf: 'topic orders' }],
+    alterProducer: [
+      'producer-1 linger',
+      { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } },
+    ],
+    sendOffsetsToTransaction: [
+      'send offsets',
+      { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } },
+    ],
+    alterConsumer: [
+      'billing failures',
+      { tab: 'clients', clients: { shown: { kind: 'group', group: 'billing' }, record: null } },
+    ],
+  };
 
 test('every command that the page can issue is reachable from the palette', () => {
   const sent: Command[] = [];
-  const playground = opened(sent);
+  const playground = openFixture(sent);
   const { view } = playground.store.getState();
   for (const action of paletteActions(playground, en).filter(({ text }) => text !== en.files.download)) {
     playground.store.setState({ view });
@@ -82,12 +81,16 @@ test('every command that the page can issue is reachable from the palette', () =
   }
   pressAKey();
   const types = typesOfThePage();
-  expect(types).toEqual(expect.arrayContaining(['killProcess', 'alterConfig', slowed({ from: 'b1', to: 'b2' }).type]));
-  expect(types.filter((type) => !(type in ASKED) && !sent.some((command) => command.type === type))).toEqual([]);
+  expect(types).toEqual(
+    expect.arrayContaining(['killProcess', 'alterConfig', slowLinkCommand({ from: 'b1', to: 'b2' }).type]),
+  );
+  expect(
+    types.filter((type) => !(type in COMMANDS_WITH_INPUT) && !sent.some((command) => command.type === type)),
+  ).toEqual([]);
 });
 
-test.each(Object.entries(ASKED))('the palette opens the form for %s', (_, [wanted, look]) => {
-  const playground = opened();
+test.each(Object.entries(COMMANDS_WITH_INPUT))('the palette opens the form for %s', (_, [wanted, look]) => {
+  const playground = openFixture();
   playground.store.setState(({ view }) => ({
     view: { ...view, groups: [{ groupId: 'billing', protocol: 'classic' } as View['groups'][number]] },
   }));
@@ -104,7 +107,7 @@ test.each([
   ['FATAL_ERROR', []],
   [null, []],
 ] as const)('the palette offers the valid calls for a transaction in state %s', (transactionState, texts) => {
-  const playground = opened();
+  const playground = openFixture();
   playground.store.setState(({ view }) => ({
     view: { ...view, producers: view.producers.map((row) => ({ ...row, transactionState })) },
   }));
@@ -118,17 +121,17 @@ test.each(['producer-1', 'consumer-1'])(
   'the palette focuses each control in the Clients panel for %s',
   async (host) => {
     Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-    await fetchWords('en');
-    const playground = opened();
+    await loadStrings('en');
+    const playground = openFixture();
     showClient(playground.store, host);
     const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
     const root = createRoot(document.body.appendChild(document.createElement('div')));
     await act(async () =>
       root.render(
-        <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
-          <InWords>
+        <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: emptyStagePainter() }}>
+          <StringsProvider>
             <ClientsPanel />
-          </InWords>
+          </StringsProvider>
         </PageContext>,
       ),
     );
@@ -153,11 +156,11 @@ test.each(['producer-1', 'consumer-1'])(
   },
 );
 
-await Promise.all([loadParts(), import('./PaletteDialog.tsx'), import('../stage/d3-gestures.ts')]);
+await Promise.all([preloadChunks(), import('./PaletteDialog.tsx'), import('../stage/d3-gestures.ts')]);
 
 describe('view actions', () => {
   test('toggles the side panel and labels the action accordingly', async () => {
-    const { offered, byPalette } = await wholePage();
+    const { offered, byPalette } = await renderPage();
     await byPalette('panel beside hide');
     expect(document.querySelector('.side')).toBeNull();
     expect(await offered('panel beside hide')).toEqual([]);
@@ -166,7 +169,7 @@ describe('view actions', () => {
   });
 
   test('toggles the legend of a short stage', async () => {
-    const { byPalette } = await wholePage(440);
+    const { byPalette } = await renderPage(440);
     await byPalette('legend show');
     expect(document.querySelector('.stage-legend')).not.toBeNull();
     await byPalette('legend hide');
@@ -174,7 +177,7 @@ describe('view actions', () => {
   });
 
   test('focuses the permanent legend of the stage or the flow', async () => {
-    const { store, settle, byPalette } = await wholePage();
+    const { store, settle, byPalette } = await renderPage();
     await byPalette('legend');
     expect(document.activeElement?.matches('.stage [aria-label=Legend]')).toBe(true);
     await settle(() => showView(store, 'flow'));
@@ -183,7 +186,7 @@ describe('view actions', () => {
   });
 
   test('applies the zoom actions to the visible view', async () => {
-    const { store, settle, offered, byPalette } = await wholePage();
+    const { store, settle, offered, byPalette } = await renderPage();
     expect((await offered('zoom in'))[0]).toContain(en.stage.zoom.in);
     expect((await offered('fit'))[0]).toContain(en.stage.zoom.whole);
     await settle(() => showView(store, 'flow'));
@@ -199,7 +202,7 @@ describe('view actions', () => {
   });
 
   test('shows earlier events while there are any', async () => {
-    const { store, settle, offered, byPalette } = await wholePage();
+    const { store, settle, offered, byPalette } = await renderPage();
     const events = Array.from(
       { length: 62 },
       (_, id) => ({ id, atUs: id, host: 'b1', event: { type: 'ProcessKilled' } }) as const,
@@ -211,7 +214,7 @@ describe('view actions', () => {
   });
 
   test('scrolls the flow back, returns to now and expands collapsed time', async () => {
-    const { store, settle, offered, byPalette } = await wholePage();
+    const { store, settle, offered, byPalette } = await renderPage();
     const stretches = [
       { fromUs: 0, toUs: 4e6, folded: [] },
       { fromUs: 4e6, toUs: 9e6, folded: null },
@@ -233,7 +236,7 @@ describe('view actions', () => {
     ['log directory', 'files', '.file-tree'],
     ['meaning', 'files', '.meaning'],
   ] as const)('collapses and expands all rows of the %s', async (wanted, panel, rows) => {
-    const { store, settle, offered, byPalette } = await wholePage();
+    const { store, settle, offered, byPalette } = await renderPage();
     const states = () =>
       new Set(
         [...document.querySelectorAll(`${rows} [aria-expanded]`)].map((row) => row.getAttribute('aria-expanded')),
@@ -252,7 +255,7 @@ describe('view actions', () => {
   });
 
   test('zooms the stage without key events, and only while it is shown', async () => {
-    const { store, settle, offered, byPalette } = await wholePage();
+    const { store, settle, offered, byPalette } = await renderPage();
     const onKey = vi.fn<() => void>();
     document.querySelector('svg.stage')?.addEventListener('keydown', onKey);
     const scale = (): string | undefined =>
@@ -276,10 +279,10 @@ describe('view actions', () => {
     ['flow', 'flow filter', 2],
     ['metrics', 'metrics filter', 1],
   ] as const)('focuses each filter of the %s', async (panel, wanted, count) => {
-    const { store, settle, offered, byPalette } = await wholePage();
+    const { store, settle, offered, byPalette } = await renderPage();
     const reached: (Element | null)[] = [];
     for (const label of (await offered(wanted)).map((text) => /[A-Z][^A-Z]*…/.exec(text)?.[0])) {
-      await settle(() => changeLook(store, { tab: 'lens', lower: null }));
+      await settle(() => setUiState(store, { tab: 'lens', lower: null }));
       await byPalette(`${wanted} ${label}`);
       reached.push(document.activeElement?.closest('[data-control]') ?? null);
     }
@@ -298,7 +301,7 @@ describe('view actions', () => {
     ['configs that do nothing', '.configs [aria-expanded]'],
     ['clients producer, group or consumer', '[role=radio]'],
   ])('“%s” focuses its control', async (wanted, control) => {
-    await (await wholePage()).byPalette(wanted);
+    await (await renderPage()).byPalette(wanted);
     expect(document.activeElement?.matches(control)).toBe(true);
   });
 
@@ -309,8 +312,8 @@ describe('view actions', () => {
     ['znodes zk3', { tab: 'znodes', znodes: { host: 'zk3' } }],
     ['close the files', { files: null }],
   ])('“%s” takes effect immediately', (wanted, look) => {
-    const playground = opened();
-    changeLook(playground.store, { docking: { places: { files: 'right' }, width: null, height: null } });
+    const playground = openFixture();
+    setUiState(playground.store, { docking: { places: { files: 'right' }, width: null, height: null } });
     showFiles(playground.store, 'b2');
     findActions(paletteActions(playground, en), [], wanted)[0]?.press();
     expect(playground.store.getState().look).toMatchObject(look);
@@ -320,10 +323,10 @@ describe('view actions', () => {
 declare const happyDOM: { setViewport(size: { readonly width: number; readonly height: number }): void };
 
 /** The viewport is both narrow and short, because happy-dom requires every query in a list to match. */
-async function phonePage(): ReturnType<typeof wholePage> {
+async function phonePage(): ReturnType<typeof renderPage> {
   happyDOM.setViewport({ width: 375, height: 553 });
   onTestFinished(() => happyDOM.setViewport({ width: 1440, height: 900 }));
-  const page = await wholePage();
+  const page = await renderPage();
   expect(document.querySelector('.app.phone')).not.toBeNull();
   return page;
 }
@@ -354,14 +357,14 @@ describe('conditional actions', () => {
   });
 
   test('offers no switch when both branches are visible', async () => {
-    const { store, settle, offered } = await wholePage();
+    const { store, settle, offered } = await renderPage();
     await settle(() => store.setState(comparing));
     expect(document.querySelector('.other-future')).not.toBeNull();
     expect(await offered(en.time.seeOther)).toEqual([]);
   });
 
   test('closes an explanation only while one is open', async () => {
-    const { playground, store, settle, offered, byPalette } = await wholePage();
+    const { playground, store, settle, offered, byPalette } = await renderPage();
     await settle(() => playground.askWhy({ kind: 'controller' }));
     await byPalette(en.why.close);
     expect(store.getState().why).toBeNull();
@@ -369,7 +372,7 @@ describe('conditional actions', () => {
   });
 
   test('focuses the controller selector only while there are two controllers', async () => {
-    const { store, settle, offered, byPalette } = await wholePage();
+    const { store, settle, offered, byPalette } = await renderPage();
     const wanted = `${controllerEn.pick}…`;
     expect((await offered(wanted)).join()).not.toContain(wanted);
     await settle(() =>
@@ -387,7 +390,7 @@ describe('conditional actions', () => {
   });
 
   test('toggles raw znode data only if it differs from the formatted form', async () => {
-    const { store, settle, offered, byPalette } = await wholePage();
+    const { store, settle, offered, byPalette } = await renderPage();
     const data = (): string | undefined => document.querySelector('.znode-data')?.textContent;
     expect(await offered(znodesEn.rawOrFormatted)).toEqual([]);
     await settle(() => showPanel(store, 'znodes'));
@@ -396,13 +399,13 @@ describe('conditional actions', () => {
     await byPalette(znodesEn.rawOrFormatted);
     expect(data()).toContain('"leader": 2,\n');
     for (const path of ['/brokers', '/not-there']) {
-      await settle(() => changeLook(store, { znodes: { host: null, path } }));
+      await settle(() => setUiState(store, { znodes: { host: null, path } }));
       expect(await offered(znodesEn.rawOrFormatted)).toEqual([]);
     }
   });
 
   test('focuses the search field instead of the unsupported configs button during a search', async () => {
-    const { store, settle, byPalette } = await wholePage();
+    const { store, settle, byPalette } = await renderPage();
     await settle(() => showPanel(store, 'configs'));
     await settle(() => typeInto('.configs [type=search]', 'log'));
     await byPalette(configsEn.idleOnes);
@@ -415,10 +418,10 @@ describe('conditional actions', () => {
     [0, 200, { Earlier: 0, Later: 200, Newest: Number.MAX_SAFE_INTEGER }],
     [0, null, { Earlier: 0 }],
   ])('offers only the parts of a file that exist: previous %s, next %s', (previous, next, expected) => {
-    const playground = opened();
+    const playground = openFixture();
     const { store } = playground;
     const files = fixtureFiles(segment);
-    changeLook(store, { files: { ...segment, from: 100 } });
+    setUiState(store, { files: { ...segment, from: 100 } });
     store.setState({
       files: { ...files, chosen: files.chosen === null ? null : { ...files.chosen, previous, next } },
     });
@@ -432,29 +435,29 @@ describe('conditional actions', () => {
 
   test('on a phone, focuses the hex and decoded switch only for a non-empty file', async () => {
     const { store, settle, offered, byPalette } = await phonePage();
-    await settle(() => changeLook(store, { files: segment, phonePart: 'stage' }));
+    await settle(() => setUiState(store, { files: segment, phonePart: 'stage' }));
     await byPalette(en.files.sides);
     expect(focusedControl()).toBe(en.files.sides);
     for (const path of ['cleaner-offset-checkpoint', 'gone.log']) {
-      await settle(() => changeLook(store, { files: { ...segment, path } }));
+      await settle(() => setUiState(store, { files: { ...segment, path } }));
       expect(await offered(en.files.sides)).toEqual([]);
     }
   });
 
   test('does not offer that switch when both views are side by side', async () => {
-    const { store, settle, offered } = await wholePage();
-    await settle(() => changeLook(store, { files: segment }));
+    const { store, settle, offered } = await renderPage();
+    await settle(() => setUiState(store, { files: segment }));
     expect(document.querySelector('.file-sheets')).not.toBeNull();
     expect(await offered(en.files.sides)).toEqual([]);
   });
 
   test.each([
-    ['desk', wholePage],
+    ['desk', renderPage],
     ['phone', phonePage],
   ])('on a %s, focuses the button that opens a file', async (_, page) => {
     const { store, settle, byPalette } = await page();
     await settle(() => showFiles(store, 'b2'));
-    await settle(() => changeLook(store, { phonePart: 'stage' }));
+    await settle(() => setUiState(store, { phonePart: 'stage' }));
     await byPalette(en.files.openFile);
     expect(focusedControl()).toBe(en.files.openFile);
   });

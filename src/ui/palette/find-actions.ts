@@ -1,9 +1,9 @@
 import type { PaletteAction } from './action.ts';
 
 /** The maximum number of results. */
-export const MOST_FOUND = 60;
+export const MAX_RESULTS = 60;
 /** A keyword match ranks below a word match and above a substring match. */
-const BY_OTHER_WORD = 1.5;
+const KEYWORD_RANK = 1.5;
 
 /**
  * Returns the actions that contain every word of the query, with prefix matches first and otherwise in their original
@@ -12,13 +12,13 @@ const BY_OTHER_WORD = 1.5;
 export function findActions(
   actions: readonly PaletteAction[],
   others: readonly PaletteAction[],
-  wanted: string,
+  query: string,
 ): readonly PaletteAction[] {
-  const words = wanted
+  const words = query
     .toLowerCase()
     .split(/[\s…]+/)
     .filter((word) => word !== '');
-  if (words.length === 0) return actions.slice(0, MOST_FOUND);
+  if (words.length === 0) return actions.slice(0, MAX_RESULTS);
   const ranked = actions.flatMap((action, i) => {
     const textBy = (of: (one: PaletteAction) => string): string =>
       [action, others[i]]
@@ -28,12 +28,12 @@ export function findActions(
         .toLowerCase();
     const text = textBy((one) => `${one.about} ${one.text} ${one.hint}`);
     const also = textBy((one) => one.also ?? '');
-    const ranks = words.map((word) => rankOf(text, word) ?? (rankOf(also, word) === null ? null : BY_OTHER_WORD));
+    const ranks = words.map((word) => rankOf(text, word) ?? (rankOf(also, word) === null ? null : KEYWORD_RANK));
     return ranks.includes(null) ? [] : [{ action, rank: ranks.reduce<number>((sum, rank) => sum + (rank ?? 0), 0) }];
   });
   return ranked
     .toSorted((a, b) => a.rank - b.rank)
-    .slice(0, MOST_FOUND)
+    .slice(0, MAX_RESULTS)
     .map(({ action }) => action);
 }
 

@@ -3,12 +3,12 @@ import { expect, onTestFinished } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { startPlayground, type Playground } from '../../app/playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import type { View } from '../../projection/view.ts';
 import { mountPage } from '../app/mount.tsx';
 
 /** Adds one of each repairable fault and transactional producers to the fixture. */
-function troubled(view: View): View {
+function withFaults(view: View): View {
   const faults = { freeBytes: 0, failedDirs: [''], slowFactor: 20 };
   const members = view.consumers.map(({ host }) => ({ name: host, kind: 'consumer', configs: {} }) as const);
   return {
@@ -30,11 +30,11 @@ function troubled(view: View): View {
   };
 }
 
-export function opened(sent: Command[] = []): Playground {
+export function openFixture(sent: Command[] = []): Playground {
   const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const send = (command: Command): Promise<never> => (sent.push(command), new Promise(() => undefined));
   const playground = startPlayground({ ...inner, send }, { language: 'en', theme: 'dark' });
-  playground.store.setState(({ view }) => ({ view: troubled(view) }));
+  playground.store.setState(({ view }) => ({ view: withFaults(view) }));
   return playground;
 }
 
@@ -53,14 +53,14 @@ export function typeInto(selector: string, text: string): void {
  * Renders the full page. `offered` lists the palette's results for a query, and `byPalette` runs the first one, or the
  * first that contains `text`.
  */
-export async function wholePage(stageHeight = 712) {
+export async function renderPage(stageHeight = 712) {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   localStorage.setItem('highwater.greeted', '1');
   Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
   Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => stageHeight });
-  const playground = opened();
-  const settle = (deed: () => void): Promise<void> =>
-    act(async () => (deed(), new Promise<void>((resolve) => setTimeout(resolve))));
+  const playground = openFixture();
+  const settle = (action: () => void): Promise<void> =>
+    act(async () => (action(), new Promise<void>((resolve) => setTimeout(resolve))));
   const container = document.body.appendChild(document.createElement('div'));
   await settle(() => {
     const unmount = mountPage(container, playground);
@@ -69,8 +69,8 @@ export async function wholePage(stageHeight = 712) {
   const options = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('.palette [role=option]')];
   const offered = async (wanted: string): Promise<string[]> => {
     pressAKey();
-    await settle(() => changeLook(playground.store, { dialog: null }));
-    await settle(() => changeLook(playground.store, { dialog: 'palette' }));
+    await settle(() => setUiState(playground.store, { dialog: null }));
+    await settle(() => setUiState(playground.store, { dialog: 'palette' }));
     await settle(() => typeInto('.palette input', wanted));
     return options().map((option) => option.textContent);
   };

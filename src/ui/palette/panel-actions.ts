@@ -1,17 +1,17 @@
-import type { EventsOf } from '../../engine/world/markers.ts';
+import type { EventFilter } from '../../engine/world/markers.ts';
 import { configSubjects } from '../../projection/configs/config-rows.ts';
 import type { Playground } from '../../app/playground.ts';
 import { closeLower, dockOf, dockPanel, openPanels, showPanel } from '../../app/store/panels.ts';
-import { changeLook, DOCKS, type FlowLook } from '../../app/store/playground-store.ts';
+import { setUiState, DOCKS, type FlowUiState } from '../../app/store/playground-store.ts';
 import { FLOW_GROUPS } from '../../projection/flow/flow-view.ts';
-import type { PanelDictionary } from '../i18n/panel-words-en.ts';
+import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { FLOW_ZOOMS } from '../layout/flow-scale.ts';
 import { keyOf, nameOf } from '../panels/configs/subject-names.ts';
 import { downloads } from '../panels/files/use-download.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
-import { playToday, rulesOf } from '../panels/OldRules.tsx';
-import { about, type Made, type PaletteAction } from './action.ts';
-import { reachControl } from './reach-control.ts';
+import { restartWithoutLegacy, rulesOf } from '../panels/LegacyBehaviours.tsx';
+import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
+import { focusControl } from './focus-control.ts';
 import { zoomSteps } from './view-actions.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
@@ -20,13 +20,13 @@ export function actionsInPanels(playground: Playground, words: PanelDictionary):
   const servers = playground.store.getState().view.run.servers;
   return [
     ...configActions(playground, words),
-    ...about(words.files.title, openFileActions(playground, words)),
+    ...withSubject(words.files.title, openFileActions(playground, words)),
     ...diskActions(playground, words),
     ...questionActions(playground, words),
     ...stepActions(servers, playground, words),
-    ...about(words.flow.label, flowActions(playground, words)),
+    ...withSubject(words.flow.label, flowActions(playground, words)),
     ...dockActions(playground, words),
-    ...about(words.palette.time, runActions(playground, words)),
+    ...withSubject(words.palette.time, runActions(playground, words)),
   ];
 }
 
@@ -41,17 +41,17 @@ function configActions(playground: Playground, words: PanelDictionary): readonly
     const press = (): void => {
       playground.askWhy(null);
       showPanel(store, 'configs');
-      changeLook(store, { configsOf: keyOf(subject) });
-      reachControl([words.configs.search]);
+      setUiState(store, { configsOf: keyOf(subject) });
+      focusControl([words.configs.search]);
     };
-    return about(nameOf(subject, words.configs), [
+    return withSubject(nameOf(subject, words.configs), [
       { id: 'config', icon: 'gear', text: words.palette.changeConfig, press },
     ]);
   });
 }
 
 /** Returns the download actions for the open file and its folder. */
-function openFileActions(playground: Playground, words: PanelDictionary): readonly Made[] {
+function openFileActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
   const { host = '', path = null } = playground.store.getState().look.files ?? {};
   if (path === null) return [];
   const save = downloads(playground, words);
@@ -78,7 +78,7 @@ function diskActions(playground: Playground, words: PanelDictionary): readonly P
   const { brokers, quorum } = playground.store.getState().view;
   const { download: text, downloadAll: hint } = words.files;
   return [...brokers, ...quorum.servers].flatMap(({ host }) =>
-    about(machineName(servers, words, host), [
+    withSubject(machineName(servers, words, host), [
       { id: 'download', icon: 'disk', text, hint, press: () => downloads(playground, words).folder(host, '') },
     ]),
   );
@@ -86,7 +86,7 @@ function diskActions(playground: Playground, words: PanelDictionary): readonly P
 
 function questionActions(playground: Playground, words: PanelDictionary): readonly PaletteAction[] {
   return [
-    ...about(words.palette.cluster, [
+    ...withSubject(words.palette.cluster, [
       {
         id: 'controller',
         icon: 'search',
@@ -95,7 +95,7 @@ function questionActions(playground: Playground, words: PanelDictionary): readon
       },
     ]),
     ...playground.store.getState().view.partitions.flatMap(({ key, replicas }) =>
-      about(
+      withSubject(
         key,
         replicas.map((brokerId) => ({
           id: `why ${brokerId}`,
@@ -117,7 +117,7 @@ function stepActions(
 ): readonly PaletteAction[] {
   if (!session.can.seek) return [];
   const { brokers, quorum, producers, consumers, partitions } = store.getState().view;
-  const steps = (of: EventsOf, name: string): readonly Made[] => [
+  const steps = (of: EventFilter, name: string): readonly ActionDraft[] => [
     {
       id: `before ${name}`,
       icon: 'previous',
@@ -126,7 +126,7 @@ function stepActions(
     },
     { id: `after ${name}`, icon: 'next', text: words.time.nextOf(name), press: () => session.stepToNextEvent(of) },
   ];
-  return about(words.palette.time, [
+  return withSubject(words.palette.time, [
     ...[...brokers, ...quorum.servers, ...producers, ...consumers].flatMap(({ host }) =>
       steps({ kind: 'machine', host }, machineName(servers, words, host)),
     ),
@@ -134,15 +134,15 @@ function stepActions(
   ]);
 }
 
-function flowActions({ store }: Playground, { flow: words, palette, stage }: PanelDictionary): readonly Made[] {
+function flowActions({ store }: Playground, { flow: words, palette, stage }: PanelDictionary): readonly ActionDraft[] {
   const { look } = store.getState();
-  const { without, serversApart, unfolded } = look.flow;
-  const changing = (change: Partial<FlowLook>) => (): void => {
+  const { without, separatesServers, unfolded } = look.flow;
+  const changing = (change: Partial<FlowUiState>) => (): void => {
     if (look.view !== 'flow') showPanel(store, 'flow');
-    changeLook(store, { flow: { ...look.flow, ...change } });
+    setUiState(store, { flow: { ...look.flow, ...change } });
   };
   return [
-    ...FLOW_GROUPS.map((group): Made => {
+    ...FLOW_GROUPS.map((group): ActionDraft => {
       const isHidden = without.includes(group);
       const press = changing({ without: isHidden ? without.filter((one) => one !== group) : [...without, group] });
       return { id: group, icon: 'eye', text: words.groups[group], hint: isHidden ? palette.show : palette.hide, press };
@@ -150,9 +150,9 @@ function flowActions({ store }: Playground, { flow: words, palette, stage }: Pan
     {
       id: 'apart',
       icon: 'eye',
-      text: words.serversApart,
-      hint: serversApart ? palette.hide : palette.show,
-      press: changing({ serversApart: !serversApart }),
+      text: words.separatesServers,
+      hint: separatesServers ? palette.hide : palette.show,
+      press: changing({ separatesServers: !separatesServers }),
     },
     ...zoomSteps(
       FLOW_ZOOMS,
@@ -178,7 +178,7 @@ function flowActions({ store }: Playground, { flow: words, palette, stage }: Pan
 function dockActions({ store }: Playground, words: PanelDictionary): readonly PaletteAction[] {
   const { look } = store.getState();
   const { beside, lower } = openPanels(look);
-  const close = (name: string): Made => ({
+  const close = (name: string): ActionDraft => ({
     id: 'close',
     icon: 'cross',
     text: words.panels.close(name),
@@ -186,27 +186,32 @@ function dockActions({ store }: Playground, words: PanelDictionary): readonly Pa
   });
   return [...new Set([beside, lower ?? beside])].flatMap((panel) => {
     const name = panelText(words, panel);
-    const moves = DOCKS.filter((dock) => dock !== dockOf(look, panel)).map((dock): Made => ({
+    const moves = DOCKS.filter((dock) => dock !== dockOf(look, panel)).map((dock): ActionDraft => ({
       id: dock,
       icon: 'panel',
       text: words.panels.docks[dock],
       press: () => dockPanel(store, panel, dock),
     }));
-    return about(words.panels.dock(name), panel === lower ? [...moves, close(name)] : moves);
+    return withSubject(words.panels.dock(name), panel === lower ? [...moves, close(name)] : moves);
   });
 }
 
-function runActions(playground: Playground, words: PanelDictionary): readonly Made[] {
+function runActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
   const { compared, view, status } = playground.store.getState();
   const isOld =
     rulesOf(words.oldRules, view.run.features).length > 0 &&
     status?.scenarios.some((one) => one.name === view.run.scenario) === true;
-  const stop: Made = {
+  const stop: ActionDraft = {
     id: 'uncompare',
     icon: 'cross',
     text: words.time.stopComparing,
     press: () => playground.session.compareWith(null),
   };
-  const today: Made = { id: 'today', icon: 'play', text: words.oldRules.playToday, press: () => playToday(playground) };
+  const today: ActionDraft = {
+    id: 'today',
+    icon: 'play',
+    text: words.oldRules.playToday,
+    press: () => restartWithoutLegacy(playground),
+  };
   return [...(compared === null ? [] : [stop]), ...(isOld ? [today] : [])];
 }

@@ -1,9 +1,9 @@
 import { createStore } from 'zustand/vanilla';
 import type { Playground } from '../../app/playground.ts';
-import { readsALine, runLine } from '../../app/terminal/run-line.ts';
+import { readsStdin, runLine } from '../../app/terminal/run-line.ts';
 
 /** A command line and its output. */
-export interface Ran {
+export interface TerminalEntry {
   readonly id: number;
   readonly line: string;
   /** Null while it is running. */
@@ -12,7 +12,7 @@ export interface Ran {
 
 interface Terminal {
   /** Newest first. */
-  readonly ran: readonly Ran[];
+  readonly ran: readonly TerminalEntry[];
   /** The input history, newest last. It is persisted between visits. */
   readonly history: readonly string[];
   /** The command line that is waiting for input, if any. */
@@ -20,10 +20,10 @@ interface Terminal {
 }
 
 const KEY = 'highwater.lines';
-const MOST_LINES = 100;
-const MOST_SHOWN = 20;
+const MAX_HISTORY = 100;
+const MAX_ENTRIES = 20;
 
-export const terminal = createStore<Terminal>(() => ({ ran: [], history: keptLines(), reading: null }));
+export const terminal = createStore<Terminal>(() => ({ ran: [], history: loadHistory(), reading: null }));
 let lastId = 0;
 
 /** Runs the typed line, or passes it as input to the waiting tool. */
@@ -31,15 +31,15 @@ export async function enterLine(playground: Playground, typed: string): Promise<
   const { reading, history } = terminal.getState();
   const line = reading ?? typed.trim();
   if (reading === null) {
-    const kept = [...history.filter((one) => one !== line), line].slice(-MOST_LINES);
-    terminal.setState({ history: kept, reading: readsALine(line) ? line : null });
-    keepLines(kept);
-    if (readsALine(line)) return;
+    const kept = [...history.filter((one) => one !== line), line].slice(-MAX_HISTORY);
+    terminal.setState({ history: kept, reading: readsStdin(line) ? line : null });
+    saveHistory(kept);
+    if (readsStdin(line)) return;
   } else terminal.setState({ reading: null });
   lastId++;
   const id = lastId;
   const shown = reading === null ? line : `${line}\n>${typed}`;
-  terminal.setState(({ ran }) => ({ ran: [{ id, line: shown, printed: null }, ...ran].slice(0, MOST_SHOWN) }));
+  terminal.setState(({ ran }) => ({ ran: [{ id, line: shown, printed: null }, ...ran].slice(0, MAX_ENTRIES) }));
   // Print any exception, since the line would otherwise appear to run forever.
   const printed = await runLine(playground, line, reading === null ? null : typed).catch((error: unknown) => [
     String(error),
@@ -48,7 +48,7 @@ export async function enterLine(playground: Playground, typed: string): Promise<
 }
 
 /** Saves the history. Without localStorage, it lasts only for this page. */
-function keepLines(lines: readonly string[]): void {
+function saveHistory(lines: readonly string[]): void {
   try {
     localStorage.setItem(KEY, JSON.stringify(lines));
   } catch {
@@ -56,7 +56,7 @@ function keepLines(lines: readonly string[]): void {
   }
 }
 
-function keptLines(): readonly string[] {
+function loadHistory(): readonly string[] {
   try {
     const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
     return Array.isArray(kept) ? kept.filter((line) => typeof line === 'string') : [];

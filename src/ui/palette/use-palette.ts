@@ -1,10 +1,10 @@
 import { use, useMemo, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { completeLine, isCommandLine, withWord } from '../../kafka-tools/commands/complete-line.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
-import { PortsContext } from '../context/ports.ts';
-import { wordsOf } from '../i18n/dictionary.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { completeLine, isCommandLine, applyCompletion } from '../../kafka-tools/commands/complete-line.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { PaletteHandlesContext } from '../context/palette-handles.ts';
+import { stringsOf } from '../i18n/dictionary.ts';
 import type { PaletteAction } from './action.ts';
 import { paletteActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
@@ -30,8 +30,8 @@ export interface PaletteState {
 /** Manages the palette's input and keyboard handling. */
 export function usePalette(): PaletteState {
   const { playground } = usePage();
-  const words = useWords();
-  const ports = use(PortsContext) ?? {};
+  const words = useStrings();
+  const ports = use(PaletteHandlesContext) ?? {};
   const [text, setText] = useState('');
   const [chosen, setChosen] = useState(0);
   /** The position in the input history. */
@@ -41,7 +41,7 @@ export function usePalette(): PaletteState {
   const { reading, history } = useStore(terminal);
   // Compute the actions once on opening, so that the list does not change while it is read.
   const [actions] = useState(() => paletteActions(playground, words, ports));
-  const [inEnglish] = useState(() => paletteActions(playground, wordsOf('en') ?? words, ports));
+  const [inEnglish] = useState(() => paletteActions(playground, stringsOf('en') ?? words, ports));
   const isLine = reading !== null || (text === '' ? hasRun : isCommandLine(text));
   const found = useMemo(
     () => (isLine ? [] : findActions(actions, inEnglish, text)),
@@ -50,7 +50,7 @@ export function usePalette(): PaletteState {
   const view = usePlayground((state) => state.view);
   const completions = isLine && reading === null ? completeLine(text, view) : [];
 
-  const close = (): void => changeLook(playground.store, { dialog: null });
+  const close = (): void => setUiState(playground.store, { dialog: null });
   const write = (next: string): void => {
     setText(next);
     setChosen(0);
@@ -80,7 +80,8 @@ export function usePalette(): PaletteState {
     const inHistory = isLine || back > 0 || (text === '' && chosen === 0 && isUp);
     if (event.nativeEvent.isComposing) return;
     if (event.key === 'Enter') enter();
-    else if (event.key === 'Tab' && !event.shiftKey && completion !== undefined) write(withWord(text, completion));
+    else if (event.key === 'Tab' && !event.shiftKey && completion !== undefined)
+      write(applyCompletion(text, completion));
     else if (!isUp && event.key !== 'ArrowDown') return;
     else if (inHistory) recall(isUp ? 1 : -1);
     else setChosen(Math.max(0, Math.min(found.length - 1, chosen + (isUp ? -1 : 1))));

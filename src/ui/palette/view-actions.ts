@@ -1,25 +1,29 @@
 import type { Playground } from '../../app/playground.ts';
 import { openPanels, showPanel } from '../../app/store/panels.ts';
-import { changeLook, type FlowLook } from '../../app/store/playground-store.ts';
+import { setUiState, type FlowUiState } from '../../app/store/playground-store.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
-import type { FoldAll, Ports, Switch } from '../context/ports.ts';
-import type { PanelDictionary } from '../i18n/panel-words-en.ts';
+import type { CollapseAll, PaletteHandles, Switch } from '../context/palette-handles.ts';
+import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
-import { about, type Made, type PaletteAction } from './action.ts';
-import { controlAction, controlNamed, reachControl } from './reach-control.ts';
+import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
+import { controlAction, controlNamed, focusControl } from './focus-control.ts';
 
 /** Returns the actions that change the view but not the run. */
-export function viewActions(playground: Playground, words: PanelDictionary, ports: Ports): readonly PaletteAction[] {
+export function viewActions(
+  playground: Playground,
+  words: PanelDictionary,
+  ports: PaletteHandles,
+): readonly PaletteAction[] {
   return [
-    ...about(words.palette.page, switchActions(playground, words, ports)),
-    ...about(words.stage.zoom.label, zoomActions(words, ports)),
-    ...about(words.flow.label, shownFlowActions(playground, words, ports)),
-    ...about(words.timeline.label, timelineActions(playground, words)),
+    ...withSubject(words.palette.page, switchActions(playground, words, ports)),
+    ...withSubject(words.stage.zoom.label, zoomActions(words, ports)),
+    ...withSubject(words.flow.label, shownFlowActions(playground, words, ports)),
+    ...withSubject(words.timeline.label, timelineActions(playground, words)),
     ...filterActions(playground, words),
     ...rowActions(words, ports),
-    ...about(panelText(words, 'znodes'), [...dataActions(words, ports), ...serverActions(playground, words)]),
-    ...about(words.files.title, fileActions(playground, words, ports)),
+    ...withSubject(panelText(words, 'znodes'), [...dataActions(words, ports), ...serverActions(playground, words)]),
+    ...withSubject(words.files.title, fileActions(playground, words, ports)),
   ];
 }
 
@@ -29,8 +33,8 @@ export function zoomSteps(
   now: number,
   { texts, also }: Record<'texts' | 'also', { readonly in: string; readonly out: string }>,
   to: (zoom: number) => void,
-): readonly Made[] {
-  const step = (icon: 'plus' | 'minus', way: 'in' | 'out', zoom: number | undefined): readonly Made[] =>
+): readonly ActionDraft[] {
+  const step = (icon: 'plus' | 'minus', way: 'in' | 'out', zoom: number | undefined): readonly ActionDraft[] =>
     zoom === undefined ? [] : [{ id: icon, icon, text: texts[way], also: also[way], press: () => to(zoom) }];
   const at = steps.indexOf(now);
   return [...step('plus', 'in', steps[at + 1]), ...step('minus', 'out', steps[at - 1])];
@@ -39,17 +43,17 @@ export function zoomSteps(
 function switchActions(
   playground: Playground,
   words: PanelDictionary,
-  { legend, panel, phone, otherFuture }: Ports,
-): readonly Made[] {
+  { legend, panel, phone, otherFuture }: PaletteHandles,
+): readonly ActionDraft[] {
   const { label } = words.stage.legend;
-  const turning = (icon: Made['icon'], text: string, it: Switch | null = null): readonly Made[] =>
+  const turning = (icon: ActionDraft['icon'], text: string, it: Switch | null = null): readonly ActionDraft[] =>
     it === null
       ? []
       : [{ id: text, icon, text, hint: it.isOn ? words.palette.hide : words.palette.show, press: () => it.turn() }];
   const other = otherFuture?.isOn === true ? words.time.seeThis : words.time.seeOther;
   const isAsked = playground.store.getState().why !== null;
   const legendSwitch = legend ?? phone?.legend ?? null;
-  const toLegend: Made = { id: 'legend', icon: 'info', text: `${label}…`, press: () => reachControl([label]) };
+  const toLegend: ActionDraft = { id: 'legend', icon: 'info', text: `${label}…`, press: () => focusControl([label]) };
   return [
     ...(legendSwitch === null && controlNamed([label]) !== null ? [toLegend] : turning('info', label, legendSwitch)),
     ...turning('panel', words.palette.besideStage, panel),
@@ -62,7 +66,10 @@ function switchActions(
   ];
 }
 
-function zoomActions({ stage: { zoom: texts }, palette }: PanelDictionary, ports: Ports): readonly Made[] {
+function zoomActions(
+  { stage: { zoom: texts }, palette }: PanelDictionary,
+  ports: PaletteHandles,
+): readonly ActionDraft[] {
   if (ports.zoom === undefined) return [];
   const icons = { in: 'plus', out: 'minus', whole: 'whole' } as const;
   // Look up the handle on press, because the stage may have been laid out again since the palette opened.
@@ -79,11 +86,11 @@ function zoomActions({ stage: { zoom: texts }, palette }: PanelDictionary, ports
 function shownFlowActions(
   { store }: Playground,
   { flow: words, palette }: PanelDictionary,
-  ports: Ports,
-): readonly Made[] {
+  ports: PaletteHandles,
+): readonly ActionDraft[] {
   if (ports.flow === undefined) return [];
-  const change = (part: Partial<FlowLook>): void =>
-    changeLook(store, { flow: { ...store.getState().look.flow, ...part } });
+  const change = (part: Partial<FlowUiState>): void =>
+    setUiState(store, { flow: { ...store.getState().look.flow, ...part } });
   const folds = (): readonly number[] =>
     store
       .getState()
@@ -102,14 +109,14 @@ function shownFlowActions(
 }
 
 /** Returns actions that collapse or expand the rows of the open panels. */
-function rowActions(words: PanelDictionary, ports: Ports): readonly PaletteAction[] {
+function rowActions(words: PanelDictionary, ports: PaletteHandles): readonly PaletteAction[] {
   const { palette, files } = words;
   const folding = (
     subject: string,
-    port: Extract<keyof Ports, `${string}Rows`>,
+    port: Extract<keyof PaletteHandles, `${string}Rows`>,
     hint = '',
   ): readonly PaletteAction[] => {
-    const made = (way: Parameters<FoldAll>[0], icon: Made['icon']): Made => ({
+    const made = (way: Parameters<CollapseAll>[0], icon: ActionDraft['icon']): ActionDraft => ({
       id: `${way} ${port}`,
       icon,
       text: palette[way],
@@ -117,17 +124,17 @@ function rowActions(words: PanelDictionary, ports: Ports): readonly PaletteActio
       also: palette.also[way],
       press: () => ports[port]?.(way),
     });
-    return ports[port] === undefined ? [] : about(subject, [made('unfold', 'plus'), made('fold', 'minus')]);
+    return ports[port] === undefined ? [] : withSubject(subject, [made('unfold', 'plus'), made('fold', 'minus')]);
   };
   const count = ports.earlierEvents?.count ?? 0;
-  const earlier: Made = {
+  const earlier: ActionDraft = {
     id: 'earlier',
     icon: 'previous',
     text: words.narrator.earlier(count),
     press: () => ports.earlierEvents?.show(),
   };
   return [
-    ...about(panelText(words, 'events'), count === 0 ? [] : [earlier]),
+    ...withSubject(panelText(words, 'events'), count === 0 ? [] : [earlier]),
     ...folding(panelText(words, 'znodes'), 'znodeRows'),
     ...folding(panelText(words, 'metrics'), 'metricRows'),
     ...folding(files.title, 'fileRows', files.treeLabel),
@@ -136,13 +143,13 @@ function rowActions(words: PanelDictionary, ports: Ports): readonly PaletteActio
   ];
 }
 
-function timelineActions({ store }: Playground, { timeline, stage }: PanelDictionary): readonly Made[] {
+function timelineActions({ store }: Playground, { timeline, stage }: PanelDictionary): readonly ActionDraft[] {
   const texts = { in: timeline.zoomIn, out: timeline.zoomOut };
   return zoomSteps(
     TIMELINE_ZOOMS.toReversed(),
     store.getState().look.timelineZoom,
     { texts, also: stage.zoom },
-    (timelineZoom) => changeLook(store, { timelineZoom }),
+    (timelineZoom) => setUiState(store, { timelineZoom }),
   );
 }
 
@@ -156,7 +163,7 @@ function filterActions(playground: Playground, words: PanelDictionary): readonly
     hint = '',
     instead: readonly string[] = [],
   ): readonly PaletteAction[] =>
-    about(
+    withSubject(
       panelText(words, panel),
       labels.map((label) =>
         controlAction(playground, {
@@ -184,7 +191,7 @@ function filterActions(playground: Playground, words: PanelDictionary): readonly
   ];
 }
 
-function dataActions({ znodes: words }: PanelDictionary, { rawData = null }: Ports): readonly Made[] {
+function dataActions({ znodes: words }: PanelDictionary, { rawData = null }: PaletteHandles): readonly ActionDraft[] {
   if (rawData === null) return [];
   return [
     {
@@ -197,7 +204,7 @@ function dataActions({ znodes: words }: PanelDictionary, { rawData = null }: Por
   ];
 }
 
-function serverActions(playground: Playground, words: PanelDictionary): readonly Made[] {
+function serverActions(playground: Playground, words: PanelDictionary): readonly ActionDraft[] {
   const { store } = playground;
   return store.getState().view.quorum.servers.map(({ host }) => ({
     id: host,
@@ -207,35 +214,39 @@ function serverActions(playground: Playground, words: PanelDictionary): readonly
     press: () => {
       playground.askWhy(null);
       showPanel(store, 'znodes');
-      changeLook(store, { znodes: { ...store.getState().look.znodes, host } });
+      setUiState(store, { znodes: { ...store.getState().look.znodes, host } });
     },
   }));
 }
 
 /** Returns the Files panel's actions while it is open. */
-function fileActions({ store }: Playground, { files: words }: PanelDictionary, { phone }: Ports): readonly Made[] {
+function fileActions(
+  { store }: Playground,
+  { files: words }: PanelDictionary,
+  { phone }: PaletteHandles,
+): readonly ActionDraft[] {
   const { look, files } = store.getState();
   const open = look.files;
   if (open === null) return [];
-  const control = (label: string): Made => ({
+  const control = (label: string): ActionDraft => ({
     id: label,
     icon: 'eye',
     text: label.endsWith('…') ? label : `${label}…`,
     press: () => {
-      changeLook(store, { phonePart: 'files' });
-      reachControl([label]);
+      setUiState(store, { phonePart: 'files' });
+      focusControl([label]);
     },
   });
   const { previous = null, next = null } = (open.dropped === null ? files?.chosen : null) ?? {};
   const hasBytes = ((open.dropped ?? files?.chosen)?.bytes.length ?? 0) > 0;
-  const part = (icon: Made['icon'], text: string, from: number | null): readonly Made[] =>
-    from === null ? [] : [{ id: text, icon, text, press: () => changeLook(store, { files: { ...open, from } }) }];
+  const part = (icon: ActionDraft['icon'], text: string, from: number | null): readonly ActionDraft[] =>
+    from === null ? [] : [{ id: text, icon, text, press: () => setUiState(store, { files: { ...open, from } }) }];
   // Below the stage, the generic close action applies instead.
-  const close: Made = {
+  const close: ActionDraft = {
     id: 'close',
     icon: 'cross',
     text: words.close,
-    press: () => changeLook(store, { files: null }),
+    press: () => setUiState(store, { files: null }),
   };
   return [
     ...part('previous', words.earlier, previous),

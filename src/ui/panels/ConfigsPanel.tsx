@@ -1,19 +1,19 @@
 import { useId, useMemo, useState } from 'react';
 import { configRows, configSubjects, type ConfigRow } from '../../projection/configs/config-rows.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { isChecked } from '../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
-import { usePanelWords } from '../context/use-panel-words.ts';
+import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { allowedLossEn, invariantsEn, oldBugLossEn } from '../i18n/invariants-en.ts';
 import { allowedLossKo, invariantsKo, oldBugLossKo } from '../i18n/invariants-ko.ts';
 import { ConfigItem } from './configs/ConfigItem.tsx';
-import { meaningOf } from './configs/meaning.ts';
+import { describeConfig } from './configs/config-description.ts';
 import { keyOf, nameOf } from './configs/subject-names.ts';
-import { OldRules } from './OldRules.tsx';
+import { LegacyBehaviours } from './LegacyBehaviours.tsx';
 
 /** Shows the invariants, then each config's effective value, source, Kafka default and description. */
 export function ConfigsPanel() {
-  const words = usePanelWords().configs;
+  const words = usePanelStrings().configs;
   const configs = usePlayground((state) => state.view.configs);
   const topics = usePlayground((state) => state.view.topics);
   const language = usePlayground((state) => state.preferences.language);
@@ -28,7 +28,7 @@ export function ConfigsPanel() {
     () => (subject === undefined ? [] : configRows({ configs, topics }, subject)),
     [configs, topics, subject],
   );
-  const found = rows.filter((row) => matches(row, search, (one) => meaningOf(one, words, language)));
+  const found = rows.filter((row) => matches(row, search, (one) => describeConfig(one, words, language)));
   const idle = found.filter((row) => !row.obeyed && row.source === 'kafka');
   const shown = showsIdle || search !== '' ? found : found.filter((row) => !idle.includes(row));
   const hasInvariants = usePlayground(isChecked);
@@ -36,7 +36,7 @@ export function ConfigsPanel() {
   if (!hasInvariants) return null;
   return (
     <>
-      <OldRules />
+      <LegacyBehaviours />
       <Invariants />
       <section className="sec configs" aria-label={words.whose}>
         <div className="config-tools">
@@ -44,7 +44,7 @@ export function ConfigsPanel() {
           <select
             id={`${id}-whose`}
             value={subject === undefined ? '' : keyOf(subject)}
-            onChange={(event) => changeLook(store, { configsOf: event.currentTarget.value })}
+            onChange={(event) => setUiState(store, { configsOf: event.currentTarget.value })}
           >
             {subjects.map((one) => (
               <option key={keyOf(one)} value={keyOf(one)}>
@@ -102,7 +102,7 @@ const ALLOWED_LOSS = { en: allowedLossEn, ko: allowedLossKo };
 const OLD_BUG_LOSS = { en: oldBugLossEn, ko: oldBugLossKo };
 
 function Invariants() {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const invariants = usePlayground((state) => state.view.invariants);
   const claims = usePlayground((state) => CLAIMS[state.preferences.language]);
   const holding = invariants.filter((row) => row.holds).length;

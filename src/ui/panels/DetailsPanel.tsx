@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react';
 import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
 import { messageCountOf, type BrokerView, type MessageView, type ZooKeeperServerView } from '../../projection/view.ts';
-import { byteSize } from '../../projection/narration/words.ts';
+import { byteSize } from '../../projection/narration/format.ts';
 import { brokerByHost, linkBetween } from '../../app/store/selectors.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Pairs, type Pair } from '../components/Pairs.tsx';
 import type { Dictionary } from '../i18n/en.ts';
-import { keepPlaces } from '../layout/keep-places.ts';
+import { assignStableSlots } from '../layout/stable-slots.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { MessagePanel } from './message/MessagePanel.tsx';
-import { useOpened } from './message/use-opened.ts';
+import { useOpenedMessage } from './message/use-opened-message.ts';
 import { MachineActions } from '../menus/MachineActions.tsx';
 import { WhyButton } from './why/WhyButton.tsx';
 import { tagText } from '../stage/tag-text.ts';
@@ -18,7 +18,7 @@ import { EventSteps } from '../timeline/EventSteps.tsx';
 
 /** Shows the details of the selected item. */
 export function DetailsPanel() {
-  const words = useWords();
+  const words = useStrings();
   const selected = usePlayground((state) => state.look.selected);
   if (selected === null) return <NothingSelected />;
   switch (selected.kind) {
@@ -34,12 +34,12 @@ export function DetailsPanel() {
 /** Lists the in-flight messages when nothing is selected, as an accessible form of the stage's packets. */
 function NothingSelected() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   useAllMessages();
   const messages = usePlayground((state) => state.view.messages);
   const count = usePlayground((state) => messageCountOf(state.view));
   const [places, setPlaces] = useState<readonly (number | null)[]>([]);
-  const next = keepPlaces(
+  const next = assignStableSlots(
     places,
     messages.map((message) => message.id),
     LISTED_MESSAGES,
@@ -59,7 +59,7 @@ function NothingSelected() {
               <button
                 type="button"
                 className="link"
-                onClick={() => changeLook(playground.store, { selected: { kind: 'message', id: message.id } })}
+                onClick={() => setUiState(playground.store, { selected: { kind: 'message', id: message.id } })}
               >
                 {tagText(message, words.stage.tag)}
               </button>
@@ -83,7 +83,7 @@ function useAllMessages(): void {
 }
 
 function MachineDetails({ host }: { readonly host: string }) {
-  const words = useWords();
+  const words = useStrings();
   const broker = usePlayground((state) => brokerByHost(state.view, host));
   const server = usePlayground((state) => state.view.quorum.servers.find((row) => row.host === host) ?? null);
   const producer = usePlayground((state) => state.view.producers.find((row) => row.host === host) ?? null);
@@ -218,7 +218,7 @@ function ProducerDetails({ producer, words }: { readonly producer: ProducerView;
           [details.lastError, producer.lastError ?? details.none],
         ]}
       />
-      <button type="button" className="link" onClick={() => changeLook(playground.store, { dialog: 'compareCodecs' })}>
+      <button type="button" className="link" onClick={() => setUiState(playground.store, { dialog: 'compareCodecs' })}>
         {words.codecs.open}
       </button>
       <h3>{details.leaders}</h3>
@@ -266,7 +266,7 @@ function ConsumerDetails({ consumer, words }: { readonly consumer: ConsumerView;
 }
 
 function LinkDetails({ a, b }: { readonly a: string; readonly b: string }) {
-  const words = useWords();
+  const words = useStrings();
   const link = usePlayground((state) => linkBetween(state.view, a, b));
   const cut = link !== null && link.cut !== 'no';
   return (
@@ -279,7 +279,7 @@ function LinkDetails({ a, b }: { readonly a: string; readonly b: string }) {
 
 /** Shows the full message if the session can open it, and otherwise the summary from the view. */
 function MessageDetails({ id, words }: { readonly id: number; readonly words: Dictionary }) {
-  const opened = useOpened(id);
+  const opened = useOpenedMessage(id);
   const message = usePlayground((state) => state.view.messages.find((row) => row.id === id) ?? null);
   useAllMessages();
   if (opened !== null && opened !== undefined) return <MessagePanel key={id} opened={opened} />;

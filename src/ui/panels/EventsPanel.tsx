@@ -3,11 +3,11 @@ import { EVENT_SUBJECTS, partitionOf, subjectOf } from '../../projection/narrati
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
-import { usePort } from '../context/ports.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePaletteHandle } from '../context/palette-handles.ts';
 import { clockText } from '../layout/timeline-layout.ts';
-import { Told } from '../narrator/Narrator.tsx';
-import { EVERYTHING, logOf, type LogFilter } from '../narrator/log.ts';
+import { NarratedSentence } from '../narrator/Narrator.tsx';
+import { NO_FILTER, filterLog, type LogFilter } from '../narrator/log.ts';
 import { showEvent } from './why/show-step.ts';
 import { WhyButton } from './why/WhyButton.tsx';
 
@@ -16,15 +16,15 @@ const SHOWN = 60;
 /** Lists the notable events, newest first. Clicking one seeks to it. */
 export function EventsPanel() {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = useWords();
+  const words = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const events = usePlayground((state) => state.view.events);
-  const [filter, setFilter] = useState(EVERYTHING);
+  const [filter, setFilter] = useState(NO_FILTER);
   const [most, setMost] = useState(SHOWN);
-  const log = useMemo(() => logOf(servers, events, filter, language), [servers, events, filter, language]);
+  const log = useMemo(() => filterLog(servers, events, filter, language), [servers, events, filter, language]);
   const earlier =
     log.length > most ? { count: Math.min(SHOWN, log.length - most), show: () => setMost(most + SHOWN) } : null;
-  usePort('earlierEvents', earlier);
+  usePaletteHandle('earlierEvents', earlier);
   if (events.length === 0) return <p className="empty">{words.panel.noEvents}</p>;
   return (
     <>
@@ -32,7 +32,7 @@ export function EventsPanel() {
       {log.length === 0 ? (
         <p className="empty">
           {words.narrator.noneFound}{' '}
-          <button type="button" className="link" onClick={() => setFilter(EVERYTHING)}>
+          <button type="button" className="link" onClick={() => setFilter(NO_FILTER)}>
             {words.narrator.showAll}
           </button>
         </p>
@@ -54,7 +54,7 @@ export function EventsPanel() {
 function LogLine({ told }: { readonly told: EventView }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const sentence = narrate(servers, language, told);
   return (
@@ -67,7 +67,7 @@ function LogLine({ told }: { readonly told: EventView }) {
       >
         <span className="mono">{clockText(told.atUs, 'millis')}</span>
         <span className="event-told">
-          <Told sentence={sentence} />
+          <NarratedSentence sentence={sentence} />
         </span>
       </button>
       <WhyButton question={{ kind: 'event', id: told.id }} about={plainText(sentence)} />
@@ -82,7 +82,7 @@ interface LogFiltersProps {
 }
 
 function LogFilters({ events, filter, onChange }: LogFiltersProps) {
-  const words = useWords();
+  const words = useStrings();
   const present = useMemo(
     () => ({
       subjects: new Set(events.map(subjectOf)),

@@ -22,9 +22,9 @@ const OWN: Readonly<Record<string, string>> = { opacity: '1', 'stop-color': '#00
 const NAMES = [...Object.keys(INHERITED), ...Object.keys(OWN)];
 
 /** An element's style as SVG 1.1 attributes, with opaque colours, separate opacities and unitless lengths. */
-type PlainLook = Readonly<Record<string, string>>;
+type PlainStyle = Readonly<Record<string, string>>;
 
-export function plainLook(style: CSSStyleDeclaration): PlainLook {
+export function plainStyle(style: CSSStyleDeclaration): PlainStyle {
   const look: Record<string, string> = {};
   for (const name of NAMES) look[name] = style.getPropertyValue(name).replaceAll(/(?<=\d)px/g, '');
   for (const [name, opacity] of [
@@ -40,7 +40,7 @@ export function plainLook(style: CSSStyleDeclaration): PlainLook {
 }
 
 /** Returns the attributes that differ from what the element inherits. `parent` is null at the root. */
-export function plainAttributes(look: PlainLook, parent: PlainLook | null): readonly (readonly [string, string])[] {
+export function plainAttributes(look: PlainStyle, parent: PlainStyle | null): readonly (readonly [string, string])[] {
   return Object.entries(look).filter(
     ([name, value]) => value !== '' && value !== (OWN[name] ?? (parent ?? INHERITED)[name]),
   );

@@ -1,5 +1,5 @@
 import type { PageTools } from '../context/playground-context.tsx';
-import { captionOf, stagePicture } from './stage-picture.ts';
+import { captionOf, exportStageImage } from './stage-image.ts';
 
 /**
  * Makes the page print as one sheet with a light-themed image and its narration. The live page prints badly, because
@@ -8,12 +8,12 @@ import { captionOf, stagePicture } from './stage-picture.ts';
 export function printAsSheet({ playground, packets }: Pick<PageTools, 'playground' | 'packets'>): () => void {
   const sheet = Object.assign(document.createElement('div'), { className: 'print-sheet' });
   const before = (): void => {
-    const picture = stagePicture({ theme: 'light', caption: captionOf(playground.store.getState()), packets });
+    const picture = exportStageImage({ theme: 'light', caption: captionOf(playground.store.getState()), packets });
     if (picture === null) return;
-    const told = Array.from(document.querySelectorAll('.narrator-line, .standing'), ({ textContent }) =>
+    const narration = Array.from(document.querySelectorAll('.narrator-line, .standing'), ({ textContent }) =>
       Object.assign(document.createElement('p'), { textContent }),
     );
-    sheet.replaceChildren(new DOMParser().parseFromString(picture.svg, 'image/svg+xml').documentElement, ...told);
+    sheet.replaceChildren(new DOMParser().parseFromString(picture.svg, 'image/svg+xml').documentElement, ...narration);
     // Prepend it, so that its gradients and clip paths take priority over the hidden page's, which have the same ids.
     document.body.prepend(sheet);
   };

@@ -1,10 +1,10 @@
-import { useWords } from '../context/playground-context.tsx';
+import { useStrings } from '../context/playground-context.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { isMac, keyText, SHORTCUTS } from './shortcuts.ts';
 
 /** Lists the keyboard shortcuts. */
 export function ShortcutsDialog() {
-  const words = useWords().shortcuts;
+  const words = useStrings().shortcuts;
   const onMac = isMac();
   return (
     <Modal title={words.title}>

@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { startPlayground, type Playground } from '../../app/playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { en } from '../i18n/en.ts';
 import { handleKey, keyText, SHORTCUTS } from './shortcuts.ts';
 
@@ -31,7 +31,7 @@ async function press(
   });
   await Promise.resolve();
   const { store } = playground;
-  if (dialog !== undefined) changeLook(store, { dialog });
+  if (dialog !== undefined) setUiState(store, { dialog });
   const target = on === 'page' ? document.body : document.body.appendChild(document.createElement(on));
   const event = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...held });
   target.dispatchEvent(event);

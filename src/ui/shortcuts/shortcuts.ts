@@ -2,8 +2,8 @@ import type { Playground } from '../../app/playground.ts';
 import { SPEEDS } from '../../runtime/api/session.ts';
 import { ANY_EVENT } from '../../runtime/api/time.ts';
 import { openPanels, showPanel, showView } from '../../app/store/panels.ts';
-import { changeLook, type DialogName } from '../../app/store/playground-store.ts';
-import { playsOn } from '../../app/store/selectors.ts';
+import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { PANEL_TABS } from '../../scenario/links/view-state.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
@@ -19,14 +19,14 @@ export interface Shortcut {
   /** Null if the focused component handles the key itself. */
   readonly press: ((playground: Playground, key: string) => void) | null;
   /** True if the shortcut is unavailable in an embedded page. */
-  readonly isOfWholePage?: boolean;
+  readonly needsFullPage?: boolean;
 }
 
 /** All shortcuts, used by both the shortcuts dialog and `handleKey`. */
 export const SHORTCUTS: readonly Shortcut[] = [
-  { id: 'palette', keys: ['Mod+K'], yieldsTo: 'never', press: opening('palette'), isOfWholePage: true },
-  { id: 'sheet', keys: ['?'], yieldsTo: 'typing', press: opening('shortcuts'), isOfWholePage: true },
-  { id: 'glossary', keys: ['g'], yieldsTo: 'typing', press: opening('glossary'), isOfWholePage: true },
+  { id: 'palette', keys: ['Mod+K'], yieldsTo: 'never', press: dialogOpener('palette'), needsFullPage: true },
+  { id: 'sheet', keys: ['?'], yieldsTo: 'typing', press: dialogOpener('shortcuts'), needsFullPage: true },
+  { id: 'glossary', keys: ['g'], yieldsTo: 'typing', press: dialogOpener('glossary'), needsFullPage: true },
   { id: 'play', keys: [' '], yieldsTo: 'control', press: playOrPause },
   { id: 'next', keys: ['n'], yieldsTo: 'typing', press: ({ session }) => session.stepToNextEvent(ANY_EVENT) },
   { id: 'previous', keys: ['p'], yieldsTo: 'typing', press: ({ session }) => session.stepToPreviousEvent(ANY_EVENT) },
@@ -34,19 +34,19 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { id: 'faster', keys: ['.'], yieldsTo: 'typing', press: (playground) => changeSpeed(playground, 1) },
   { id: 'undo', keys: ['Mod+Z'], yieldsTo: 'typing', press: ({ session }) => session.undo() },
   { id: 'redo', keys: ['Mod+Shift+Z'], yieldsTo: 'typing', press: ({ session }) => session.redo() },
-  { id: 'flow', keys: ['f'], yieldsTo: 'typing', press: otherView, isOfWholePage: true },
+  { id: 'flow', keys: ['f'], yieldsTo: 'typing', press: otherView, needsFullPage: true },
   {
     id: 'panels',
     keys: PANEL_TABS.slice(0, 9).map((_, i) => String(i + 1)),
     yieldsTo: 'typing',
     press: openPanel,
-    isOfWholePage: true,
+    needsFullPage: true,
   },
   {
     id: 'leave',
     keys: ['Escape'],
     yieldsTo: 'never',
-    press: ({ store }) => changeLook(store, { menu: null, selected: null }),
+    press: ({ store }) => setUiState(store, { menu: null, selected: null }),
   },
   { id: 'move', keys: ['Tab'], yieldsTo: 'never', press: null },
   { id: 'open', keys: ['Enter'], yieldsTo: 'never', press: null },
@@ -56,12 +56,12 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { id: 'scrub', keys: ['ArrowLeft', 'ArrowRight'], yieldsTo: 'never', press: null },
 ];
 
-function opening(dialog: DialogName): (playground: Playground) => void {
-  return ({ store }) => changeLook(store, { menu: null, dialog });
+function dialogOpener(dialog: DialogName): (playground: Playground) => void {
+  return ({ store }) => setUiState(store, { menu: null, dialog });
 }
 
 function playOrPause({ store, session }: Playground): void {
-  if (playsOn(store.getState())) session.pause();
+  if (isTimeAdvancing(store.getState())) session.pause();
   else session.play();
 }
 
@@ -83,7 +83,7 @@ const FIELDS = 'input, select, textarea, [contenteditable]';
 const CONTROLS = `${FIELDS}, button, a, summary, [role="button"], [role="menu"]`;
 
 /** Runs a key's shortcut, unless the focused element or an open dialog takes the key. */
-export function handleKey(playground: Playground, event: KeyboardEvent, isWholePage: boolean): void {
+export function handleKey(playground: Playground, event: KeyboardEvent, isFullPage: boolean): void {
   const { look, phase } = playground.store.getState();
   const shortcut = SHORTCUTS.find(({ keys }) => keys.some((key) => isPressed(key, event)));
   const press = shortcut?.press ?? null;
@@ -91,11 +91,11 @@ export function handleKey(playground: Playground, event: KeyboardEvent, isWholeP
     shortcut === undefined ||
     press === null ||
     event.defaultPrevented ||
-    (shortcut.isOfWholePage === true && !isWholePage)
+    (shortcut.needsFullPage === true && !isFullPage)
   )
     return;
   if (look.dialog !== null && shortcut.id !== 'palette') return;
-  if ((phase === 'loading' || phase === 'failed') && shortcut.isOfWholePage !== true) return;
+  if ((phase === 'loading' || phase === 'failed') && shortcut.needsFullPage !== true) return;
   const others = { never: null, typing: FIELDS, control: CONTROLS }[shortcut.yieldsTo];
   if (others !== null && event.target instanceof Element && event.target.closest(others) !== null) return;
   if (shortcut.id !== 'leave') event.preventDefault();

@@ -1,10 +1,10 @@
 import { memo } from 'react';
-import { changeLook, type DialogName } from '../../app/store/playground-store.ts';
-import { usePage, useWords } from '../context/playground-context.tsx';
+import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { outlineOf, type Rect } from '../layout/geometry.ts';
-import { LEAST_NAMED_WIDTH } from './client-sizes.ts';
+import { MIN_WIDTH_FOR_NAME } from './client-sizes.ts';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
 
@@ -21,7 +21,7 @@ export const AddButton = memo(function AddButton({
   readonly more: number;
 }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   // The button already has a plus icon.
   const counted = words.stage.more(more).replace('+ ', '');
   // Prefer the count to the label, since the column identifies the button.
@@ -29,14 +29,14 @@ export const AddButton = memo(function AddButton({
     more === 0
       ? text
       : ([`${text} · ${counted}`, counted].find((one) => measure(one, { size: 12 }) <= box.width - 26) ?? counted);
-  const hasWord = box.width >= LEAST_NAMED_WIDTH;
+  const hasWord = box.width >= MIN_WIDTH_FOR_NAME;
   const textWidth = hasWord ? measure(label, { size: 12 }) + 18 : 12;
   const middle = box.y + box.height / 2;
   const x = box.x + Math.max(6, box.width / 2 - textWidth / 2);
   return (
     <Pressable
       data-button
-      press={() => changeLook(playground.store, { dialog })}
+      press={() => setUiState(playground.store, { dialog })}
       label={more > 0 ? `${words.stage.add(text)}, ${words.stage.more(more)}` : words.stage.add(text)}
       hit={
         <rect

@@ -1,22 +1,28 @@
 import { memo } from 'react';
 import type { BrokerView } from '../../projection/view.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { brokerByHost } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { CARD_PAD, type CardLayout } from '../layout/broker-card.ts';
 import { ROOMY_PHONE_CARD } from '../layout/phone-layout.ts';
 import type { PlacedCard } from '../layout/stage-types.ts';
-import { beliefOf, lookOf, silentLeader, type Belief, type BrokerLook } from './appearance.ts';
-import { BeliefBox } from './BeliefBox.tsx';
-import { stateWord, useChips } from './broker-chips.ts';
+import {
+  summarizeRole,
+  appearanceOfHost,
+  unresponsiveLeader,
+  type RoleSummary,
+  type BrokerAppearance,
+} from './appearance.ts';
+import { RoleBox } from './RoleBox.tsx';
+import { stateLabel, useChips } from './broker-chips.ts';
 import { CardButton } from './CardButton.tsx';
-import { CardFrame, ControllerMark, OtherwiseMark, STATE_INKS, StateGlyph } from './CardFrame.tsx';
+import { CardFrame, ControllerMark, DiffersMark, STATE_COLORS, StateGlyph } from './CardFrame.tsx';
 import { Chips } from './Chips.tsx';
 import { DenseCard } from './DenseCard.tsx';
-import { DiskBar, troubleColor } from './DiskBar.tsx';
-import { diskTrouble } from '../../app/store/disk-trouble.ts';
+import { DiskBar, faultColor } from './DiskBar.tsx';
+import { diskFaultOf } from '../../app/store/disk-fault.ts';
 import { Pressable } from './Pressable.tsx';
 import { Replicas } from './Replicas.tsx';
 import { SvgText } from './SvgText.tsx';
@@ -29,54 +35,54 @@ interface BrokerCardProps {
   readonly focus: string | null;
   readonly form: 'wide' | 'phone';
   /** True in a large cluster, where dense cards have no button. */
-  readonly isInCrowd: boolean;
+  readonly isInDenseLayout: boolean;
 }
 
 /** The bottom of the chip row. The tanks use the space below it. */
 const CHIPS_BOTTOM = 58;
 /** This is narrower than any card between the client columns. */
-const LEAST_FOR_BUTTON = 140;
+const MIN_WIDTH_FOR_BUTTON = 140;
 
 /** Draws a broker with as much detail as fits. */
 export const BrokerCard = memo(function BrokerCard(props: BrokerCardProps) {
-  const { placed, card, focus, scale, isInCrowd } = props;
+  const { placed, card, focus, scale, isInDenseLayout } = props;
   return (
     <g transform={`translate(${placed.x} ${placed.y}) scale(${scale})`} data-host={placed.host}>
       {card.density === 'dense' ? (
-        <DenseCard placed={placed} card={card} focus={focus} hasButton={!isInCrowd} />
+        <DenseCard placed={placed} card={card} focus={focus} hasButton={!isInDenseLayout} />
       ) : (
-        <WholeCard {...props} />
+        <TankCard {...props} />
       )}
     </g>
   );
 });
 
 /** Draws a card with tanks from the broker's own state, and marks any difference from the committed metadata. */
-function WholeCard({ placed, card, focus, form }: BrokerCardProps) {
+function TankCard({ placed, card, focus, form }: BrokerCardProps) {
   const broker = usePlayground((state) => brokerByHost(state.view, placed.host));
-  const look = usePlayground((state) => lookOf(state.view, placed.host));
+  const look = usePlayground((state) => appearanceOfHost(state.view, placed.host));
   const metadata = usePlayground((state) => state.view.metadata);
   const partitions = usePlayground((state) => state.view.partitions);
   const isSelected = usePlayground(
     (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === placed.host,
   );
-  const silent = usePlayground((state) => silentLeader(state.view, focus));
+  const silent = usePlayground((state) => unresponsiveLeader(state.view, focus));
   const differs = usePlayground((state) => state.compared?.hosts.has(placed.host) === true);
-  const words = useWords();
+  const words = useStrings();
   if (broker === null || look === null) return null;
   const partition = partitions.find((row) => row.key === focus) ?? null;
   const replica = broker.replicas.find((row) => row.key === focus) ?? null;
   const isLeaderSilent = silent !== null && silent !== broker.brokerId;
   const belief =
-    partition === null ? null : beliefOf(words, { broker, replica, partition, metadata, look, isLeaderSilent });
+    partition === null ? null : summarizeRole(words, { broker, replica, partition, metadata, look, isLeaderSilent });
   return (
     <>
       <CardFrame look={look} width={card.width} height={card.height} isSelected={isSelected} />
-      {differs ? <OtherwiseMark width={card.width} height={card.height} /> : null}
+      {differs ? <DiffersMark width={card.width} height={card.height} /> : null}
       <CardHeader broker={broker} look={look} card={card} form={form} belief={belief} />
       <Replicas broker={broker} look={look} card={card} focus={focus} form={form} />
-      {belief === null || card.beliefHeight === 0 ? null : (
-        <BeliefBox belief={belief} card={card} form={form} look={look} words={words} />
+      {belief === null || card.roleHeight === 0 ? null : (
+        <RoleBox belief={belief} card={card} form={form} look={look} words={words} />
       )}
       {card.diskTop === null ? null : (
         <DiskBar broker={broker} isDead={look === 'dead'} top={card.diskTop} width={card.width} words={words} />
@@ -87,20 +93,20 @@ function WholeCard({ placed, card, focus, form }: BrokerCardProps) {
 
 interface HeaderProps {
   readonly broker: BrokerView;
-  readonly look: BrokerLook;
+  readonly look: BrokerAppearance;
   readonly card: CardLayout;
   readonly form: 'wide' | 'phone';
-  readonly belief: Belief | null;
+  readonly belief: RoleSummary | null;
 }
 
 /** Draws the state, name and button. Chips go below, or after the name on a compact card. */
 function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const chips = useChips(broker, look);
   const name = words.stage.broker(broker.brokerId);
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
-    changeLook(playground.store, {
+    setUiState(playground.store, {
       menu: { kind: 'machine', host: broker.host, peer: null, at },
       selected: { kind: 'machine', host: broker.host },
     });
@@ -112,18 +118,18 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
     belief: belief === null ? '' : `${belief.title}. ${belief.detail}`,
   });
   // A narrow card has a button only if it does something other than the header does.
-  const hasButton = form === 'wide' && (isDead || card.width >= LEAST_FOR_BUTTON);
+  const hasButton = form === 'wide' && (isDead || card.width >= MIN_WIDTH_FOR_BUTTON);
   // The narrowest card shows its icons beside the tank's cap.
   const isTight = form === 'phone' && card.width < ROOMY_PHONE_CARD;
-  const fontSize = isTight ? LEAST_TITLE : compact ? 14 : 15;
-  const marksRoom = compact && !isTight ? (broker.isController ? 20 : 0) + (diskTrouble(broker) === null ? 0 : 19) : 0;
+  const fontSize = isTight ? MIN_TITLE_SIZE : compact ? 14 : 15;
+  const marksRoom = compact && !isTight ? (broker.isController ? 20 : 0) + (diskFaultOf(broker) === null ? 0 : 19) : 0;
   const nameRoom = card.width - 34 - marksRoom - (hasButton ? 33 : isTight ? 0 : 4);
   const title = fittingTitle({ text: name, id: broker.brokerId, size: fontSize }, nameRoom);
   // Without a chip row, the state takes priority over the rack.
   const rack = !compact
     ? null
     : look !== 'live'
-      ? stateWord(words, look, broker.process)
+      ? stateLabel(words, look, broker.process)
       : broker.rack === null
         ? null
         : words.stage.rack(broker.rack);
@@ -163,7 +169,7 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
             y={rackBeside ? 25 : 34}
             text={rack}
             size={11}
-            color={STATE_INKS[look]}
+            color={STATE_COLORS[look]}
             room={nameRoom}
           />
         )}
@@ -183,35 +189,35 @@ function CardHeader({ broker, look, card, form, belief }: HeaderProps) {
 
 /** Marks a paused broker beside its tank's cap, because a phone card has no chip row. */
 function PausedNote({ card }: { readonly card: CardLayout }) {
-  const { paused } = useWords().stage.chips;
+  const { paused } = useStrings().stage.chips;
   const y = card.tankTop - 21;
   if (card.width < ROOMY_PHONE_CARD) return <Glyph name="pause" x={46} y={y} size={12} color="var(--ink-2)" />;
   return <SvgText x={60} y={y + 10} text={paused} size={11} bold color="var(--ink-2)" room={card.width - 62} />;
 }
 
-const LEAST_TITLE = 12;
+const MIN_TITLE_SIZE = 12;
 
 /** Fits the title without truncating the id: it shrinks the font first, then shows the id alone. */
 function fittingTitle(
   wish: { readonly text: string; readonly id: number; readonly size: number },
   room: number,
 ): { readonly text: string; readonly size: number } {
-  for (let size = wish.size; size >= LEAST_TITLE; size--)
+  for (let size = wish.size; size >= MIN_TITLE_SIZE; size--)
     if (measure(wish.text, { size, bold: true }) <= room) return { text: wish.text, size };
   return { text: String(wish.id), size: wish.size };
 }
 
 /** Shows the controller and disk fault icons on a card without a chip row. */
 function CompactMarks({ broker, x, y }: { readonly broker: BrokerView; readonly x: number; readonly y: number }) {
-  const words = useWords();
-  const trouble = diskTrouble(broker);
+  const words = useStrings();
+  const trouble = diskFaultOf(broker);
   return (
     <>
       {broker.isController ? <ControllerMark brokerId={broker.brokerId} x={x} y={y} size={16} /> : null}
       {trouble === null ? null : (
         <g>
           <title>{`${words.stage.diskTrouble.word(trouble)}: ${words.stage.diskTrouble.meaning(trouble)}`}</title>
-          <Glyph name="warning" x={x - (broker.isController ? 19 : 0)} y={y} size={16} color={troubleColor(trouble)} />
+          <Glyph name="warning" x={x - (broker.isController ? 19 : 0)} y={y} size={16} color={faultColor(trouble)} />
         </g>
       )}
     </>

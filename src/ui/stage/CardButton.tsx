@@ -1,19 +1,19 @@
-import { usePage, useWords } from '../context/playground-context.tsx';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
-import { pressable, type PressPlace } from '../interactions/press.ts';
+import { pressable, type PressPoint } from '../interactions/press.ts';
 
 interface CardButtonProps {
   readonly broker: { readonly host: string; readonly brokerId: number };
   readonly isDead: boolean;
   readonly x: number;
   readonly y: number;
-  readonly openMenu: (at: PressPlace) => void;
+  readonly openMenu: (at: PressPoint) => void;
 }
 
 /** Opens a broker's menu, or starts the broker if it is down. */
 export function CardButton({ broker, isDead, x, y, openMenu }: CardButtonProps) {
   const { playground } = usePage();
-  const { stage } = useWords();
+  const { stage } = useStrings();
   const name = stage.broker(broker.brokerId);
   const start = (): void => void playground.session.send({ type: 'start', machine: broker.host });
   return (

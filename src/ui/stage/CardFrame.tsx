@@ -1,7 +1,7 @@
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
-import type { BrokerLook } from './appearance.ts';
+import type { BrokerAppearance } from './appearance.ts';
 import { SvgText } from './SvgText.tsx';
 
 interface Frame {
@@ -13,7 +13,7 @@ interface Frame {
 }
 
 /** Each state has its own outline and icon, so it does not rely on colour. */
-const FRAMES: Readonly<Record<BrokerLook, Frame>> = {
+const FRAMES: Readonly<Record<BrokerAppearance, Frame>> = {
   live: { fill: 'var(--card)', stroke: 'var(--line)', weight: 1.2, icon: null },
   dead: { fill: 'var(--bg-2)', stroke: 'var(--dead)', weight: 1.5, dash: '6 5', icon: 'cross' },
   zombie: { fill: 'var(--card)', stroke: 'var(--stale)', weight: 1.5, icon: 'ghost' },
@@ -24,7 +24,7 @@ const FRAMES: Readonly<Record<BrokerLook, Frame>> = {
 };
 
 /** The text colour for each state. */
-export const STATE_INKS: Readonly<Record<BrokerLook, string>> = {
+export const STATE_COLORS: Readonly<Record<BrokerAppearance, string>> = {
   live: 'var(--ink-3)',
   dead: 'var(--out)',
   zombie: 'var(--stale)',
@@ -35,7 +35,7 @@ export const STATE_INKS: Readonly<Record<BrokerLook, string>> = {
 };
 
 interface CardFrameProps {
-  readonly look: BrokerLook;
+  readonly look: BrokerAppearance;
   readonly width: number;
   readonly height: number;
   readonly isSelected: boolean;
@@ -127,10 +127,10 @@ export function FrameShape({ look, width, height }: Omit<CardFrameProps, 'isSele
 }
 
 /** Draws a dot for a healthy machine and an icon for any other state. */
-export function StateGlyph({ look }: { readonly look: BrokerLook }) {
+export function StateGlyph({ look }: { readonly look: BrokerAppearance }) {
   const { icon } = FRAMES[look];
   if (icon === null) return <circle cx={18} cy={20} r={5} fill="var(--isr)" />;
-  return <Glyph name={icon} x={10} y={12} size={16} color={STATE_INKS[look]} weight={2} />;
+  return <Glyph name={icon} x={10} y={12} size={16} color={STATE_COLORS[look]} weight={2} />;
 }
 
 /** Draws the controller icon, pink and struck through if ZooKeeper names another controller or none. */
@@ -159,8 +159,8 @@ export function ControllerMark({
 }
 
 /** Marks a broker that differs in the compared branch. */
-export function OtherwiseMark({ width, height }: { readonly width: number; readonly height: number }) {
-  const words = useWords();
+export function DiffersMark({ width, height }: { readonly width: number; readonly height: number }) {
+  const words = useStrings();
   return (
     <g>
       <title>{words.time.differs}</title>

@@ -14,9 +14,9 @@ export interface Chip {
 
 const HEIGHT = 20;
 const GAP = 5;
-const ICON_ROOM = 16;
+const ICON_WIDTH = 16;
 const PAD = 14;
-const LEAST_WIDTH = 34;
+const MIN_WIDTH = 34;
 
 /** Draws chips in one row. The last one that fits is reduced to its icon or truncated, and the rest are omitted. */
 export const Chips = memo(function Chips({
@@ -49,9 +49,9 @@ function layoutChips(chips: readonly Chip[], room: number): PlacedChip[] {
   const placed: PlacedChip[] = [];
   let x = 0;
   for (const chip of chips) {
-    const rest = PAD + (chip.icon === undefined ? 0 : ICON_ROOM);
+    const rest = PAD + (chip.icon === undefined ? 0 : ICON_WIDTH);
     const style = { size: 11, bold: chip.bold === true };
-    if (room - x < LEAST_WIDTH) break;
+    if (room - x < MIN_WIDTH) break;
     const fitted = fitText(chip.text, style, { width: room - x - rest, measure });
     const text = fitted === chip.text || chip.icon === undefined ? fitted : '';
     const width = text === '' ? PAD + 12 : measure(text, style) + rest;
@@ -77,7 +77,7 @@ function ChipShape({ chip, x, y }: { readonly chip: PlacedChip; readonly x: numb
       />
       {chip.icon === undefined ? null : <Glyph name={chip.icon} x={x + 7} y={y + 4} size={12} color={chip.color} />}
       <text
-        x={x + 7 + (chip.icon === undefined ? 0 : ICON_ROOM)}
+        x={x + 7 + (chip.icon === undefined ? 0 : ICON_WIDTH)}
         y={y + HEIGHT / 2 + 4}
         style={{ fontSize: 11, fill: chip.color, fontWeight: chip.bold === true ? 700 : 400 }}
       >

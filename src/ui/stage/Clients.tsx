@@ -1,12 +1,12 @@
 import { memo, useMemo } from 'react';
 import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
-import { unreadOf } from '../../projection/leading-replica.ts';
-import { remember } from '../../projection/remember.ts';
+import { consumerLagOf } from '../../projection/leading-replica.ts';
+import { memoize } from '../../projection/memoize.ts';
 import type { PartitionView } from '../../projection/view.ts';
 import { showClient } from '../../app/store/panels.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useSampled, type Pace } from '../context/use-sampled.ts';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
@@ -15,15 +15,15 @@ import { clientPort } from '../layout/routes.ts';
 import type { ColumnBox, ColumnLayout } from '../layout/side-column.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { AddButton } from './AddButton.tsx';
-import { machineLook, type MachineLook } from './appearance.ts';
-import { stateWord } from './broker-chips.ts';
-import { Port } from './Cables.tsx';
-import { FrameShape, STATE_INKS } from './CardFrame.tsx';
-import { partitionTexts, rebalances, refusalOf, shownPositions } from './client-facts.ts';
+import { machineAppearance, type MachineAppearance } from './appearance.ts';
+import { stateLabel } from './broker-chips.ts';
+import { Port } from './NetworkLinks.tsx';
+import { FrameShape, STATE_COLORS } from './CardFrame.tsx';
+import { partitionTexts, rebalances, recentProduceError, shownPositions } from './client-status.ts';
 import {
   consumerHead,
-  LEAST_NAMED_WIDTH,
-  LEAST_ROOMY_WIDTH,
+  MIN_WIDTH_FOR_NAME,
+  MIN_WIDTH_FOR_LONG_NAME,
   lineY,
   nameStyle,
   nameY,
@@ -40,7 +40,7 @@ export const Clients = memo(function Clients({ layout }: { readonly layout: Stag
   const pace = layout.traffic === 'packets' ? 'exact' : 'sampled';
   const producers = useSampled((state) => state.view.producers, pace);
   const consumers = useSampled((state) => state.view.consumers, pace);
-  const words = useWords();
+  const words = useStrings();
   const { left, right } = layout;
   // Ports face the brokers. There are none without routes, and a phone draws them with its bus.
   const port = layout.traffic === 'matrix' || layout.form === 'phone' ? null : 'side';
@@ -118,7 +118,7 @@ function useSelect(host: string): {
     (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === host,
   );
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
-    changeLook(playground.store, {
+    setUiState(playground.store, {
       menu: { kind: 'machine', host, peer: null, at },
       selected: { kind: 'machine', host },
     });
@@ -128,7 +128,7 @@ function useSelect(host: string): {
 interface BoxFrameProps {
   readonly box: Rect;
   readonly isSelected: boolean;
-  readonly look: MachineLook;
+  readonly look: MachineAppearance;
 }
 
 function BoxFrame({ box, isSelected, look }: BoxFrameProps) {
@@ -202,16 +202,16 @@ const ProducerBox = memo(function ProducerBox({
   readonly box: ColumnBox;
   readonly port: PortSide;
 }) {
-  const words = useWords();
+  const words = useStrings();
   const focus = usePlayground(focusKey);
   const partitions = usePlayground((state) => state.view.partitions);
   const { isSelected, openMenu } = useSelect(producer.host);
-  const look = usePlayground((state) => machineLook(producer, state.view.brokers, state.view.links));
+  const look = usePlayground((state) => machineAppearance(producer, state.view.brokers, state.view.links));
   const rows = producerRows(producer, { focus, partitions, words });
   // An unhealthy producer shows its state instead of its request count.
-  const word = stateWord(words, look, producer.process);
-  if (word !== '') rows[rows.length - 2] = { name: word, value: '', color: STATE_INKS[look] };
-  const refusal = usePlayground((state) => refusalOf(state.view, producer.name));
+  const word = stateLabel(words, look, producer.process);
+  if (word !== '') rows[rows.length - 2] = { name: word, value: '', color: STATE_COLORS[look] };
+  const refusal = usePlayground((state) => recentProduceError(state.view, producer.name));
   const failed = producer.failedCount === 0 ? '' : `${words.stage.failed} ${producer.failedCount}`;
   const trouble = refusal === null ? failed : failed === '' ? words.stage.refused : `${words.stage.refused}, ${failed}`;
   const { compression } = producer;
@@ -232,7 +232,7 @@ const ProducerBox = memo(function ProducerBox({
       <Pressable
         press={openMenu}
         data-host={producer.host}
-        label={spoken(`${words.stage.producer} ${producer.name}`, [trouble, compression?.codec ?? '', size])}
+        label={accessibleName(`${words.stage.producer} ${producer.name}`, [trouble, compression?.codec ?? '', size])}
         hasMenu
         hit={<BoxFrame box={box} isSelected={isSelected} look={look} />}
       >
@@ -307,9 +307,9 @@ const ProducerBox = memo(function ProducerBox({
   );
 });
 
-function spoken(name: string, facts: readonly string[]): string {
-  const said = facts.filter((fact) => fact !== '').join(', ');
-  return said === '' ? name : `${name}: ${said}`;
+function accessibleName(name: string, facts: readonly string[]): string {
+  const details = facts.filter((fact) => fact !== '').join(', ');
+  return details === '' ? name : `${name}: ${details}`;
 }
 
 /** Returns the first text that fits, or an empty string. */
@@ -334,7 +334,7 @@ function producerRows(
   input: {
     readonly focus: string | null;
     readonly partitions: readonly PartitionView[];
-    readonly words: ReturnType<typeof useWords>;
+    readonly words: ReturnType<typeof useStrings>;
   },
 ): FactRow[] {
   const { stage } = input.words;
@@ -443,7 +443,7 @@ interface ConsumerBoxProps {
 }
 
 /** Memoised, so the list is unchanged while only the positions change. */
-const assignmentOf = remember((_box: ColumnBox, positions: ConsumerView['positions']) =>
+const assignmentOf = memoize((_box: ColumnBox, positions: ConsumerView['positions']) =>
   positions.map(({ key }) => ({ key })),
 );
 
@@ -452,21 +452,21 @@ function positionRow({ positions }: ConsumerView, key: string): FactRow {
 }
 
 const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, port: side, form }: ConsumerBoxProps) {
-  const words = useWords();
+  const words = useStrings();
   const focus = usePlayground(focusKey);
   const { isSelected, openMenu } = useSelect(consumer.host);
-  const look = usePlayground((state) => machineLook(consumer, state.view.brokers, state.view.links));
+  const look = usePlayground((state) => machineAppearance(consumer, state.view.brokers, state.view.links));
   const unread = useSampled(
-    ({ view }) => unreadOf(view, view.consumers.find(({ host }) => host === consumer.host) ?? consumer),
+    ({ view }) => consumerLagOf(view, view.consumers.find(({ host }) => host === consumer.host) ?? consumer),
     pace,
   );
   const assignment = assignmentOf(box, consumer.positions);
   const shown = useMemo(() => shownPositions(assignment, focus), [assignment, focus]);
   const partitions = useMemo(() => partitionTexts(assignment), [assignment]);
   const rows = shown.map(({ key }) => positionRow(consumer, key));
-  const word = stateWord(words, look, consumer.process);
+  const word = stateLabel(words, look, consumer.process);
   const differ = usePlayground(({ view }) => view.consumers.some(({ isolation }) => isolation !== consumer.isolation));
-  const isNarrow = box.form === 'line' && box.width < (differ ? LEAST_ROOMY_WIDTH : LEAST_NAMED_WIDTH);
+  const isNarrow = box.form === 'line' && box.width < (differ ? MIN_WIDTH_FOR_LONG_NAME : MIN_WIDTH_FOR_NAME);
   const { idle, joining } = isNarrow ? words.stage.memberShort : words.stage;
   const head = consumerHead({ name: consumer.name, number, width: box.width, isNarrow });
   const isNameless = head.name === '';
@@ -492,14 +492,17 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
   rows.push(
     word === ''
       ? { name: words.stage.unread, value: String(unread), color: unread > 0 ? 'var(--dirty)' : 'var(--ink-2)' }
-      : { name: word, value: '', color: STATE_INKS[look] },
+      : { name: word, value: '', color: STATE_COLORS[look] },
   );
   return (
     <g>
       <Pressable
         press={openMenu}
         data-host={consumer.host}
-        label={spoken(`${words.stage.consumer} ${consumer.name}`, partitions.slice(0, 1).map(words.stage.assigned))}
+        label={accessibleName(
+          `${words.stage.consumer} ${consumer.name}`,
+          partitions.slice(0, 1).map(words.stage.assigned),
+        )}
         hasMenu
         hit={<BoxFrame box={box} isSelected={isSelected} look={look} />}
       >
@@ -545,7 +548,7 @@ const ConsumerBox = memo(function ConsumerBox({ consumer, box, number, pace, por
 });
 
 function AdminBox({ host, box }: { readonly host: string; readonly box: Rect }) {
-  const words = useWords();
+  const words = useStrings();
   const { isSelected, openMenu } = useSelect(host);
   const hasSign = measure(words.stage.admin, { size: 12 }) <= box.width - 40;
   const inset = hasSign ? 32 : 11;
@@ -579,7 +582,7 @@ interface MoreButtonProps {
 /** Shows the number of clients hidden on a phone and opens the Clients panel. */
 const MoreButton = memo(function MoreButton({ line: { more: box, hiddenCount }, next, text, color }: MoreButtonProps) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   if (box === undefined || next === undefined) return null;
   const more = words.stage.more(hiddenCount);
   return (

@@ -1,20 +1,20 @@
 import { memo, useMemo } from 'react';
-import { partitionsByKey } from '../../projection/look-up.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { partitionsByKey } from '../../projection/lookup.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { brokerByHost } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import { measure } from '../interactions/measure.ts';
 import type { CardLayout } from '../layout/broker-card.ts';
-import { HEAD_TITLE, NOTE, placeHead } from '../layout/card-labels.ts';
+import { HEAD_TITLE, NOTE, placeCardHeader } from '../layout/card-labels.ts';
 import type { PlacedCard } from '../layout/stage-types.ts';
-import { lookOf } from './appearance.ts';
-import { stateWord } from './broker-chips.ts';
+import { appearanceOfHost } from './appearance.ts';
+import { stateLabel } from './broker-chips.ts';
 import { CardButton } from './CardButton.tsx';
-import { CardFrame, ControllerMark, OtherwiseMark, STATE_INKS, StateGlyph } from './CardFrame.tsx';
-import { countReplicas, type ReplicaCounts } from './field-marks.ts';
-import { FieldParts } from './FieldParts.tsx';
+import { CardFrame, ControllerMark, DiffersMark, STATE_COLORS, StateGlyph } from './CardFrame.tsx';
+import { countReplicas, type ReplicaCounts } from './grid-marks.ts';
+import { ReplicaGridOverlay } from './ReplicaGridOverlay.tsx';
 import { LostMark } from './LostMark.tsx';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
@@ -30,7 +30,7 @@ interface DenseCardProps {
 /** Draws a broker in the dense layout with its state and replica counts. A separate layer paints the replica grid. */
 export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButton }: DenseCardProps) {
   const { host, brokerId } = placed;
-  const look = usePlayground((state) => lookOf(state.view, host));
+  const look = usePlayground((state) => appearanceOfHost(state.view, host));
   const process = usePlayground((state) => brokerByHost(state.view, host)?.process ?? 'off');
   const rack = usePlayground((state) => brokerByHost(state.view, host)?.rack ?? null);
   const isController = usePlayground((state) => brokerByHost(state.view, host)?.isController === true);
@@ -42,19 +42,19 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
   const counts = useMemo(() => countReplicas(brokerId, partitions), [brokerId, partitions]);
   const losses = usePlayground((state) => state.view.losses);
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   if (look === null) return null;
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
-    changeLook(playground.store, {
+    setUiState(playground.store, {
       menu: { kind: 'machine', host, peer: null, at },
       selected: { kind: 'machine', host },
     });
   const isDead = look === 'dead';
   const isCatchingUp = look === 'live' && counts.out > 0;
-  const calm = rack === null || card.width < LEAST_FOR_RACK ? '' : words.stage.rack(rack);
-  const behind = card.width < LEAST_FOR_PHRASE ? words.stage.crowd.lags : words.stage.crowd.catchingUp;
-  const word = isCatchingUp ? behind : look === 'live' ? calm : stateWord(words, look, process);
-  const head = placeHead(
+  const calm = rack === null || card.width < MIN_WIDTH_FOR_RACK_PX ? '' : words.stage.rack(rack);
+  const behind = card.width < MIN_WIDTH_FOR_PHRASE_PX ? words.stage.crowd.lags : words.stage.crowd.catchingUp;
+  const word = isCatchingUp ? behind : look === 'live' ? calm : stateLabel(words, look, process);
+  const head = placeCardHeader(
     { name: words.stage.broker(brokerId), brokerId, word, hasMark: isController, width: card.width },
     measure,
   );
@@ -69,7 +69,7 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
   return (
     <>
       <CardFrame look={look} width={card.width} height={card.height} isSelected={isSelected} />
-      {differs ? <OtherwiseMark width={card.width} height={card.height} /> : null}
+      {differs ? <DiffersMark width={card.width} height={card.height} /> : null}
       <Pressable
         press={openMenu}
         label={spoken}
@@ -104,11 +104,11 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
             y={21}
             text={head.word.text}
             size={NOTE.size}
-            color={isCatchingUp ? 'var(--dirty)' : STATE_INKS[look]}
+            color={isCatchingUp ? 'var(--dirty)' : STATE_COLORS[look]}
           />
         )}
         {look !== 'live' && head.word === null ? (
-          <SvgText x={9} y={38} text={word} size={NOTE.size} color={STATE_INKS[look]} room={lineWidth - 12} />
+          <SvgText x={9} y={38} text={word} size={NOTE.size} color={STATE_COLORS[look]} room={lineWidth - 12} />
         ) : (
           <Counts
             counts={counts}
@@ -121,18 +121,18 @@ export const DenseCard = memo(function DenseCard({ placed, card, focus, hasButto
       {hasButton ? (
         <CardButton broker={placed} isDead={isDead} x={card.width - 32.5} y={26.5} openMenu={openMenu} />
       ) : null}
-      {card.field === null ? null : <FieldParts brokerId={brokerId} field={card.field} focus={focus} />}
+      {card.field === null ? null : <ReplicaGridOverlay brokerId={brokerId} field={card.field} focus={focus} />}
     </>
   );
 });
 
 const HEAD_HEIGHT = 42;
 /** A narrower card shows only an abnormal state, not the rack. */
-const LEAST_FOR_RACK = 110;
+const MIN_WIDTH_FOR_RACK_PX = 110;
 /** A narrower card fits only one short word beside its name. */
-const LEAST_FOR_PHRASE = 165;
+const MIN_WIDTH_FOR_PHRASE_PX = 165;
 /** A narrower card shows one count: lost records, else out-of-sync replicas, else leaders. */
-const LEAST_FOR_TWO = 84;
+const MIN_WIDTH_FOR_TWO_COUNTS_PX = 84;
 
 interface CountsProps {
   readonly counts: ReplicaCounts;
@@ -160,7 +160,11 @@ function Counts({ counts, lostCount, width, isDead }: CountsProps) {
   ];
   const unusual = entries.filter(({ icon, count }) => icon === 'crown' || (icon !== 'check' && count > 0));
   const shown =
-    width < 130 ? unusual.slice(width < LEAST_FOR_TWO ? -1 : -2) : lostCount > 0 ? unusual : entries.slice(0, 3);
+    width < 130
+      ? unusual.slice(width < MIN_WIDTH_FOR_TWO_COUNTS_PX ? -1 : -2)
+      : lostCount > 0
+        ? unusual
+        : entries.slice(0, 3);
   const step = (width - 20) / Math.max(2, shown.length);
   return (
     <g>

@@ -1,10 +1,10 @@
 import type { BrokerView } from '../../projection/view.ts';
-import { byteSize } from '../../projection/narration/words.ts';
+import { byteSize } from '../../projection/narration/format.ts';
 import { Glyph } from '../components/Icon.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import { CARD_PAD } from '../layout/broker-card.ts';
-import { diskTrouble, type DiskTrouble } from '../../app/store/disk-trouble.ts';
+import { diskFaultOf, type DiskFault } from '../../app/store/disk-fault.ts';
 import { SvgText } from './SvgText.tsx';
 
 interface DiskBarProps {
@@ -18,7 +18,7 @@ interface DiskBarProps {
 /** The initial scale is twice what a small run writes, and it doubles as the logs grow. */
 const DISK_SCALE_BYTES = 4096;
 
-export function troubleColor({ kind }: DiskTrouble): string {
+export function faultColor({ kind }: DiskFault): string {
   return kind === 'slow' ? 'var(--dirty)' : 'var(--out)';
 }
 
@@ -28,7 +28,7 @@ export function troubleColor({ kind }: DiskTrouble): string {
  */
 export function DiskBar({ broker, isDead, top, width, words }: DiskBarProps) {
   const { flushedBytes, dirtyBytes } = broker.disk;
-  const trouble = diskTrouble(broker);
+  const trouble = diskFaultOf(broker);
   const all = flushedBytes + dirtyBytes;
   let scale = DISK_SCALE_BYTES;
   while (scale < all * 1.15) scale *= 2;
@@ -41,14 +41,14 @@ export function DiskBar({ broker, isDead, top, width, words }: DiskBarProps) {
         <Amounts broker={broker} isDead={isDead} top={top} width={width} words={words} />
       ) : (
         <g>
-          <Glyph name="warning" x={CARD_PAD} y={top - 10} size={12} color={troubleColor(trouble)} />
+          <Glyph name="warning" x={CARD_PAD} y={top - 10} size={12} color={faultColor(trouble)} />
           <SvgText
             x={CARD_PAD + 16}
             y={top}
             text={words.stage.diskTrouble.meaning(trouble)}
             size={11}
             bold
-            color={troubleColor(trouble)}
+            color={faultColor(trouble)}
             room={room - 16}
           />
         </g>
@@ -83,14 +83,14 @@ export function DiskBar({ broker, isDead, top, width, words }: DiskBarProps) {
         />
       ) : null}
       {trouble === null ? null : (
-        <TroubleShape trouble={trouble} x={CARD_PAD} y={top + 6.5} width={room} used={flushed + dirty + 3} />
+        <FaultShape trouble={trouble} x={CARD_PAD} y={top + 6.5} width={room} used={flushed + dirty + 3} />
       )}
     </g>
   );
 }
 
 /** The minimum gap between the two amounts. */
-const LEAST_SPACE = 6;
+const MIN_GAP = 6;
 
 /** Shows the flushed and unflushed bytes. Narrower cards drop the first label and then the first amount. */
 function Amounts({ broker, isDead, top, width, words }: DiskBarProps) {
@@ -105,8 +105,7 @@ function Amounts({ broker, isDead, top, width, words }: DiskBarProps) {
         : stage.notFlushed(byteSize(dirtyBytes));
   const full = isDead ? stage.diskKeeps(byteSize(flushedBytes)) : stage.disk(byteSize(flushedBytes));
   const widthOf = (text: string): number => measure(text, { size: 11 });
-  const left =
-    [full, byteSize(flushedBytes)].find((text) => widthOf(text) + widthOf(right) + LEAST_SPACE <= room) ?? '';
+  const left = [full, byteSize(flushedBytes)].find((text) => widthOf(text) + widthOf(right) + MIN_GAP <= room) ?? '';
   return (
     <>
       <SvgText x={CARD_PAD} y={top} text={left} size={11} color="var(--ink-2)" />
@@ -117,14 +116,14 @@ function Amounts({ broker, isDead, top, width, words }: DiskBarProps) {
         size={11}
         color={isDead ? 'var(--ink-3)' : 'var(--ink-2)'}
         anchor="end"
-        room={room - widthOf(left) - LEAST_SPACE}
+        room={room - widthOf(left) - MIN_GAP}
       />
     </>
   );
 }
 
-interface TroubleShapeProps {
-  readonly trouble: DiskTrouble;
+interface FaultShapeProps {
+  readonly trouble: DiskFault;
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -133,8 +132,8 @@ interface TroubleShapeProps {
 }
 
 /** Draws a disk fault: a filled bar if full, a crossed bar if failed or offline, and a dashed outline if slow. */
-function TroubleShape({ trouble, x, y, width, used }: TroubleShapeProps) {
-  const color = troubleColor(trouble);
+function FaultShape({ trouble, x, y, width, used }: FaultShapeProps) {
+  const color = faultColor(trouble);
   switch (trouble.kind) {
     case 'full':
       return (

@@ -16,7 +16,7 @@ interface EasedProps {
 const EASE_MS = 360;
 const EASE_POWER = 5;
 /** The animation snaps to its target once it is closer than this. */
-const NEAR_PIXELS = 0.3;
+const SNAP_DISTANCE_PX = 0.3;
 
 /**
  * An SVG group whose vertical position is animated by the frame loop. A CSS transition would split the stage into
@@ -31,14 +31,14 @@ export function Eased({ x, y, scale, children }: EasedProps) {
       shown.current = { y: at, scale };
       group.current?.setAttribute('transform', `translate(${x} ${at})`);
     };
-    const way = scale !== null && scale === shown.current.scale ? y - shown.current.y : 0;
-    if (way === 0 || page === null || !glides(page)) return place(y);
+    const distance = scale !== null && scale === shown.current.scale ? y - shown.current.y : 0;
+    if (distance === 0 || page === null || !shouldAnimate(page)) return place(y);
     const { frames } = page;
-    place(y - way);
+    place(y - distance);
     const startMs = performance.now();
     const stop = frames.add(() => {
-      const left = way * Math.max(0, 1 - (performance.now() - startMs) / EASE_MS) ** EASE_POWER;
-      const isThere = Math.abs(left) < NEAR_PIXELS;
+      const left = distance * Math.max(0, 1 - (performance.now() - startMs) / EASE_MS) ** EASE_POWER;
+      const isThere = Math.abs(left) < SNAP_DISTANCE_PX;
       place(isThere ? y : y - left);
       if (isThere) stop();
       else frames.wake();
@@ -48,6 +48,6 @@ export function Eased({ x, y, scale, children }: EasedProps) {
   return <g ref={group}>{children}</g>;
 }
 
-function glides({ playground }: PageTools): boolean {
-  return !playground.store.getState().look.isCrowd && !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+function shouldAnimate({ playground }: PageTools): boolean {
+  return !playground.store.getState().look.isDense && !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

@@ -1,16 +1,16 @@
 import { sum } from 'd3-array';
 import { memo } from 'react';
-import { idRanges } from '../../projection/narration/words.ts';
+import { idRanges } from '../../projection/narration/format.ts';
 import type { MetadataView, ZooKeeperServerView } from '../../projection/view.ts';
 import { showZnode } from '../../app/store/panels.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { focusKey, focusPartition } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import { outlineOf, type Rect } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
-import { machineLook, silentLeader } from './appearance.ts';
+import { machineAppearance, unresponsiveLeader } from './appearance.ts';
 import { FrameShape } from './CardFrame.tsx';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
@@ -18,7 +18,7 @@ import { SvgText } from './SvgText.tsx';
 /** Draws the ZooKeeper ensemble and the committed cluster metadata, which appears nowhere else on the stage. */
 export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly layout: StageLayout }) {
   const ensemble = usePlayground((state) => state.view.quorum);
-  const words = useWords();
+  const words = useStrings();
   const { strip } = layout;
   const spare = Math.max(0, ensemble.inQuorumCount - Math.floor(ensemble.servers.length / 2) - 1);
   const quorum =
@@ -51,18 +51,18 @@ export const EnsembleStrip = memo(function EnsembleStrip({ layout }: { readonly 
         return server === undefined ? null : <Server key={placed.host} server={server} box={placed} />;
       })}
       <path d={`M${layout.truth.x - 8} ${strip.y + 10}v${strip.height - 20}`} stroke="var(--line)" />
-      <Truth room={layout.truth} />
+      <MetadataSummary room={layout.truth} />
     </g>
   );
 });
 
 function Server({ server, box }: { readonly server: ZooKeeperServerView; readonly box: Rect }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const isSelected = usePlayground(
     (state) => state.look.selected?.kind === 'machine' && state.look.selected.host === server.host,
   );
-  const look = usePlayground((state) => machineLook(server, state.view.quorum.servers, state.view.links));
+  const look = usePlayground((state) => machineAppearance(server, state.view.quorum.servers, state.view.links));
   const alive = look === 'live' || look === 'isolated';
   const leads = alive && server.role === 'leading';
   const word =
@@ -82,7 +82,7 @@ function Server({ server, box }: { readonly server: ZooKeeperServerView; readonl
             ? 'var(--ink-2)'
             : 'var(--out)';
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
-    changeLook(playground.store, {
+    setUiState(playground.store, {
       menu: { kind: 'machine', host: server.host, peer: null, at },
       selected: { kind: 'machine', host: server.host },
     });
@@ -139,23 +139,23 @@ interface Fact {
 }
 
 /** Returns a note if the focused partition's leader is down but its session has not expired, otherwise null. */
-function useUnnoticed(): string | null {
-  const { stage } = useWords();
+function useUndetectedFailure(): string | null {
+  const { stage } = useStrings();
   return usePlayground((state) => {
-    const leader = silentLeader(state.view, focusKey(state));
+    const leader = unresponsiveLeader(state.view, focusKey(state));
     const { known, liveBrokers } = state.view.metadata;
     return leader !== null && known && liveBrokers.includes(leader) ? stage.unnoticed(leader) : null;
   });
 }
 
 /** Shows three znodes, each as wide as it needs. Paths are truncated before values. */
-function Truth({ room }: { readonly room: Rect }) {
+function MetadataSummary({ room }: { readonly room: Rect }) {
   const { playground } = usePage();
   const metadata = usePlayground((state) => state.view.metadata);
   const partition = usePlayground(focusPartition);
-  const words = useWords();
+  const words = useStrings();
   const facts = factsOf(words, metadata, partition);
-  const unnoticed = useUnnoticed();
+  const unnoticed = useUndetectedFailure();
   const widthsWith = (longestPath: number): number[] =>
     facts.map(
       ({ text, path }) =>
@@ -264,7 +264,7 @@ interface PhoneStripProps {
 /** Shows one partition's committed state in one line on a phone. */
 function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const metadata = usePlayground((state) => state.view.metadata);
   const partition = usePlayground(focusPartition);
   const text = !metadata.known
@@ -272,10 +272,10 @@ function PhoneStrip({ strip, quorum, spoken, color }: PhoneStripProps) {
     : partition === null || partition.leader === null
       ? ''
       : partitionFact(words, partition);
-  const unnoticed = useUnnoticed();
+  const unnoticed = useUndetectedFailure();
   const gold = metadata.known && partition !== null && partition.leader !== null && partition.leader >= 0;
   const openMenu = (at: { readonly x: number; readonly y: number }): void =>
-    changeLook(playground.store, { menu: { kind: 'ensemble', at } });
+    setUiState(playground.store, { menu: { kind: 'ensemble', at } });
   const name = measure('ZooKeeper', { size: 13, bold: true }) + 20;
   const used = name + measure(quorum, { size: 12 });
   // A short strip needs tighter lines to keep the second off its border.

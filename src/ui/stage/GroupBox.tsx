@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { showClient } from '../../app/store/panels.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { GROUP_HEAD, type GroupFrame } from '../layout/side-column.ts';
 import { Pressable } from './Pressable.tsx';
 import { SvgText } from './SvgText.tsx';
@@ -11,7 +11,7 @@ import { SvgText } from './SvgText.tsx';
  */
 export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: GroupFrame }) {
   const { store } = usePage().playground;
-  const { group: groupWord, groupStates, generation } = useWords().stage;
+  const { group: groupWord, groupStates, generation } = useStrings().stage;
   const { group, x, y, width, height } = frame;
   const state = usePlayground(({ view }) => view.groups.find((row) => row.groupId === group)?.state);
   const generationId = usePlayground(({ view }) => view.groups.find((row) => row.groupId === group)?.generationId);
@@ -35,7 +35,7 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
         height={height - 1}
         rx={15}
         fill="none"
-        stroke={look === 'rebalancing' ? INKS[look] : 'var(--line-2)'}
+        stroke={look === 'rebalancing' ? COLORS[look] : 'var(--line-2)'}
         strokeDasharray="2 3"
       />
       <Pressable
@@ -59,7 +59,7 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
           y={y + 30}
           text={said}
           size={11}
-          color={INKS[look]}
+          color={COLORS[look]}
           room={width - 16}
           term={look === 'rebalancing' ? 'rebalance' : 'generation'}
         />
@@ -68,4 +68,4 @@ export const GroupBox = memo(function GroupBox({ frame }: { readonly frame: Grou
   );
 });
 
-const INKS = { empty: 'var(--ink-3)', stable: 'var(--isr)', rebalancing: 'var(--control)' } as const;
+const COLORS = { empty: 'var(--ink-3)', stable: 'var(--isr)', rebalancing: 'var(--control)' } as const;

@@ -1,21 +1,21 @@
 import { createContext, memo, type ReactNode } from 'react';
-import { partitionsByKey } from '../../projection/look-up.ts';
+import { partitionsByKey } from '../../projection/lookup.ts';
 import { isDown } from '../../projection/leading-replica.ts';
 import type { View } from '../../projection/view.ts';
-import { usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { legendTerm } from '../glossary/legend-terms.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
 import type { Rect } from '../layout/geometry.ts';
-import { MARK_TO_TEXT, placeMarks } from '../layout/line-of-marks.ts';
-import type { ReplicaField } from '../layout/replica-field.ts';
-import type { ReplicaLook } from './appearance.ts';
+import { MARK_TO_TEXT, placeLegendItems } from '../layout/legend-row.ts';
+import type { ReplicaGrid } from '../layout/replica-grid.ts';
+import type { ReplicaAppearance } from './appearance.ts';
 import { HoleMark } from './Holes.tsx';
 import { LostMark } from './LostMark.tsx';
 import { PacketShape } from './PacketShape.tsx';
 import { ReplicaCap } from './ReplicaCap.tsx';
-import { seamPath, waveOpen } from './shapes.ts';
+import { segmentBoundaryPath, waveOpen } from './shapes.ts';
 import { SvgText } from './SvgText.tsx';
 
 interface Entry {
@@ -31,25 +31,25 @@ export const Legend = memo(function Legend({
   field,
 }: {
   readonly room: Rect;
-  readonly field: ReplicaField['form'] | null;
+  readonly field: ReplicaGrid['form'] | null;
 }) {
-  const words = useWords();
-  return field === null ? <TankLegend room={room} /> : <Entries room={room} entries={fieldEntries(words, field)} />;
+  const words = useStrings();
+  return field === null ? <TankLegend room={room} /> : <Entries room={room} entries={gridEntries(words, field)} />;
 });
 
 /**
  * The element of the phone menu that the legend is rendered into while it is open. The stage fills it, because only the
  * stage knows which symbols it draws.
  */
-export const LegendPlace = createContext<HTMLElement | null>(null);
+export const LegendPortalContext = createContext<HTMLElement | null>(null);
 
 /** The complete legend as a vertical list. */
-export function LegendList({ field }: { readonly field: ReplicaField['form'] | null }) {
-  const words = useWords();
+export function LegendList({ field }: { readonly field: ReplicaGrid['form'] | null }) {
+  const words = useStrings();
   const ofTanks = useTankEntries();
   return (
     <ul className="legend-list" aria-label={words.stage.legend.label}>
-      {(field === null ? ofTanks : fieldEntries(words, field)).map(({ text, mark, markWidth }) => (
+      {(field === null ? ofTanks : gridEntries(words, field)).map(({ text, mark, markWidth }) => (
         <li key={text}>
           <svg width={20} height={20} viewBox={`${markWidth / 2 - 10} 0 20 20`} aria-hidden="true">
             {mark(10)}
@@ -66,10 +66,10 @@ function TankLegend({ room }: { readonly room: Rect }) {
 }
 
 function Entries({ room, entries }: { readonly room: Rect; readonly entries: readonly Entry[] }) {
-  const words = useWords();
+  const words = useStrings();
   const { legend } = words.stage;
   const y = room.y + room.height / 2;
-  const placed = placeMarks(
+  const placed = placeLegendItems(
     entries.map(({ markWidth, text, short }) => ({ markWidth, text, short: short ?? text })),
     { width: room.width, measure: (text) => measure(text, { size: 11 }) },
   );
@@ -96,7 +96,7 @@ function Entries({ room, entries }: { readonly room: Rect; readonly entries: rea
 }
 
 /** Returns the legend entries for replicas drawn as bars or cells. */
-function fieldEntries({ stage: { crowd, legend } }: Dictionary, form: ReplicaField['form']): Entry[] {
+function gridEntries({ stage: { crowd, legend } }: Dictionary, form: ReplicaGrid['form']): Entry[] {
   const isCell = form === 'cells';
   const block = (rect: { readonly top: number; readonly height: number; readonly fill: string }) => (y: number) => (
     <rect x={1} y={y + rect.top} width={isCell ? 9 : 5} height={rect.height} fill={rect.fill} />
@@ -151,18 +151,18 @@ const CAP_WIDTH = 17;
  * Checks for a live broker that still acts as leader after another was elected. Dead brokers do not count, as their
  * crown is grey.
  */
-function isSomebodyLeaderInNameOnly({ brokers, partitions }: Pick<View, 'brokers' | 'partitions'>): boolean {
-  const truths = partitionsByKey(partitions);
+function hasStaleLeader({ brokers, partitions }: Pick<View, 'brokers' | 'partitions'>): boolean {
+  const committed = partitionsByKey(partitions);
   return brokers.some(
     (broker) =>
       !isDown(broker) &&
-      broker.replicas.some(({ key, role }) => role === 'leader' && truths.get(key)?.leader !== broker.brokerId),
+      broker.replicas.some(({ key, role }) => role === 'leader' && committed.get(key)?.leader !== broker.brokerId),
   );
 }
 
 function useTankEntries(): Entry[] {
-  const words = useWords();
-  const hasGhost = usePlayground(({ view }) => isSomebodyLeaderInNameOnly(view));
+  const words = useStrings();
+  const showsStaleLeader = usePlayground(({ view }) => hasStaleLeader(view));
   const hasHoles = usePlayground(({ view }) =>
     view.brokers.some((broker) => broker.replicas.some((replica) => replica.holes.count > 0)),
   );
@@ -177,9 +177,9 @@ function useTankEntries(): Entry[] {
     view.partitions.some(({ adding, removing }) => adding.length + removing.length > 0),
   );
   const { legend } = words.stage;
-  const caps: readonly ReplicaLook[] = [
+  const caps: readonly ReplicaAppearance[] = [
     'leader',
-    ...(hasGhost ? (['ghost'] as const) : []),
+    ...(showsStaleLeader ? (['ghost'] as const) : []),
     'isr',
     'out',
     ...(isMoving ? (['coming', 'going'] as const) : []),
@@ -210,7 +210,13 @@ function useTankEntries(): Entry[] {
       ? [{ text: legend.open, short: legend.openShort, markWidth: 16, mark: (y: number) => <OpenMark y={y} /> }]
       : []),
     ...(hasSeams
-      ? [{ text: legend.segment, markWidth: 16, mark: (y: number) => <path d={seamPath(y, 16)} fill="var(--ink)" /> }]
+      ? [
+          {
+            text: legend.segment,
+            markWidth: 16,
+            mark: (y: number) => <path d={segmentBoundaryPath(y, 16)} fill="var(--ink)" />,
+          },
+        ]
       : []),
     ...(hasHoles
       ? [

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { LossView } from '../../projection/view.ts';
-import { usePage, useWords } from '../context/playground-context.tsx';
+import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { pressable } from '../interactions/press.ts';
 
@@ -32,7 +32,7 @@ interface LostButtonProps {
  */
 export function LostButton({ loss: { key, recordCount }, x, y, width = 14, children }: LostButtonProps) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   return (
     <>
       <g

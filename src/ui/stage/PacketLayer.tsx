@@ -2,7 +2,7 @@ import { useEffect, useRef, type RefObject } from 'react';
 import type { MessageView, View } from '../../projection/view.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { focusKey, isCut } from '../../app/store/selectors.ts';
-import { useFrame, usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { useFrame, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { useMedia } from '../interactions/use-media.ts';
 import { cutLabels } from '../layout/cut-label.ts';
@@ -25,7 +25,7 @@ import { PacketSurface, paintFrame } from './packet-sprites.ts';
 /** Returns the message drawn at a point of the stage, if any. */
 export type PacketHitTest = (at: Point) => MessageView | null;
 
-interface Ways {
+interface CachedRoutes {
   readonly layout: StageLayout;
   readonly zoom: Zoom;
   readonly routes: RouteCache;
@@ -43,13 +43,13 @@ interface PacketLayerProps {
  */
 export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
   const { playground, packets: drawn } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const theme = usePlayground((state) => state.preferences.theme);
   const count = usePlayground((state) => state.view.messages.length);
-  const packetsAre = useRef<HTMLDivElement>(null);
-  const tagsAre = useRef<HTMLDivElement>(null);
+  const packetsRef = useRef<HTMLDivElement>(null);
+  const tagsRef = useRef<HTMLDivElement>(null);
   const surface = useRef<PacketSurface | null>(null);
-  const ways = useRef<Ways | null>(null);
+  const cachedRoutes = useRef<CachedRoutes | null>(null);
   const colors = useRef<PacketColors | null>(null);
   const places = useRef(new Map<number, TagPlace>());
   const still = useMedia('(prefers-reduced-motion: reduce)');
@@ -59,15 +59,15 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
   }, [theme]);
 
   useFrame((nowUs) => {
-    const [packetLayer, tagLayer] = [packetsAre.current, tagsAre.current];
+    const [packetLayer, tagLayer] = [packetsRef.current, tagsRef.current];
     if (packetLayer === null || tagLayer === null) return;
     surface.current ??= new PacketSurface({ packets: packetLayer, tags: tagLayer });
     // Cached, because reading colours forces a style recalculation of the whole page.
     colors.current ??= readColors(packetLayer);
     const shown = zoom.current;
-    if (ways.current?.layout !== layout || ways.current.zoom !== shown)
-      ways.current = { layout, zoom: shown, routes: routeCache(layout, shown) };
-    const { routes } = ways.current;
+    if (cachedRoutes.current?.layout !== layout || cachedRoutes.current.zoom !== shown)
+      cachedRoutes.current = { layout, zoom: shown, routes: routeCache(layout, shown) };
+    const { routes } = cachedRoutes.current;
     const state = playground.store.getState();
     const leaders = layout.form === 'phone' ? leadersInFocus(state) : null;
     const packets = packetsAt({
@@ -80,7 +80,7 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
     });
     const tags = tagsFor(packets, places.current, measure, {
       leaders,
-      texts: cutLabelsInSight(layout, state.view.links, shown),
+      texts: zoomedCutLabels(layout, state.view.links, shown),
     });
     surface.current.show({ packets, tags, colors: colors.current, still }, layout);
     places.current = new Map(tags.map((tag) => [tag.id, tag.place]));
@@ -98,8 +98,8 @@ export function PacketLayer({ layout, hitTest, zoom }: PacketLayerProps) {
 
   return (
     <div className="sprites" role="img" aria-label={words.stage.packetsAria(count)}>
-      <div ref={packetsAre} />
-      <div ref={tagsAre} />
+      <div ref={packetsRef} />
+      <div ref={tagsRef} />
     </div>
   );
 }
@@ -111,7 +111,7 @@ function leadersInFocus(state: PlaygroundState): string[] {
     .map(({ host }) => host);
 }
 
-function cutLabelsInSight(layout: StageLayout, links: View['links'], { k, x, y }: Zoom): Rect[] {
+function zoomedCutLabels(layout: StageLayout, links: View['links'], { k, x, y }: Zoom): Rect[] {
   if (links.length === 0) return [];
   return cutLabels(layout, (a, b) => isCut(links, a, b), measure).map((label) => ({
     x: label.x * k + x,

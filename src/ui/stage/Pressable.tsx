@@ -1,8 +1,8 @@
 import type { KeyboardEvent, ReactNode } from 'react';
-import { pressable, type PressPlace } from '../interactions/press.ts';
+import { pressable, type PressPoint } from '../interactions/press.ts';
 
 interface PressableProps {
-  readonly press: (at: PressPlace) => void;
+  readonly press: (at: PressPoint) => void;
   /** The accessible name. It starts with the visible label. */
   readonly label: string;
   readonly hasMenu?: boolean;

@@ -32,7 +32,12 @@ export function Records({ replica, isDead, first, fold, ...sizes }: RecordsProps
     <>
       {blocks(first, fold.first)}
       {last < fold.first ? null : (
-        <Folded level={fold.first} count={last + 1 - fold.first} state={blockState(replica, last, isDead)} {...sizes} />
+        <CollapsedRow
+          level={fold.first}
+          count={last + 1 - fold.first}
+          state={blockState(replica, last, isDead)}
+          {...sizes}
+        />
       )}
       <g transform={`translate(0 ${(fold.end - fold.first - 1) * sizes.rowHeight})`}>
         {blocks(fold.end, replica.logEndOffset)}
@@ -41,17 +46,17 @@ export function Records({ replica, isDead, first, fold, ...sizes }: RecordsProps
   );
 }
 
-type FoldedProps = Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'> & {
+type CollapsedRowProps = Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'> & {
   readonly level: number;
   readonly count: number;
   readonly state: BlockState;
 };
 
 /** The length of `11–26`. A longer label would touch the tank's walls. */
-const LONGEST_RANGE = 5;
+const MAX_RANGE_LENGTH = 5;
 
 /** A row that stands for many records. It shows their offset range or count, or an axis break in a narrow tank. */
-function Folded({ level, count, state, width, rowHeight, numbered }: FoldedProps) {
+function CollapsedRow({ level, count, state, width, rowHeight, numbered }: CollapsedRowProps) {
   const y = -(level + 0.5) * rowHeight;
   const { ink, fill, stroke, dash } = BLOCKS[state];
   if (!numbered) return <path d={`M0 ${y}l${width} -4M0 ${y + 4}l${width} -4`} stroke={stroke} strokeWidth={1.2} />;
@@ -67,14 +72,14 @@ function Folded({ level, count, state, width, rowHeight, numbered }: FoldedProps
         strokeDasharray={dash}
       />
       <text x={width / 2} y={y + 3.6} textAnchor="middle" className="numeral" style={{ fill: ink, fontWeight: 700 }}>
-        {which.length > LONGEST_RANGE || state === 'diverged' ? `+${count}` : which}
+        {which.length > MAX_RANGE_LENGTH || state === 'diverged' ? `+${count}` : which}
       </text>
     </>
   );
 }
 
 /** Consecutive records that look the same. `end` is exclusive. */
-interface Run {
+interface BlockRun {
   readonly first: number;
   end: number;
   readonly epoch: number;
@@ -85,8 +90,8 @@ interface Run {
   readonly isAtRisk: boolean;
 }
 
-function runsOf(replica: ReplicaView, { first, end }: Pick<Run, 'first' | 'end'>, isDead: boolean): Run[] {
-  const runs: Run[] = [];
+function runsOf(replica: ReplicaView, { first, end }: Pick<BlockRun, 'first' | 'end'>, isDead: boolean): BlockRun[] {
+  const runs: BlockRun[] = [];
   for (let offset = first; offset < end; offset++) {
     const [epoch, state] = [epochAt(replica.epochs, offset), blockState(replica, offset, isDead)];
     const [isGone, isAtRisk] = [isHole(replica.holes, offset), isDead && offset >= replica.flushedOffset];
@@ -99,10 +104,10 @@ function runsOf(replica: ReplicaView, { first, end }: Pick<Run, 'first' | 'end'>
 }
 
 /** A narrower bar shows a gap instead of dots. */
-const LEAST_DOTTED = 8;
+const MIN_WIDTH_FOR_DOTS = 8;
 
 /** In a shorter row the dashed border would overlap the number, so adjacent blocks share one border line. */
-const LEAST_FRAMED_ROW = 16;
+const MIN_FRAMED_ROW_HEIGHT = 16;
 
 type BlockState = 'wet' | 'dry' | 'diverged' | 'dead' | 'deadDry';
 
@@ -121,7 +126,7 @@ const BLOCKS = {
   deadDry: { fill: 'none', stroke: 'var(--dead)', dash: '3 2', ink: 'var(--ink-2)' },
 } as const;
 
-type BlocksProps = Run & Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'>;
+type BlocksProps = BlockRun & Pick<RecordsProps, 'width' | 'rowHeight' | 'numbered'>;
 
 const Blocks = memo(function Blocks({
   first,
@@ -138,7 +143,7 @@ const Blocks = memo(function Blocks({
   const offsets = range(first, end);
   const middleOf = (offset: number): number => -(offset + 0.5) * rowHeight;
   if (isGone)
-    return width < LEAST_DOTTED
+    return width < MIN_WIDTH_FOR_DOTS
       ? null
       : offsets.map((offset) => (
           <HoleMark key={offset} x={width / 2} y={middleOf(offset)} color={look.ink} dots={width > 30 ? 3 : 1} />
@@ -153,7 +158,7 @@ const Blocks = memo(function Blocks({
   }));
   const dash = isDead && isAtRisk ? '1.5 2' : look.dash;
   const outlineOf = (box: Rect): string =>
-    numbered && dash !== undefined && rowHeight < LEAST_FRAMED_ROW
+    numbered && dash !== undefined && rowHeight < MIN_FRAMED_ROW_HEIGHT
       ? `M${box.x} ${(box.y + box.height).toFixed(2)}V${(box.y - 1.25).toFixed(2)}h${box.width}V${(box.y + box.height).toFixed(2)}`
       : roundedBox(box, Math.min(2, inset));
   const stripeOf = ({ x, y, height }: Rect): Rect => ({

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { Glyph } from '../components/Icon.tsx';
-import type { ReplicaLook } from './appearance.ts';
+import type { ReplicaAppearance } from './appearance.ts';
 
 const CAP_HEIGHT = 18;
 
 interface CapProps {
-  readonly look: ReplicaLook;
+  readonly look: ReplicaAppearance;
   /** A dead leader's crown is grey. */
   readonly isDead?: boolean;
   readonly x: number;

@@ -1,16 +1,16 @@
 import { memo } from 'react';
 import type { ConsumerView } from '../../projection/machines-view.ts';
 import type { BrokerView, LossView, PartitionView, ReplicaView } from '../../projection/view.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { measure } from '../interactions/measure.ts';
-import type { PressPlace } from '../interactions/press.ts';
+import type { PressPoint } from '../interactions/press.ts';
 import type { CardLayout, TankSlot } from '../layout/broker-card.ts';
 import { spreadOver } from '../layout/spread.ts';
 import { ownWindow, windowBase, windowFrom, type TankWindow } from '../layout/tank-window.ts';
-import { dropsOf, replicaLook, type BrokerLook, type ReplicaLook } from './appearance.ts';
-import { FieldParts } from './FieldParts.tsx';
+import { consumerMarkers, replicaAppearance, type BrokerAppearance, type ReplicaAppearance } from './appearance.ts';
+import { ReplicaGridOverlay } from './ReplicaGridOverlay.tsx';
 import { LostButton } from './LostMark.tsx';
 import { Pressable } from './Pressable.tsx';
 import { BarCap, ReplicaCap } from './ReplicaCap.tsx';
@@ -20,7 +20,7 @@ import { TankTags, type TankTag } from './TankTags.tsx';
 
 interface ReplicasProps {
   readonly broker: BrokerView;
-  readonly look: BrokerLook;
+  readonly look: BrokerAppearance;
   readonly card: CardLayout;
   readonly focus: string | null;
   readonly form: 'wide' | 'phone';
@@ -43,7 +43,7 @@ export const Replicas = memo(function Replicas({ broker, look, card, focus, form
           form={form}
         />
       ))}
-      {card.field === null ? null : <FieldParts brokerId={broker.brokerId} field={card.field} focus={focus} />}
+      {card.field === null ? null : <ReplicaGridOverlay brokerId={broker.brokerId} field={card.field} focus={focus} />}
     </g>
   );
 });
@@ -100,7 +100,7 @@ interface ReplicaTankProps {
 }
 
 /** Returns the maximum of an offset over all replicas of a partition, whose tanks show the same offset range. */
-export function greatestOf(
+export function maxReplicaOffset(
   brokers: readonly BrokerView[],
   key: string,
   mark: 'logEndOffset' | 'highWatermark',
@@ -111,21 +111,21 @@ export function greatestOf(
 const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   const { slot, replica, brokerId, card, form } = props;
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const partition = usePlayground((state) => state.view.partitions.find((row) => row.key === slot.key) ?? null);
-  const end = usePlayground((state) => greatestOf(state.view.brokers, slot.key, 'logEndOffset'));
+  const end = usePlayground((state) => maxReplicaOffset(state.view.brokers, slot.key, 'logEndOffset'));
   // Select only the base offset, so that a high watermark that rises within the visible range causes no re-render.
   const base = usePlayground((state) =>
-    windowBase(end, card.rows, greatestOf(state.view.brokers, slot.key, 'highWatermark')),
+    windowBase(end, card.rows, maxReplicaOffset(state.view.brokers, slot.key, 'highWatermark')),
   );
   // Show lost records on the authoritative log: the leader's, or the last in-sync replica's while there is no leader.
   const counts = partition !== null && brokerId === (partition.leader === -1 ? partition.isr[0] : partition.leader);
   const loss = usePlayground((state) => (counts ? state.view.losses.find((row) => row.key === slot.key) : undefined));
-  const window = windowFrom(base, { greatestEnd: end, rows: card.rows });
+  const window = windowFrom(base, { maxEndOffset: end, rows: card.rows });
   const bottom = card.tankTop + card.tankHeight;
   if (partition === null) return null;
   if (replica === null) return <EmptySlot slot={slot} />;
-  const look = replicaLook(replica, partition, { brokerId }, props.isDead);
+  const look = replicaAppearance(replica, partition, { brokerId }, props.isDead);
   const isDead = props.isDead || replica.role === 'failed';
   const isFocus = slot.form === 'focus';
   const label = words.stage.partitionAria({
@@ -136,8 +136,8 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
     isFocus,
   });
   // The first click focuses the partition; the next one opens its menu.
-  const press = (at: PressPlace): void =>
-    changeLook(playground.store, isFocus ? { menu: { kind: 'partition', at } } : { chosenPartition: slot.key });
+  const press = (at: PressPoint): void =>
+    setUiState(playground.store, isFocus ? { menu: { kind: 'partition', at } } : { chosenPartition: slot.key });
   const hit = (
     <>
       {isFocus && form === 'wide' ? (
@@ -225,7 +225,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
           isDead={isDead}
           bottom={bottom}
           partition={partition}
-          nameRoom={nameRoomOf(card, slot)}
+          nameRoom={topicNameWidth(card, slot)}
         />
       ) : null}
     </Pressable>
@@ -233,7 +233,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
   return (
     <>
       {tank}
-      {loss === undefined ? null : isFocus && tagRoomOf(props) >= LEAST_TAG_ROOM ? (
+      {loss === undefined ? null : isFocus && tagWidthOf(props) >= MIN_TAG_WIDTH ? (
         <FocusTags
           {...props}
           loss={loss}
@@ -254,7 +254,7 @@ const ReplicaTank = memo(function ReplicaTank(props: ReplicaTankProps) {
  * does.
  */
 function EmptySlot({ slot }: { readonly slot: TankSlot }) {
-  const words = useWords();
+  const words = useStrings();
   return (
     <rect
       x={slot.x + 0.5}
@@ -270,22 +270,22 @@ function EmptySlot({ slot }: { readonly slot: TankSlot }) {
   );
 }
 
-const LEAST_NAME_ROOM = 30;
+const MIN_NAME_WIDTH = 30;
 
 /**
  * Returns the width for a topic name below a tank, or null if it shows its partition number. Compact cards have no
  * topic row, so a topic's only tank shows the name.
  */
-function nameRoomOf({ density, groups, groupGap }: CardLayout, { hit }: TankSlot): number | null {
+function topicNameWidth({ density, groups, groupGap }: CardLayout, { hit }: TankSlot): number | null {
   const room = hit.width + groupGap - TOPIC_GAP;
   return density === 'compact' &&
-    room >= LEAST_NAME_ROOM &&
+    room >= MIN_NAME_WIDTH &&
     groups.some(({ x, width }) => x === hit.x && width === hit.width)
     ? room
     : null;
 }
 
-const WATER = { size: 10, mono: true } as const;
+const WATERMARK_FONT = { size: 10, mono: true } as const;
 
 function NarrowNotes({
   slot,
@@ -298,7 +298,7 @@ function NarrowNotes({
 }: {
   readonly slot: TankSlot;
   readonly replica: ReplicaView;
-  readonly look: ReplicaLook;
+  readonly look: ReplicaAppearance;
   readonly isDead: boolean;
   readonly bottom: number;
   readonly partition: PartitionView;
@@ -308,7 +308,7 @@ function NarrowNotes({
   // Omit a high watermark that would touch the next tank's; the partition panel shows it. Omit it for a dead broker,
   // where it is an old checkpoint and would mislead.
   const water = String(replica.highWatermark);
-  const hasWater = !isDead && measure(water, WATER) < slot.hit.width;
+  const hasWater = !isDead && measure(water, WATERMARK_FONT) < slot.hit.width;
   return (
     <g>
       <SvgText
@@ -320,14 +320,16 @@ function NarrowNotes({
         anchor="middle"
         color={isDead ? 'var(--ink-3)' : 'var(--ink-2)'}
       />
-      {hasWater ? <SvgText x={x} y={bottom + 31} text={water} {...WATER} anchor="middle" color="var(--surf)" /> : null}
+      {hasWater ? (
+        <SvgText x={x} y={bottom + 31} text={water} {...WATERMARK_FONT} anchor="middle" color="var(--surf)" />
+      ) : null}
     </g>
   );
 }
 
 /** A narrow card may omit the offset tags, since the partition panel shows them too. */
-const LEAST_TAG_ROOM = 30;
-const LEAST_DROP_ROOM = 44;
+const MIN_TAG_WIDTH = 30;
+const MIN_CONSUMER_TAG_WIDTH = 44;
 
 interface FocusNotesProps extends ReplicaTankProps {
   readonly replica: ReplicaView;
@@ -336,14 +338,14 @@ interface FocusNotesProps extends ReplicaTankProps {
   readonly loss: LossView | undefined;
 }
 
-function tagRoomOf({ slot, card, form }: Pick<ReplicaTankProps, 'slot' | 'card' | 'form'>): number {
+function tagWidthOf({ slot, card, form }: Pick<ReplicaTankProps, 'slot' | 'card' | 'form'>): number {
   return (form === 'phone' ? card.width - 3 : slot.hit.x + slot.hit.width) - slot.x - slot.width;
 }
 
 /** The partition name and leader epoch below the wide tank, and the offset tags at its right. */
 function FocusNotes(props: FocusNotesProps) {
   const { slot, partition, replica, isDead, card, form } = props;
-  const words = useWords();
+  const words = useStrings();
   const bottom = card.tankTop + card.tankHeight;
   const stale = partition.leaderEpoch !== replica.leaderEpoch;
   const epoch = words.stage.epoch(replica.leaderEpoch);
@@ -382,7 +384,7 @@ function FocusNotes(props: FocusNotesProps) {
           room={slot.hit.width - 8}
         />
       ) : null}
-      {tagRoomOf(props) < LEAST_TAG_ROOM ? null : <FocusTags {...props} drawn="levels" />}
+      {tagWidthOf(props) < MIN_TAG_WIDTH ? null : <FocusTags {...props} drawn="levels" />}
     </g>
   );
 }
@@ -398,11 +400,11 @@ function FocusTags({
   loss,
   drawn,
 }: FocusNotesProps & { readonly drawn: 'levels' | 'loss' }) {
-  const words = useWords();
+  const words = useStrings();
   const consumers = usePlayground((state) => state.view.consumers);
-  const tagRoom = tagRoomOf({ slot, card, form });
+  const tagBounds = tagWidthOf({ slot, card, form });
   const tags = focusTags(words, { replica, brokerId, isDead, consumers }).filter(
-    (tag) => tag.icon === undefined || tagRoom >= LEAST_DROP_ROOM,
+    (tag) => tag.icon === undefined || tagBounds >= MIN_CONSUMER_TAG_WIDTH,
   );
   if (loss !== undefined) {
     const short = String(loss.recordCount);
@@ -416,7 +418,7 @@ function FocusTags({
       loss,
     });
   }
-  return <TankTags tags={tags} x={slot.x + slot.width} room={tagRoom} window={window} tank={slot} drawn={drawn} />;
+  return <TankTags tags={tags} x={slot.x + slot.width} room={tagBounds} window={window} tank={slot} drawn={drawn} />;
 }
 
 function focusTags(
@@ -474,7 +476,7 @@ function focusTags(
       });
     return tags;
   }
-  for (const drop of dropsOf(input.consumers, replica.key, brokerId))
+  for (const drop of consumerMarkers(input.consumers, replica.key, brokerId))
     tags.push({ id: drop.name, at: drop.at, text: drop.name, short: drop.name, color: 'var(--fetch)', icon: 'drop' });
   return tags;
 }

@@ -9,32 +9,32 @@ import {
   type MouseEvent,
 } from 'react';
 import { selectMessage } from '../../app/show-message.ts';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { focusKey, hasNoPicture } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
-import { DrawnTerms } from '../glossary/Prose.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { focusKey, isAwaitingFirstView } from '../../app/store/selectors.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { SvgTerms } from '../glossary/Prose.tsx';
 import { useSize, type Size } from '../interactions/use-size.ts';
 import type { Point, Rect } from '../layout/geometry.ts';
 import { fitStage, layoutStage } from '../layout/stage-layout.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
-import { cardFormAt, movedBy, revealing, shownCard, toStage, WHOLE, type ShownCard } from '../layout/zoom.ts';
+import { cardFormAt, movedBy, panToReveal, zoomedCard, toStage, NO_ZOOM, type ZoomedCard } from '../layout/zoom.ts';
 import { BrokerCard } from './BrokerCard.tsx';
-import { CableLabels, Cables } from './Cables.tsx';
-import { CarryHint } from './CarryHint.tsx';
-import { castKeeper } from './cast.ts';
+import { LinkLabels, NetworkLinks } from './NetworkLinks.tsx';
+import { DragHint } from './DragHint.tsx';
+import { createNodesSelector } from './stage-nodes.ts';
 import { Clients } from './Clients.tsx';
 import { EnsembleStrip } from './EnsembleStrip.tsx';
-import { FieldLayer } from './FieldLayer.tsx';
+import { ReplicaGridLayer } from './ReplicaGridLayer.tsx';
 import { Legend } from './Legend.tsx';
-import { loadUnder } from './load-under.ts';
+import { dragItemAt } from './drag-item.ts';
 import { PacketLayer, type PacketHitTest } from './PacketLayer.tsx';
 import { StageMarks } from './StageMarks.tsx';
-import { StageInWords } from './StageInWords.tsx';
+import { StageAnnouncer } from './StageAnnouncer.tsx';
 import { StageSkeleton } from './StageSkeleton.tsx';
 import { CaptionedMatrix } from './TrafficMatrix.tsx';
-import { useCarry } from './use-carry.ts';
+import { useDrag } from './use-drag.ts';
 import { useZoom, type StageZoom } from './use-zoom.ts';
-import { steppedZoom } from './zoom-aim.ts';
+import { steppedZoom } from './zoom-target.ts';
 import { ZoomTools } from './ZoomTools.tsx';
 import { pointerWithin, zoomOf } from '../interactions/pointer-within.ts';
 
@@ -45,10 +45,10 @@ import { pointerWithin, zoomOf } from '../interactions/pointer-within.ts';
 export function Stage() {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
-  const isLoading = usePlayground(hasNoPicture);
+  const isLoading = usePlayground(isAwaitingFirstView);
   return (
     <div ref={frame} className="stage-frame">
-      <StageInWords />
+      <StageAnnouncer />
       {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? (
         <StageSkeleton size={size} />
       ) : (
@@ -60,29 +60,29 @@ export function Stage() {
 
 const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size }) {
   const { playground } = usePage();
-  const words = useWords();
-  const cast = usePlayground(useMemo(() => castKeeper(), []));
+  const words = useStrings();
+  const cast = usePlayground(useMemo(() => createNodesSelector(), []));
   const focus = usePlayground(focusKey);
-  const [isLegendAsked, setIsLegendAsked] = useState(false);
+  const [isLegendRequested, setIsLegendAsked] = useState(false);
   const { width, height, scale } = useMemo(
-    () => fitStage({ ...frame, focus: null, isLegendAsked, ...cast }),
-    [frame, isLegendAsked, cast],
+    () => fitStage({ ...frame, focus: null, isLegendRequested, ...cast }),
+    [frame, isLegendRequested, cast],
   );
   const size = useMemo(() => ({ width, height }), [width, height]);
-  const input = useMemo(() => ({ ...size, focus, isLegendAsked, ...cast }), [size, focus, isLegendAsked, cast]);
+  const input = useMemo(() => ({ ...size, focus, isLegendRequested, ...cast }), [size, focus, isLegendRequested, cast]);
   const layout = useMemo(() => layoutStage(input), [input]);
   const layers = useRef<HTMLDivElement>(null);
   const zoom = useZoom(layers, size);
   const { k } = zoom.settled;
-  const shown = useMemo(() => shownCard(layout, input, k), [layout, input, k]);
-  const isCrowd = layout.traffic !== 'packets' && shown.card.field !== null;
+  const shown = useMemo(() => zoomedCard(layout, input, k), [layout, input, k]);
+  const isDense = layout.traffic !== 'packets' && shown.card.field !== null;
   useEffect(() => {
-    if (!isCrowd) return undefined;
-    changeLook(playground.store, { isCrowd: true });
-    return () => changeLook(playground.store, { isCrowd: false });
-  }, [playground, isCrowd]);
-  const carry = useCarry(layers, (target, at) =>
-    loadUnder(target, at, { field: shown.card.field, partitions: input.partitions, focus, brokers: input.brokers }),
+    if (!isDense) return undefined;
+    setUiState(playground.store, { isDense: true });
+    return () => setUiState(playground.store, { isDense: false });
+  }, [playground, isDense]);
+  const carry = useDrag(layers, (target, at) =>
+    dragItemAt(target, at, { field: shown.card.field, partitions: input.partitions, focus, brokers: input.brokers }),
   );
   const step = (way: 'in' | 'out'): void =>
     zoom.to(
@@ -130,37 +130,39 @@ const SizedStage = memo(function SizedStage({ frame }: { readonly frame: Size })
             height={layout.height}
             role="group"
             aria-label={words.stage.label}
-            {...REACHABLE}
+            {...FOCUSABLE}
             data-form={layout.form}
           >
             <g className="world">
               <StageParts layout={layout} focus={focus} shown={shown} k={k} />
             </g>
           </svg>
-          {shown.card.field === null ? null : <FieldLayer layout={layout} focus={focus} card={shown} zoom={zoom} />}
+          {shown.card.field === null ? null : (
+            <ReplicaGridLayer layout={layout} focus={focus} card={shown} zoom={zoom} />
+          )}
           {layout.traffic === 'packets' ? <PacketLayer layout={layout} hitTest={hitTest} zoom={zoom.live} /> : null}
           <svg className="cable-labels" width={layout.width} height={layout.height} aria-hidden="true">
             <g className="world">
-              {layout.traffic === 'packets' ? <CableLabels layout={layout} /> : null}
+              {layout.traffic === 'packets' ? <LinkLabels layout={layout} /> : null}
               <StageMarks layout={layout} />
             </g>
           </svg>
         </div>
-        {carry.carrying === null ? null : <CarryHint layout={layout} zoom={zoom.settled} carrying={carry.carrying} />}
+        {carry.dragging === null ? null : <DragHint layout={layout} zoom={zoom.settled} dragging={carry.dragging} />}
       </div>
-      <DrawnTerms drawing={layers} />
+      <SvgTerms drawing={layers} />
       <ZoomTools
         layout={layout}
         zoom={zoom}
         step={step}
-        legend={{ isOn: isLegendAsked, turn: () => setIsLegendAsked(!isLegendAsked) }}
+        legend={{ isOn: isLegendRequested, turn: () => setIsLegendAsked(!isLegendRequested) }}
       />
     </>
   );
 });
 
 /** Like any scrollable region, the stage is focusable so that the keyboard can pan it. */
-const REACHABLE = { tabIndex: 0 } as const;
+const FOCUSABLE = { tabIndex: 0 } as const;
 const ZOOM_STEP = 1.5;
 const KEY_PIXELS = 80;
 
@@ -176,7 +178,7 @@ function onZoomKey(
   const arrow = ARROWS[event.key];
   if (event.key === '+' || event.key === '=') step('in');
   else if (event.key === '-') step('out');
-  else if (event.key === '0') zoom.to(WHOLE);
+  else if (event.key === '0') zoom.to(NO_ZOOM);
   else if (arrow !== undefined && now.k > 1)
     zoom.to(movedBy(now, { x: arrow.x * KEY_PIXELS, y: arrow.y * KEY_PIXELS }, layout));
   else return;
@@ -201,13 +203,13 @@ function reveal(element: Element, stage: Element, zoom: StageZoom, layout: Stage
     width: box.width / scale,
     height: box.height / scale,
   };
-  zoom.to(revealing(now, part, layout));
+  zoom.to(panToReveal(now, part, layout));
 }
 
 interface StagePartsProps {
   readonly layout: StageLayout;
   readonly focus: string | null;
-  readonly shown: ShownCard;
+  readonly shown: ZoomedCard;
   readonly k: number;
 }
 
@@ -216,7 +218,7 @@ const StageParts = memo(function StageParts({ layout, focus, shown, k }: StagePa
   return (
     <>
       <EnsembleStrip layout={layout} />
-      {layout.traffic === 'packets' ? <Cables layout={layout} /> : null}
+      {layout.traffic === 'packets' ? <NetworkLinks layout={layout} /> : null}
       {layout.cards.map((placed) => (
         <BrokerCard
           key={placed.host}
@@ -225,7 +227,7 @@ const StageParts = memo(function StageParts({ layout, focus, shown, k }: StagePa
           scale={shown.scale / k}
           focus={focus}
           form={cardFormAt(layout, k)}
-          isInCrowd={layout.traffic === 'matrix'}
+          isInDenseLayout={layout.traffic === 'matrix'}
         />
       ))}
       <Clients layout={layout} />

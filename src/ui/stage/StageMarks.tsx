@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { usePlayground } from '../context/playground-context.tsx';
-import { MARK_RADIUS, placeLessonMarks } from '../layout/mark-places.ts';
+import { MARK_RADIUS, placeLessonMarks } from '../layout/lesson-markers.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 
 /** Numbered markers on the parts of the stage that a lesson refers to. */

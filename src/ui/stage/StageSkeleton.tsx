@@ -5,7 +5,7 @@ import type { Rect } from '../layout/geometry.ts';
 import { consumerHeight, PRODUCER_HEIGHT } from './client-sizes.ts';
 
 /** The machines of the default scenario, so that the layout does not shift when it loads. */
-const USUAL = {
+const DEFAULT_NODES = {
   brokers: [1, 2, 3].map((brokerId) => ({ host: `b${brokerId}`, brokerId })),
   servers: ['zk1', 'zk2', 'zk3'],
   producers: [{ host: 'producer-1', height: PRODUCER_HEIGHT }],
@@ -18,7 +18,7 @@ const USUAL = {
 /** Placeholders for the machines while the run loads. */
 export function StageSkeleton({ size }: { readonly size: Size }) {
   const { width, height, strip, cards, left, right } = useMemo(
-    () => layoutStage({ ...USUAL, ...fitStage({ ...USUAL, ...size }) }),
+    () => layoutStage({ ...DEFAULT_NODES, ...fitStage({ ...DEFAULT_NODES, ...size }) }),
     [size],
   );
   const boxes: readonly Rect[] = [strip, ...cards, ...left.boxes, ...right.boxes];

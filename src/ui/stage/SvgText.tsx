@@ -2,7 +2,7 @@ import { memo, type CSSProperties } from 'react';
 import type { TermId } from '../i18n/terms.ts';
 import { measure } from '../interactions/measure.ts';
 import { fitText } from '../layout/text-measure.ts';
-import { CutName } from './CutName.tsx';
+import { TruncatedName } from './TruncatedName.tsx';
 
 interface SvgTextProps {
   readonly x: number;
@@ -47,7 +47,7 @@ export const SvgText = memo(function SvgText({
       {shown === text || room === undefined ? (
         text
       ) : isName ? (
-        <CutName name={text} room={room} size={size} bold={bold} />
+        <TruncatedName name={text} room={room} size={size} bold={bold} />
       ) : (
         <>
           {shown}

@@ -1,15 +1,15 @@
 import { memo, useId } from 'react';
 import type { ReplicaView } from '../../projection/view.ts';
 import { levelOf, ownWindow, type TankWindow } from '../layout/tank-window.ts';
-import { seamPath, waveClosed, waveOpen, vesselPath } from './shapes.ts';
-import type { ReplicaLook } from './appearance.ts';
+import { segmentBoundaryPath, waveClosed, waveOpen, tankPath } from './shapes.ts';
+import type { ReplicaAppearance } from './appearance.ts';
 import { Eased } from './Eased.tsx';
 import { holesBelow } from './Holes.tsx';
 import { Records } from './Records.tsx';
 
 interface TankProps {
   readonly replica: ReplicaView;
-  readonly look: ReplicaLook;
+  readonly look: ReplicaAppearance;
   readonly isDead: boolean;
   readonly window: TankWindow;
   readonly x: number;
@@ -31,7 +31,7 @@ const RIMS = {
 } as const;
 
 /** A narrower bar gets only a thin outline, which would otherwise hide its contents. Its cap shows the role. */
-const LEAST_RIMMED = 6;
+const MIN_WIDTH_FOR_RIM = 6;
 const BAR_RIM = { color: 'var(--line-2)', weight: 0.7, dash: undefined, opacity: 1 } as const;
 const BAR_RIMS = {
   leader: BAR_RIM,
@@ -63,8 +63,8 @@ export const Tank = memo(function Tank({
   const clip = useId();
   const rowHeight = height / window.rows;
   const wide = width > 30;
-  const rim = width < LEAST_RIMMED ? BAR_RIMS[isDead ? 'dead' : look] : RIMS[isDead ? 'dead' : look];
-  const vessel = vesselPath({ x, y, width, height }, wide ? 5 : Math.min(4, width / 3));
+  const rim = width < MIN_WIDTH_FOR_RIM ? BAR_RIMS[isDead ? 'dead' : look] : RIMS[isDead ? 'dead' : look];
+  const vessel = tankPath({ x, y, width, height }, wide ? 5 : Math.min(4, width / 3));
   const below = window.base > replica.logStartOffset;
   return (
     <g>
@@ -83,7 +83,7 @@ export const Tank = memo(function Tank({
             wide={wide}
             depth={height + window.base * rowHeight}
           />
-          {isDead ? null : <Undecided replica={replica} width={width} rowHeight={rowHeight} />}
+          {isDead ? null : <UnstableRange replica={replica} width={width} rowHeight={rowHeight} />}
           <Records
             replica={replica}
             isDead={isDead}
@@ -93,17 +93,17 @@ export const Tank = memo(function Tank({
             rowHeight={rowHeight}
             numbered={numbered}
           />
-          {wide ? <Seams replica={replica} window={window} width={width} rowHeight={rowHeight} /> : null}
+          {wide ? <SegmentBoundaries replica={replica} window={window} width={width} rowHeight={rowHeight} /> : null}
         </Eased>
         {below ? (
-          <Below
+          <SummaryRow
             replica={replica}
             base={window.base}
             isDead={isDead}
             x={x}
             y={y + height}
             width={width}
-            height={numbered ? rowHeight : Math.max(rowHeight, LEAST_LINE)}
+            height={numbered ? rowHeight : Math.max(rowHeight, MIN_SUMMARY_HEIGHT)}
             numbered={numbered}
           />
         ) : null}
@@ -137,11 +137,11 @@ interface WaterProps {
  * up to its flushed offset, which may be above or below the surface.
  */
 function Water({ replica, window, isDead, width, rowHeight, wide, depth }: WaterProps) {
-  const kept =
+  const flushedHeight =
     isDead && replica.flushedOffset > replica.logStartOffset ? levelOf(window, replica.flushedOffset) * rowHeight : 0;
   const stripes = (y: number) =>
-    kept > 0 ? <rect x={0} y={y} width={width} height={kept} fill="url(#dead-water)" /> : null;
-  if (replica.highWatermark <= replica.logStartOffset) return stripes(-kept);
+    flushedHeight > 0 ? <rect x={0} y={y} width={width} height={flushedHeight} fill="url(#dead-water)" /> : null;
+  if (replica.highWatermark <= replica.logStartOffset) return stripes(-flushedHeight);
   // Only a small wave fits between two numbers.
   const amplitude = wide ? 0.7 : 1.3;
   const surface = replica.highWatermark * rowHeight;
@@ -152,7 +152,7 @@ function Water({ replica, window, isDead, width, rowHeight, wide, depth }: Water
         fill={isDead ? 'var(--dead-fill)' : 'url(#water)'}
         fillOpacity={isDead ? 0.45 : 1}
       />
-      {stripes(surface - kept)}
+      {stripes(surface - flushedHeight)}
       <path
         d={waveOpen(width, amplitude)}
         fill="none"
@@ -164,14 +164,14 @@ function Water({ replica, window, isDead, width, rowHeight, wide, depth }: Water
 }
 
 /** Marks the boundaries between log segments. */
-function Seams({ replica, window, width, rowHeight }: UndecidedProps & Pick<TankProps, 'window'>) {
+function SegmentBoundaries({ replica, window, width, rowHeight }: UnstableRangeProps & Pick<TankProps, 'window'>) {
   const seams = replica.rolledAt
     .filter((offset) => offset > window.base)
-    .map((offset) => seamPath(-levelOf(window, offset) * rowHeight, width));
+    .map((offset) => segmentBoundaryPath(-levelOf(window, offset) * rowHeight, width));
   return seams.length === 0 ? null : <path className="seams" d={seams.join('')} fill="var(--ink)" />;
 }
 
-interface UndecidedProps {
+interface UnstableRangeProps {
   readonly replica: ReplicaView;
   readonly width: number;
   readonly rowHeight: number;
@@ -181,7 +181,7 @@ interface UndecidedProps {
  * Hatches the records between the last stable offset and the high watermark, which `read_committed` consumers cannot
  * read yet.
  */
-function Undecided({ replica: { lastStableOffset, highWatermark }, width, rowHeight }: UndecidedProps) {
+function UnstableRange({ replica: { lastStableOffset, highWatermark }, width, rowHeight }: UnstableRangeProps) {
   if (lastStableOffset >= highWatermark) return null;
   return (
     <g>
@@ -203,9 +203,9 @@ function Undecided({ replica: { lastStableOffset, highWatermark }, width, rowHei
 }
 
 /** The minimum height of the summary row in a bar without numbers, so that it stays visible. */
-const LEAST_LINE = 6;
+const MIN_SUMMARY_HEIGHT = 6;
 
-interface BelowProps {
+interface SummaryRowProps {
   readonly replica: ReplicaView;
   readonly base: number;
   readonly isDead: boolean;
@@ -220,7 +220,7 @@ interface BelowProps {
  * The bottom row of a tank, which summarises the lowest visible record and all earlier ones. The visible range is
  * chosen so that all or none of them are committed.
  */
-function Below({ replica, base, isDead, x, y, width, height, numbered }: BelowProps) {
+function SummaryRow({ replica, base, isDead, x, y, width, height, numbered }: SummaryRowProps) {
   const end = Math.min(base + 1, replica.logEndOffset);
   if (end <= replica.logStartOffset) return null;
   const isWet = replica.highWatermark >= end;

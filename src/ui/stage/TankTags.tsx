@@ -36,8 +36,8 @@ interface TankTagsProps {
 }
 
 /** With less width beside the tank, connector lines are shortened, and then the font shrinks. */
-const LEAST_FOR_TIES = 60;
-const LEAST_ROOMY = 52;
+const MIN_WIDTH_FOR_LONG_CONNECTOR = 60;
+const MIN_WIDTH_FOR_LARGE_FONT = 52;
 const LOSS_PAD = 3;
 
 /**
@@ -48,8 +48,8 @@ export function TankTags({ tags, x, room, window, tank, drawn }: TankTagsProps) 
   const rowHeight = tank.height / window.rows;
   const zeroY = tank.top + tank.height + window.base * rowHeight;
   const scale = `${x} ${rowHeight}`;
-  const tie = room < LEAST_FOR_TIES ? 7 : 10;
-  const size = room < LEAST_ROOMY ? 10 : 11;
+  const tie = room < MIN_WIDTH_FOR_LONG_CONNECTOR ? 7 : 10;
+  const size = room < MIN_WIDTH_FOR_LARGE_FONT ? 10 : 11;
   return (
     <Eased x={x} y={zeroY} scale={scale}>
       {placeTankTags(tags, window, tank).map(({ tag, level, y }) => {
@@ -61,7 +61,7 @@ export function TankTags({ tags, x, room, window, tank, drawn }: TankTagsProps) 
         // The loss tag tries a smaller font before it falls back to its short text.
         const font = { size: loss !== undefined && !fitsIn(size) && fitsIn(10) ? 10 : size, bold: true };
         const text = fitsIn(font.size) ? tag.text : tag.short;
-        const said = (
+        const label = (
           <text
             x={textX}
             y={3.9}
@@ -78,10 +78,10 @@ export function TankTags({ tags, x, room, window, tank, drawn }: TankTagsProps) 
             )}
             {tag.icon === undefined ? null : <Glyph name={tag.icon} x={tie + 1} y={-5} size={10} color={tag.color} />}
             {loss === undefined ? (
-              said
+              label
             ) : (
               <LostButton loss={loss} x={tie} y={0} width={textX - tie + measure(text, font) + LOSS_PAD}>
-                {said}
+                {label}
               </LostButton>
             )}
           </Eased>

@@ -1,11 +1,11 @@
 import { memo, useMemo } from 'react';
-import { changeLook } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { isCut } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
-import { MATRIX_HEAD } from '../layout/crowd-layout.ts';
+import { MATRIX_HEAD } from '../layout/dense-layout.ts';
 import type { Rect } from '../layout/geometry.ts';
-import { copyTable } from './copy-table.ts';
+import { replicationTable } from './replication-table.ts';
 import { SvgText } from './SvgText.tsx';
 
 /**
@@ -14,13 +14,13 @@ import { SvgText } from './SvgText.tsx';
  */
 export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly room: Rect }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const partitions = usePlayground((state) => state.view.partitions);
   const brokers = usePlayground((state) => state.view.brokers.map((broker) => broker.brokerId).join(' '));
   const live = usePlayground((state) => state.view.metadata.liveBrokers);
   const links = usePlayground((state) => state.view.links);
   const ids = useMemo(() => brokers.split(' ').map(Number), [brokers]);
-  const table = useMemo(() => copyTable(partitions), [partitions]);
+  const table = useMemo(() => replicationTable(partitions), [partitions]);
   const pitch = (room.width - MATRIX_HEAD) / Math.max(1, ids.length);
   const cut = ids.flatMap((a) => ids.filter((b) => b > a && isCut(links, `b${a}`, `b${b}`))).length;
   const { crowd } = words.stage;
@@ -41,7 +41,7 @@ export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly ro
               text={String(id)}
               size={size}
               anchor="middle"
-              color={inkOf(id, live)}
+              color={labelColor(id, live)}
             />
           ) : null}
           <SvgText
@@ -50,7 +50,7 @@ export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly ro
             text={String(id)}
             size={size}
             anchor="end"
-            color={inkOf(id, live)}
+            color={labelColor(id, live)}
           />
         </g>
       ))}
@@ -66,7 +66,7 @@ export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly ro
               key={`${follower} ${leader}`}
               className="matrix-cell"
               onClick={(event) =>
-                changeLook(playground.store, {
+                setUiState(playground.store, {
                   menu: {
                     kind: 'link',
                     host: `b${follower}`,
@@ -100,7 +100,7 @@ export const TrafficMatrix = memo(function TrafficMatrix({ room }: { readonly ro
   );
 });
 
-function inkOf(brokerId: number, live: readonly number[]): string {
+function labelColor(brokerId: number, live: readonly number[]): string {
   return live.includes(brokerId) ? 'var(--ink-2)' : 'var(--out)';
 }
 
@@ -134,7 +134,7 @@ function Square({
 
 /** The matrix with a caption, for the stage, where it has no heading. */
 export function CaptionedMatrix({ room, stageWidth }: { readonly room: Rect; readonly stageWidth: number }) {
-  const { matrixCaption } = useWords().stage.crowd;
+  const { matrixCaption } = useStrings().stage.crowd;
   return (
     <>
       <SvgText

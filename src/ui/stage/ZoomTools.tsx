@@ -1,16 +1,16 @@
 import type { PointerEvent } from 'react';
 import { use, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import { useFrame, usePlayground, useWords } from '../context/playground-context.tsx';
-import { usePort, type Switch } from '../context/ports.ts';
+import { useFrame, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePaletteHandle, type Switch } from '../context/palette-handles.ts';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { pointerWithin } from '../interactions/pointer-within.ts';
-import type { ReplicaField } from '../layout/replica-field.ts';
+import type { ReplicaGrid } from '../layout/replica-grid.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
-import { centredOn, sightOf, WHOLE } from '../layout/zoom.ts';
-import { lookOf, type BrokerLook } from './appearance.ts';
-import { Legend, LegendList, LegendPlace } from './Legend.tsx';
+import { centredOn, visibleArea, NO_ZOOM } from '../layout/zoom.ts';
+import { appearanceOfHost, type BrokerAppearance } from './appearance.ts';
+import { Legend, LegendList, LegendPortalContext } from './Legend.tsx';
 import type { StageZoom } from './use-zoom.ts';
 
 interface ZoomToolsProps {
@@ -23,18 +23,18 @@ interface ZoomToolsProps {
 
 /** Zoom buttons, and a minimap while the stage is zoomed in. */
 export function ZoomTools({ layout, zoom, step, legend }: ZoomToolsProps) {
-  const words = useWords();
-  usePort('zoom', (way) => (way === 'whole' ? zoom.to(WHOLE) : step(way)));
-  const isWhole = zoom.settled.k === 1;
-  const place = use(LegendPlace);
+  const words = useStrings();
+  usePaletteHandle('zoom', (way) => (way === 'whole' ? zoom.to(NO_ZOOM) : step(way)));
+  const isZoomedOut = zoom.settled.k === 1;
+  const place = use(LegendPortalContext);
   // A phone has little space and supports pinching, so it shows the tools only while zoomed in.
-  const hasTools = layout.form !== 'phone' || !isWhole;
+  const hasTools = layout.form !== 'phone' || !isZoomedOut;
   return (
     <>
-      {place === null ? null : createPortal(<LegendList field={fieldForm(layout)} />, place)}
+      {place === null ? null : createPortal(<LegendList field={gridForm(layout)} />, place)}
       {hasTools ? (
         <div className="stage-tools">
-          {isWhole ? null : <MiniMap layout={layout} zoom={zoom} />}
+          {isZoomedOut ? null : <MiniMap layout={layout} zoom={zoom} />}
           <div className="stage-buttons">
             {layout.form === 'wide' && layout.legend === null ? <LegendButton layout={layout} legend={legend} /> : null}
             <div className="stage-zoom" role="group" aria-label={words.stage.zoom.label}>
@@ -44,7 +44,7 @@ export function ZoomTools({ layout, zoom, step, legend }: ZoomToolsProps) {
                 keys="-"
                 label={words.stage.zoom.out}
                 onPress={() => step('out')}
-                isOff={isWhole}
+                isOff={isZoomedOut}
               />
               <IconButton icon="plus" size="small" keys="+" label={words.stage.zoom.in} onPress={() => step('in')} />
               <IconButton
@@ -52,8 +52,8 @@ export function ZoomTools({ layout, zoom, step, legend }: ZoomToolsProps) {
                 size="small"
                 keys="0"
                 label={words.stage.zoom.whole}
-                onPress={() => zoom.to(WHOLE)}
-                isOff={isWhole}
+                onPress={() => zoom.to(NO_ZOOM)}
+                isOff={isZoomedOut}
               />
             </div>
           </div>
@@ -63,7 +63,7 @@ export function ZoomTools({ layout, zoom, step, legend }: ZoomToolsProps) {
   );
 }
 
-function fieldForm({ card: { density, field } }: StageLayout): ReplicaField['form'] | null {
+function gridForm({ card: { density, field } }: StageLayout): ReplicaGrid['form'] | null {
   return density === 'dense' ? (field?.form ?? null) : null;
 }
 
@@ -72,14 +72,14 @@ const BESIDE_LEGEND = 130;
 
 /** Toggles the legend on a short stage, which has no row for it. */
 function LegendButton({ layout, legend }: Pick<ZoomToolsProps, 'layout' | 'legend'>) {
-  const { label } = useWords().stage.legend;
-  usePort('legend', legend);
+  const { label } = useStrings().stage.legend;
+  usePaletteHandle('legend', legend);
   const width = layout.width - BESIDE_LEGEND;
   return (
     <>
       {legend.isOn ? (
         <svg className="stage-legend" width={width} height={24}>
-          <Legend room={{ x: 8, y: 0, width: width - 16, height: 24 }} field={fieldForm(layout)} />
+          <Legend room={{ x: 8, y: 0, width: width - 16, height: 24 }} field={gridForm(layout)} />
         </svg>
       ) : null}
       <button
@@ -99,12 +99,12 @@ function LegendButton({ layout, legend }: Pick<ZoomToolsProps, 'layout' | 'legen
 /** The minimap is smaller on a phone, where it would cover the zoomed area. */
 const MAP_WIDTHS = { wide: 168, phone: 84 } as const;
 function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom: StageZoom }) {
-  const words = useWords();
+  const words = useStrings();
   const sight = useRef<SVGRectElement>(null);
   const width = MAP_WIDTHS[layout.form];
   const scale = width / layout.width;
   useFrame(() => {
-    const seen = sightOf(zoom.live.current, layout);
+    const seen = visibleArea(zoom.live.current, layout);
     for (const side of ['x', 'y', 'width', 'height'] as const) sight.current?.setAttribute(side, String(seen[side]));
   });
   const look = (event: PointerEvent<SVGSVGElement>): void => {
@@ -152,7 +152,7 @@ function MiniMap({ layout, zoom }: { readonly layout: StageLayout; readonly zoom
   );
 }
 
-const MAP_INKS: Readonly<Record<BrokerLook, string>> = {
+const MAP_COLORS: Readonly<Record<BrokerAppearance, string>> = {
   live: 'var(--isr)',
   dead: 'var(--dead)',
   zombie: 'var(--stale)',
@@ -164,8 +164,8 @@ const MAP_INKS: Readonly<Record<BrokerLook, string>> = {
 
 /** A broker in the minimap: filled if healthy, otherwise outlined. */
 function MapCard({ card }: { readonly card: StageLayout['cards'][number] }) {
-  const look = usePlayground((state) => lookOf(state.view, card.host)) ?? 'live';
-  const isWell = look === 'live';
+  const look = usePlayground((state) => appearanceOfHost(state.view, card.host)) ?? 'live';
+  const isHealthy = look === 'live';
   return (
     <g>
       <rect
@@ -174,9 +174,9 @@ function MapCard({ card }: { readonly card: StageLayout['cards'][number] }) {
         width={card.width - 10}
         height={card.height - 10}
         rx={14}
-        fill={isWell ? 'var(--isr)' : 'none'}
+        fill={isHealthy ? 'var(--isr)' : 'none'}
         fillOpacity={0.35}
-        stroke={MAP_INKS[look]}
+        stroke={MAP_COLORS[look]}
         strokeWidth={8}
       />
       <text

@@ -2,7 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import type { BrokerView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import { en } from '../i18n/en.ts';
-import { beliefOf, brokerLook, dropsOf, lookAmongOthers, replicaLook, sessionLook } from './appearance.ts';
+import {
+  summarizeRole,
+  brokerAppearance,
+  consumerMarkers,
+  brokerAppearanceInCluster,
+  replicaAppearance,
+  sessionAppearance,
+} from './appearance.ts';
 
 function pick(view: View, brokerId: number): { broker: BrokerView; replica: ReplicaView; partition: PartitionView } {
   const broker = view.brokers.find((row) => row.brokerId === brokerId);
@@ -18,16 +25,16 @@ const ZOMBIE = fixtureView('zombie', 0);
 
 describe('broker and replica appearance', () => {
   test('shows a killed broker as dead and a running one as live', () => {
-    expect(brokerLook(pick(FAILOVER, 1).broker, FAILOVER.metadata)).toBe('dead');
-    expect(brokerLook(pick(FAILOVER, 2).broker, FAILOVER.metadata)).toBe('live');
+    expect(brokerAppearance(pick(FAILOVER, 1).broker, FAILOVER.metadata)).toBe('dead');
+    expect(brokerAppearance(pick(FAILOVER, 2).broker, FAILOVER.metadata)).toBe('live');
   });
 
   test('shows a running leader that is no longer registered in ZooKeeper as a zombie', () => {
     const { broker } = pick(ZOMBIE, 1);
-    expect(brokerLook(broker, ZOMBIE.metadata)).toBe('zombie');
-    expect(brokerLook(broker, { ...ZOMBIE.metadata, liveBrokers: [1, 2, 3] })).toBe('live');
-    expect(brokerLook(broker, { ...ZOMBIE.metadata, known: false })).toBe('live');
-    expect(brokerLook({ ...broker, replicas: [] }, ZOMBIE.metadata)).toBe('live');
+    expect(brokerAppearance(broker, ZOMBIE.metadata)).toBe('zombie');
+    expect(brokerAppearance(broker, { ...ZOMBIE.metadata, liveBrokers: [1, 2, 3] })).toBe('live');
+    expect(brokerAppearance(broker, { ...ZOMBIE.metadata, known: false })).toBe('live');
+    expect(brokerAppearance({ ...broker, replicas: [] }, ZOMBIE.metadata)).toBe('live');
   });
 
   test('shows a broker as isolated only if it reaches no other broker or no ZooKeeper server', () => {
@@ -36,37 +43,39 @@ describe('broker and replica appearance', () => {
       ...FAILOVER,
       links: peers.map((peer) => ({ a: peer, b: 'b3', cut: 'both', slow: false })),
     });
-    expect(lookAmongOthers(broker, cutFrom('b1', 'b2'))).toBe('isolated');
-    expect(lookAmongOthers(broker, cutFrom('zk1', 'zk2', 'zk3'))).toBe('isolated');
-    expect(lookAmongOthers(broker, cutFrom('b1', 'zk1', 'zk2'))).toBe('live');
-    expect(lookAmongOthers({ ...broker, process: 'paused' }, cutFrom('b1', 'b2'))).toBe('paused');
-    expect(lookAmongOthers({ ...broker, process: 'starting', recovering: true }, cutFrom())).toBe('recovering');
+    expect(brokerAppearanceInCluster(broker, cutFrom('b1', 'b2'))).toBe('isolated');
+    expect(brokerAppearanceInCluster(broker, cutFrom('zk1', 'zk2', 'zk3'))).toBe('isolated');
+    expect(brokerAppearanceInCluster(broker, cutFrom('b1', 'zk1', 'zk2'))).toBe('live');
+    expect(brokerAppearanceInCluster({ ...broker, process: 'paused' }, cutFrom('b1', 'b2'))).toBe('paused');
+    expect(brokerAppearanceInCluster({ ...broker, process: 'starting', recovering: true }, cutFrom())).toBe(
+      'recovering',
+    );
   });
 
   test('distinguishes the leader of the current epoch from a stale leader', () => {
     const two = pick(FAILOVER, 2);
-    expect(replicaLook(two.replica, two.partition, two.broker, false)).toBe('leader');
-    expect(replicaLook({ ...two.replica, leaderEpoch: 3 }, two.partition, two.broker, false)).toBe('ghost');
+    expect(replicaAppearance(two.replica, two.partition, two.broker, false)).toBe('leader');
+    expect(replicaAppearance({ ...two.replica, leaderEpoch: 3 }, two.partition, two.broker, false)).toBe('ghost');
     const one = pick(ZOMBIE, 1);
-    expect(replicaLook(one.replica, one.partition, one.broker, false)).toBe('ghost');
+    expect(replicaAppearance(one.replica, one.partition, one.broker, false)).toBe('ghost');
   });
 
   test("takes a follower's ISR membership from the committed metadata", () => {
     const three = pick(FAILOVER, 3);
-    expect(replicaLook(three.replica, three.partition, three.broker, false)).toBe('isr');
-    expect(replicaLook(three.replica, { ...three.partition, isr: [2] }, three.broker, false)).toBe('out');
+    expect(replicaAppearance(three.replica, three.partition, three.broker, false)).toBe('isr');
+    expect(replicaAppearance(three.replica, { ...three.partition, isr: [2] }, three.broker, false)).toBe('out');
   });
 });
 
 describe("a broker's role summary", () => {
-  const believe = (view: View, brokerId: number): ReturnType<typeof beliefOf> => {
+  const believe = (view: View, brokerId: number): ReturnType<typeof summarizeRole> => {
     const { broker, replica, partition } = pick(view, brokerId);
-    return beliefOf(en, {
+    return summarizeRole(en, {
       broker,
       replica,
       partition,
       metadata: view.metadata,
-      look: brokerLook(broker, view.metadata),
+      look: brokerAppearance(broker, view.metadata),
       isLeaderSilent: false,
     });
   };
@@ -91,14 +100,14 @@ describe("a broker's role summary", () => {
     const picked = pick(FAILOVER, 1);
     const replica = { ...picked.replica, divergedFrom: null, logStartOffset: 0, flushedOffset, logEndOffset: 8 };
     expect(
-      beliefOf(en, { ...picked, replica, metadata: FAILOVER.metadata, look: 'dead', isLeaderSilent: false }),
+      summarizeRole(en, { ...picked, replica, metadata: FAILOVER.metadata, look: 'dead', isLeaderSilent: false }),
     ).toMatchObject({ detail });
   });
 
   test('reports an empty disk as having no records, not as epoch -1', () => {
     const { broker, replica, partition } = pick(FAILOVER, 1);
     const empty = { ...replica, role: 'none' as const, epochs: [], leaderEpoch: -1 };
-    const belief = beliefOf(en, {
+    const belief = summarizeRole(en, {
       broker,
       replica: empty,
       partition,
@@ -118,11 +127,11 @@ describe("a broker's role summary", () => {
   test('warns without reporting stale metadata when a broker agrees with ZooKeeper but is a zombie or its leader is unresponsive', () => {
     const { partition, ...two } = pick(FAILOVER, 2);
     const input = { ...two, partition, metadata: FAILOVER.metadata };
-    expect(beliefOf(en, { ...input, look: 'live', isLeaderSilent: true })).toMatchObject({
+    expect(summarizeRole(en, { ...input, look: 'live', isLeaderSilent: true })).toMatchObject({
       kind: 'hollow',
       detail: 'but that broker is silent',
     });
-    expect(beliefOf(en, { ...input, look: 'zombie', isLeaderSilent: false })).toMatchObject({
+    expect(summarizeRole(en, { ...input, look: 'zombie', isLeaderSilent: false })).toMatchObject({
       kind: 'hollow',
       detail: 'true, but it has no session',
     });
@@ -144,23 +153,22 @@ describe("a broker's role summary", () => {
 
 describe('session lines and consumer positions', () => {
   test('shows a session as healthy, expired or cut off', () => {
-    expect(sessionLook(pick(FAILOVER, 2).broker, FAILOVER)).toEqual({ whole: true, word: null });
-    expect(sessionLook(pick(FAILOVER, 1).broker, FAILOVER)).toEqual({ whole: false, word: 'expired' });
-    expect(sessionLook(pick(ZOMBIE, 1).broker, ZOMBIE)).toEqual({ whole: false, word: 'cutExpired' });
+    expect(sessionAppearance(pick(FAILOVER, 2).broker, FAILOVER)).toEqual({ whole: true, word: null });
+    expect(sessionAppearance(pick(FAILOVER, 1).broker, FAILOVER)).toEqual({ whole: false, word: 'expired' });
+    expect(sessionAppearance(pick(ZOMBIE, 1).broker, ZOMBIE)).toEqual({ whole: false, word: 'cutExpired' });
     const stillCounted = { ...FAILOVER, metadata: { ...FAILOVER.metadata, liveBrokers: [1, 2, 3] } };
-    expect(sessionLook(pick(stillCounted, 1).broker, stillCounted).word).toBe('lost');
+    expect(sessionAppearance(pick(stillCounted, 1).broker, stillCounted).word).toBe('lost');
     const dark = { ...pick(FAILOVER, 1).broker, process: 'off' } as const;
-    expect([0, 5_000_000].map((processSinceUs) => sessionLook({ ...dark, processSinceUs }, FAILOVER).word)).toEqual([
-      'none',
-      'expired',
-    ]);
+    expect(
+      [0, 5_000_000].map((processSinceUs) => sessionAppearance({ ...dark, processSinceUs }, FAILOVER).word),
+    ).toEqual(['none', 'expired']);
   });
 
   test("marks a consumer's position only on the broker that it fetches from", () => {
-    expect(dropsOf(FAILOVER.consumers, 'orders-0', 2)).toEqual([
+    expect(consumerMarkers(FAILOVER.consumers, 'orders-0', 2)).toEqual([
       { name: 'C1', at: 16 },
       { name: 'C3', at: 12 },
     ]);
-    expect(dropsOf(FAILOVER.consumers, 'orders-0', 3)).toEqual([]);
+    expect(consumerMarkers(FAILOVER.consumers, 'orders-0', 3)).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 import type { ConsumerView } from '../../projection/machines-view.ts';
 import type { BrokerView, PartitionView, ProcessView, ReplicaView, MetadataView, View } from '../../projection/view.ts';
-import { isAtWork } from '../../projection/standing.ts';
+import { isServing } from '../../projection/cluster-health.ts';
 import { brokerByHost, isCut } from '../../app/store/selectors.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
@@ -8,25 +8,25 @@ import type { Dictionary } from '../i18n/en.ts';
  * A broker's displayed state. A `zombie` still acts as leader although it is no longer registered in ZooKeeper. An
  * `isolated` broker has lost its links to all brokers or all ZooKeeper servers.
  */
-export type BrokerLook = 'live' | 'dead' | 'zombie' | 'isolated' | 'paused' | 'starting' | 'recovering';
+export type BrokerAppearance = 'live' | 'dead' | 'zombie' | 'isolated' | 'paused' | 'starting' | 'recovering';
 
-export type MachineLook = Extract<BrokerLook, 'live' | 'dead' | 'isolated' | 'paused'>;
+export type MachineAppearance = Extract<BrokerAppearance, 'live' | 'dead' | 'isolated' | 'paused'>;
 
 /** Returns a broker's displayed state, taking cut network links into account. */
-export function lookAmongOthers(
+export function brokerAppearanceInCluster(
   broker: BrokerView,
   view: Pick<View, 'metadata' | 'links' | 'brokers' | 'quorum'>,
-): BrokerLook {
-  const look = brokerLook(broker, view.metadata);
+): BrokerAppearance {
+  const look = brokerAppearance(broker, view.metadata);
   return look === 'live' && isCutOff(broker.host, view) ? 'isolated' : look;
 }
 
 /** Returns the displayed state of a machine that is not a broker. `peers` are the machines that it needs to reach. */
-export function machineLook(
+export function machineAppearance(
   machine: { readonly host: string; readonly process: ProcessView },
   peers: readonly { readonly host: string }[],
   links: View['links'],
-): MachineLook {
+): MachineAppearance {
   const { host, process } = machine;
   if (process === 'killed' || process === 'stopped' || process === 'off') return 'dead';
   if (process === 'paused') return 'paused';
@@ -37,9 +37,9 @@ export function machineLook(
 }
 
 /** Returns the displayed state of the broker on a host, or null if there is none. */
-export function lookOf(view: View, host: string): BrokerLook | null {
+export function appearanceOfHost(view: View, host: string): BrokerAppearance | null {
   const broker = brokerByHost(view, host);
-  return broker === null ? null : lookAmongOthers(broker, view);
+  return broker === null ? null : brokerAppearanceInCluster(broker, view);
 }
 
 /** Checks whether all links to the other brokers, or all links to ZooKeeper, are cut. */
@@ -54,12 +54,12 @@ function isCutOff(
   return (others.length > 1 && cutFromAll(others)) || cutFromAll(ensemble.servers.map((server) => server.host));
 }
 
-export function brokerLook(broker: BrokerView, metadata: MetadataView): BrokerLook {
+export function brokerAppearance(broker: BrokerView, metadata: MetadataView): BrokerAppearance {
   if (broker.process === 'killed' || broker.process === 'stopped' || broker.process === 'off') return 'dead';
   if (broker.recovering) return 'recovering';
   if (broker.process === 'starting') return 'starting';
-  const forgotten = metadata.known && !metadata.liveBrokers.includes(broker.brokerId);
-  if (forgotten && broker.replicas.some((replica) => replica.role === 'leader')) return 'zombie';
+  const isUnregistered = metadata.known && !metadata.liveBrokers.includes(broker.brokerId);
+  if (isUnregistered && broker.replicas.some((replica) => replica.role === 'leader')) return 'zombie';
   return broker.process === 'paused' ? 'paused' : 'live';
 }
 
@@ -67,22 +67,22 @@ export function brokerLook(broker: BrokerView, metadata: MetadataView): BrokerLo
  * A replica's displayed role. `ghost` is a stale leader; `coming` and `going` are being added or removed by a
  * reassignment.
  */
-export type ReplicaLook = 'leader' | 'ghost' | 'isr' | 'out' | 'coming' | 'going';
+export type ReplicaAppearance = 'leader' | 'ghost' | 'isr' | 'out' | 'coming' | 'going';
 
-export function replicaLook(
+export function replicaAppearance(
   replica: ReplicaView,
   partition: PartitionView,
   broker: Pick<BrokerView, 'brokerId'>,
   isDead: boolean,
-): ReplicaLook {
-  const leadsInTruth = partition.leader === broker.brokerId && partition.leaderEpoch === replica.leaderEpoch;
+): ReplicaAppearance {
+  const isCurrentLeader = partition.leader === broker.brokerId && partition.leaderEpoch === replica.leaderEpoch;
   if (isDead || replica.role === 'failed')
     return partition.leader === broker.brokerId ? 'ghost' : inIsr(partition, broker);
-  if (replica.role === 'leader') return leadsInTruth ? 'leader' : 'ghost';
+  if (replica.role === 'leader') return isCurrentLeader ? 'leader' : 'ghost';
   return inIsr(partition, broker);
 }
 
-function inIsr(partition: PartitionView, broker: Pick<BrokerView, 'brokerId'>): ReplicaLook {
+function inIsr(partition: PartitionView, broker: Pick<BrokerView, 'brokerId'>): ReplicaAppearance {
   // A partition that is being created has no ISR yet.
   if (partition.leader === null) return 'coming';
   if (partition.removing.includes(broker.brokerId)) return 'going';
@@ -91,15 +91,15 @@ function inIsr(partition: PartitionView, broker: Pick<BrokerView, 'brokerId'>): 
 }
 
 /** Returns the partition's leader according to ZooKeeper if that broker is unresponsive, otherwise null. */
-export function silentLeader(
+export function unresponsiveLeader(
   { partitions, brokers }: Pick<View, 'partitions' | 'brokers'>,
   key: string | null,
 ): number | null {
   const leader = partitions.find((row) => row.key === key)?.leader;
-  return brokers.find((one) => one.brokerId === leader && !isAtWork(one.process))?.brokerId ?? null;
+  return brokers.find((one) => one.brokerId === leader && !isServing(one.process))?.brokerId ?? null;
 }
 
-export interface Belief {
+export interface RoleSummary {
   /**
    * `stale`: differs from ZooKeeper. `hollow`: matches ZooKeeper, but the leader is unresponsive or this broker is a
    * zombie.
@@ -116,17 +116,17 @@ export interface Belief {
 }
 
 /** Summarises a broker's metadata for a partition and compares it with the committed metadata. */
-export function beliefOf(
+export function summarizeRole(
   words: Dictionary,
   input: {
     broker: BrokerView;
     replica: ReplicaView | null;
     partition: PartitionView;
     metadata: MetadataView;
-    look: BrokerLook;
+    look: BrokerAppearance;
     isLeaderSilent: boolean;
   },
-): Belief {
+): RoleSummary {
   const { replica, partition, metadata } = input;
   const belief = words.stage.belief;
   if (replica === null)
@@ -137,10 +137,10 @@ export function beliefOf(
       short: belief.nothing,
       least: belief.least.nothing,
     };
-  if (input.look === 'dead') return diskBelief(words, replica);
+  if (input.look === 'dead') return summarizeDisk(words, replica);
   if (replica.role === 'failed')
     return {
-      ...diskBelief(words, replica),
+      ...summarizeDisk(words, replica),
       title: belief.dirOffline,
       short: belief.short.dirOffline,
       least: belief.short.dirOffline,
@@ -149,7 +149,7 @@ export function beliefOf(
     return {
       kind: 'untold',
       title: belief.untold,
-      ...clusterSays(words, partition, metadata),
+      ...committedDetail(words, partition, metadata),
       short: belief.untold,
       least: belief.least.untold,
     };
@@ -170,18 +170,18 @@ export function beliefOf(
       : replica.leader < 0
         ? belief.leaderless(replica.leaderEpoch)
         : belief.follows(replica.leader, replica.leaderEpoch),
-    ...(agrees ? (but ?? { detail: belief.agrees }) : clusterSays(words, partition, metadata)),
+    ...(agrees ? (but ?? { detail: belief.agrees }) : committedDetail(words, partition, metadata)),
     short: belief.short.believed(least),
     least,
   };
 }
 
-function diskBelief(words: Dictionary, replica: ReplicaView): Belief {
+function summarizeDisk(words: Dictionary, replica: ReplicaView): RoleSummary {
   const belief = words.stage.belief;
   const lastEpoch = replica.epochs[replica.epochs.length - 1]?.epoch ?? replica.leaderEpoch;
   const [detail, shortDetail] = [
-    keptDetail(belief, replica),
-    keptDetail({ ...belief.short, empty: belief.least.empty }, replica),
+    diskDetail(belief, replica),
+    diskDetail({ ...belief.short, empty: belief.least.empty }, replica),
   ];
   if (lastEpoch < 0)
     return { kind: 'disk', title: belief.empty, detail: '', short: belief.empty, least: belief.least.empty };
@@ -190,10 +190,10 @@ function diskBelief(words: Dictionary, replica: ReplicaView): Belief {
   return { kind: 'disk', title, detail, shortDetail, short: `${belief.least.disk} ${least}`, least };
 }
 
-type KeptWords = Pick<Dictionary['stage']['belief'], 'diverged' | 'empty' | 'keeps' | 'cachedOnly'>;
+type DiskStrings = Pick<Dictionary['stage']['belief'], 'diverged' | 'empty' | 'keeps' | 'cachedOnly'>;
 
-function keptDetail(
-  belief: KeptWords,
+function diskDetail(
+  belief: DiskStrings,
   { divergedFrom, logStartOffset, flushedOffset, logEndOffset }: ReplicaView,
 ): string {
   if (divergedFrom !== null) return belief.diverged(divergedFrom);
@@ -202,11 +202,11 @@ function keptDetail(
   return first > last ? belief.keeps(last) : belief.cachedOnly(first === last ? String(last) : `${first}–${last}`);
 }
 
-function clusterSays(
+function committedDetail(
   words: Dictionary,
   partition: PartitionView,
   metadata: MetadataView,
-): Pick<Belief, 'detail' | 'shortDetail'> {
+): Pick<RoleSummary, 'detail' | 'shortDetail'> {
   const belief = words.stage.belief;
   const { leader, leaderEpoch } = partition;
   if (!metadata.known || leader === null) return { detail: belief.truthUnknown };
@@ -216,14 +216,14 @@ function clusterSays(
   };
 }
 
-export interface Drop {
+export interface ConsumerMarker {
   readonly name: string;
   readonly at: number;
 }
 
 /** Returns the consumers' positions in a partition, with names short enough for a tag. */
-export function dropsOf(consumers: readonly ConsumerView[], key: string, leader: number): Drop[] {
-  const drops: Drop[] = [];
+export function consumerMarkers(consumers: readonly ConsumerView[], key: string, leader: number): ConsumerMarker[] {
+  const drops: ConsumerMarker[] = [];
   consumers.forEach((consumer, i) => {
     for (const position of consumer.positions)
       if (position.key === key && position.position !== null && position.leader === leader)
@@ -233,7 +233,7 @@ export function dropsOf(consumers: readonly ConsumerView[], key: string, leader:
 }
 
 /** Returns the displayed state of a broker's ZooKeeper session. */
-export function sessionLook(
+export function sessionAppearance(
   broker: BrokerView,
   view: Pick<View, 'links' | 'quorum' | 'metadata'>,
 ): {

@@ -1,17 +1,17 @@
 import type { BrokerView, ProcessView } from '../../projection/view.ts';
-import { useCoarseNow, usePlayground, useWords } from '../context/playground-context.tsx';
+import { useCoarseNow, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { agoText } from '../i18n/dictionary.ts';
 import type { Dictionary } from '../i18n/en.ts';
-import type { BrokerLook } from './appearance.ts';
+import type { BrokerAppearance } from './appearance.ts';
 import type { Chip } from './Chips.tsx';
-import { troubleColor } from './DiskBar.tsx';
-import { diskTrouble } from '../../app/store/disk-trouble.ts';
+import { faultColor } from './DiskBar.tsx';
+import { diskFaultOf } from '../../app/store/disk-fault.ts';
 
 const HALF_SECOND_US = 500_000;
 
 /** Returns the status chips shown below a broker's name, most important first. */
-export function useChips(broker: BrokerView, look: BrokerLook): readonly Chip[] {
-  const words = useWords();
+export function useChips(broker: BrokerView, look: BrokerAppearance): readonly Chip[] {
+  const words = useStrings();
   const links = usePlayground((state) => state.view.links);
   const metadata = usePlayground((state) => state.view.metadata);
   const nowUs = useCoarseNow(HALF_SECOND_US);
@@ -27,9 +27,9 @@ export function useChips(broker: BrokerView, look: BrokerLook): readonly Chip[] 
       bold: true,
     });
   if (look === 'isolated') chips.push({ text: stage.chips.cut, icon: 'cut', color: 'var(--out)', bold: true });
-  const trouble = diskTrouble(broker);
+  const trouble = diskFaultOf(broker);
   if (trouble !== null)
-    chips.push({ text: stage.diskTrouble.word(trouble), icon: 'warning', color: troubleColor(trouble), bold: true });
+    chips.push({ text: stage.diskTrouble.word(trouble), icon: 'warning', color: faultColor(trouble), bold: true });
   if (broker.process === 'paused')
     chips.push({ text: stage.chips.paused, icon: 'pause', color: 'var(--ink-2)', bold: true });
   if (broker.process === 'starting' && !broker.recovering)
@@ -64,7 +64,7 @@ function sinceText(words: Dictionary, broker: BrokerView, nowUs: number): string
 }
 
 /** Returns a broker's state in one word, for cards without space for chips. It is empty for a healthy broker. */
-export function stateWord(words: Dictionary, look: BrokerLook, process: ProcessView): string {
+export function stateLabel(words: Dictionary, look: BrokerAppearance, process: ProcessView): string {
   const { chips, processes } = words.stage;
   switch (look) {
     case 'live':

@@ -3,21 +3,21 @@ import type { Rect } from '../layout/geometry.ts';
 
 /** The height of a producer's box with all its rows. */
 export const PRODUCER_HEIGHT = 130;
-export const GREATEST_POSITIONS = 4;
+export const MAX_POSITIONS = 4;
 export const ROW = 18;
 const CONSUMER_HEAD = 30;
 
 /** Returns the height of a consumer's box, which grows with the number of positions shown. */
 export function consumerHeight(positionCount: number): number {
-  return CONSUMER_HEAD + Math.min(GREATEST_POSITIONS, Math.max(1, positionCount)) * ROW + ROW + 6;
+  return CONSUMER_HEAD + Math.min(MAX_POSITIONS, Math.max(1, positionCount)) * ROW + ROW + 6;
 }
 
 /**
  * A narrower box shows the short name that the consumer's marker on a tank uses, unless a more informative name fits.
  */
-export const LEAST_NAMED_WIDTH = 96;
+export const MIN_WIDTH_FOR_NAME = 96;
 /** A narrower box has little space for a name, so consumers are distinguished by what they read. */
-export const LEAST_ROOMY_WIDTH = 104;
+export const MIN_WIDTH_FOR_LONG_NAME = 104;
 
 /** Returns the baseline of a client's name. In a two-line box, the lines are centred vertically. */
 export function nameY({ y, height }: Rect): number {
@@ -30,7 +30,7 @@ export function lineY(box: Rect): number {
 
 /** Returns the left inset of a producer's text, which is smaller in a narrow box so that the name fits. */
 export function producerInset({ width }: Rect): number {
-  return width < LEAST_NAMED_WIDTH ? 8 : 14;
+  return width < MIN_WIDTH_FOR_NAME ? 8 : 14;
 }
 
 /** A name gets a smaller and then a lighter font before it is truncated. */
@@ -69,10 +69,10 @@ export function consumerHead({
 }): ConsumerHead {
   const short = `C${number}`;
   const shortWidth = measure(short, { size: 11, bold: true });
-  const isSaidTwice = name === `consumer-${number}`;
+  const isRedundant = name === `consumer-${number}`;
   if (!isNarrow) {
     // Omit the short name rather than truncate a full name that says the same.
-    const taken = isSaidTwice && nameStyle(name, width - 36 - shortWidth)?.size !== 12 ? 0 : shortWidth;
+    const taken = isRedundant && nameStyle(name, width - 36 - shortWidth)?.size !== 12 ? 0 : shortWidth;
     return {
       name,
       nameRoom: width - 36 - taken,
@@ -82,7 +82,7 @@ export function consumerHead({
     };
   }
   const room = width - 14;
-  if (isSaidTwice || nameStyle(name, room) === undefined)
+  if (isRedundant || nameStyle(name, room) === undefined)
     return { name: '', nameRoom: 0, short, shortEnd: 18 + shortWidth, dropX: 7 };
   const beside = room - shortWidth - 2;
   const hasShort = nameStyle(name, beside) !== undefined;

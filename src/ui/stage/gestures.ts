@@ -8,18 +8,18 @@ export type Gestures = typeof D3Gestures;
 export function useGestures(
   element: RefObject<HTMLElement | null>,
   listen: (d3: Gestures, element: HTMLElement) => () => void,
-  anewFor: unknown,
+  resetKey: unknown,
 ): void {
   const begin = useEffectEvent(listen);
   useEffect(() => {
     let end = (): void => undefined;
-    let isOver = false;
+    let isUnmounted = false;
     void import('./d3-gestures.ts').then((d3) => {
-      if (!isOver && element.current !== null) end = begin(d3, element.current);
+      if (!isUnmounted && element.current !== null) end = begin(d3, element.current);
     });
     return () => {
-      isOver = true;
+      isUnmounted = true;
       end();
     };
-  }, [element, anewFor]);
+  }, [element, resetKey]);
 }

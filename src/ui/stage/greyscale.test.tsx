@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import type { BrokerLook, ReplicaLook } from './appearance.ts';
-import { CardFrame, STATE_INKS, StateGlyph } from './CardFrame.tsx';
-import type { FieldMark } from './field-marks.ts';
-import { paintField, type FieldColors } from './field-painter.ts';
+import type { BrokerAppearance, ReplicaAppearance } from './appearance.ts';
+import { CardFrame, STATE_COLORS, StateGlyph } from './CardFrame.tsx';
+import type { GridMark } from './grid-marks.ts';
+import { paintGrid, type GridColors } from './grid-painter.ts';
 import { BarCap, ReplicaCap } from './ReplicaCap.tsx';
-import type { Pen } from '../layout/pen.ts';
+import type { DrawingContext } from '../layout/pen.ts';
 
 /** Every state must be recognisable by shape or pattern, not only by colour. */
 
@@ -21,11 +21,11 @@ function alike<Look extends string>(looks: readonly Look[], draw: (look: Look) =
   return looks.filter((_, i) => shapes.some((shape, other) => other !== i && shape === shapes[i]));
 }
 
-const BROKERS = Object.keys(STATE_INKS) as BrokerLook[];
+const BROKERS = Object.keys(STATE_COLORS) as BrokerAppearance[];
 const REPLICAS = Object.keys({ leader: 0, ghost: 0, isr: 0, out: 0, coming: 0, going: 0 } satisfies Record<
-  ReplicaLook,
+  ReplicaAppearance,
   0
->) as ReplicaLook[];
+>) as ReplicaAppearance[];
 
 test('gives each broker state a distinct frame and icon without colour', () => {
   expect(alike(BROKERS, (look) => <CardFrame look={look} width={200} height={300} isSelected={false} />)).toEqual([]);
@@ -45,10 +45,10 @@ test.each([
   // These two differ in lightness; see the contrast test.
   ['cells', ['leader', 'isr']],
 ] as const)('gives replicas painted as %s distinct shapes without colour', (form, full) => {
-  const painted = (look: ReplicaLook | 'dead'): string => {
+  const painted = (look: ReplicaAppearance | 'dead'): string => {
     const rects = new Set<string>();
-    const pen = { fillRect: (...rect: readonly number[]) => rects.add(rect.join()) } as unknown as Pen;
-    const mark: FieldMark = {
+    const pen = { fillRect: (...rect: readonly number[]) => rects.add(rect.join()) } as unknown as DrawingContext;
+    const mark: GridMark = {
       key: 'orders-0',
       x: 0,
       y: 0,
@@ -59,7 +59,7 @@ test.each([
       look: look === 'dead' ? 'isr' : look,
       isDead: look === 'dead',
     };
-    paintField(pen, { form }, { marks: [mark], frame: { x: 0, y: 0, scale: 1 }, colors: {} as FieldColors });
+    paintGrid(pen, { form }, { marks: [mark], frame: { x: 0, y: 0, scale: 1 }, colors: {} as GridColors });
     return [...rects].join(' ');
   };
   expect(alike([...SMALL, 'dead'], painted)).toEqual(full);

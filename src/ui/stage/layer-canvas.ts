@@ -1,5 +1,5 @@
 import type { Size } from '../interactions/use-size.ts';
-import type { CanvasPen } from './canvas-parts.ts';
+import type { CanvasDrawingContext } from './canvas-region.ts';
 
 /**
  * Returns canvas pixels per stage pixel. Projector mode uses a fixed factor, because reading the real scale would force
@@ -19,7 +19,7 @@ export class LayerCanvas {
   }
 
   /** Clears and repaints the whole canvas. */
-  paint(size: Size, paint: (pen: CanvasPen) => void): void {
+  paint(size: Size, paint: (pen: CanvasDrawingContext) => void): void {
     const canvas = this.fitted(size);
     const context = canvas.getContext('2d');
     if (context === null) return;

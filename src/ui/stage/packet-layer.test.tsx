@@ -5,11 +5,11 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { startPlayground } from '../../app/playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
-import { InWords, nothingPainted, PageContext } from '../context/playground-context.tsx';
-import { fetchWords } from '../i18n/dictionary.ts';
+import { StringsProvider, emptyStagePainter, PageContext } from '../context/playground-context.tsx';
+import { loadStrings } from '../i18n/dictionary.ts';
 import { layoutStage } from '../layout/stage-layout.ts';
-import { OtherFuture } from '../timeline/OtherFuture.tsx';
-import { castKeeper } from './cast.ts';
+import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
+import { createNodesSelector } from './stage-nodes.ts';
 import { PacketLayer, type PacketHitTest } from './PacketLayer.tsx';
 import { Stage } from './Stage.tsx';
 
@@ -22,7 +22,7 @@ beforeEach(async () => {
   // A canvas context that accepts every call.
   const context = new Proxy({}, { get: () => () => ({ width: 0 }), set: () => true });
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(context as never);
-  await fetchWords('en');
+  await loadStrings('en');
 });
 
 /** Creates a page with messages in flight. */
@@ -38,7 +38,7 @@ function page(scene: Parameters<typeof fixtureSession>[0] = 'failover') {
     request: (frame) => queue.push(() => frame(0)),
     cancel: () => undefined,
   });
-  const packets = nothingPainted();
+  const packets = emptyStagePainter();
   const place = document.createElement('div');
   const root = createRoot(place);
   /** Renders a component and runs one frame. */
@@ -46,7 +46,7 @@ function page(scene: Parameters<typeof fixtureSession>[0] = 'failover') {
     act(() =>
       root.render(
         <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets }}>
-          <InWords>{part}</InWords>
+          <StringsProvider>{part}</StringsProvider>
         </PageContext>,
       ),
     );
@@ -57,7 +57,7 @@ function page(scene: Parameters<typeof fixtureSession>[0] = 'failover') {
 
 test('hit-tests a packet where it is painted, and finds none after the layer unmounts', () => {
   const { playground, root, show } = page();
-  const layout = layoutStage({ ...SIZE, focus: null, ...castKeeper()(playground.store.getState()) });
+  const layout = layoutStage({ ...SIZE, focus: null, ...createNodesSelector()(playground.store.getState()) });
   const hitTest = Object.assign(createRef<PacketHitTest>(), { current: () => null });
   const isHit = (): boolean => {
     for (let x = 0; x < SIZE.width; x += 4)
@@ -78,7 +78,7 @@ test('exports the image of the open branch while another branch is compared', ()
     compared: { view, differences: [], hosts: new Set() },
     time: { ...time, comparedWith: 1 },
   });
-  show(<OtherFuture />);
+  show(<ComparedBranch />);
   expect(place.querySelector('.sprites path')).not.toBeNull();
   expect(packets.paint).toBe(paint);
   act(() => root.unmount());

@@ -2,14 +2,14 @@ import type { MessageKind, MessageView } from '../../projection/view.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { Measure } from '../layout/text-measure.ts';
 import type { Rect } from '../layout/geometry.ts';
-import { routeInSight, routeOf, type Route } from '../layout/routes.ts';
+import { zoomedRoute, routeOf, type Route } from '../layout/routes.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
-import { placeTags, type PlacedTag, type TagPlace, type TagWish } from '../layout/tag-placement.ts';
-import { pointAlong, progressOf, stretchOf } from '../layout/track.ts';
+import { placeTags, type PlacedTag, type TagPlace, type TagRequest } from '../layout/tag-placement.ts';
+import { pointAlong, progressOf, sliceTrack } from '../layout/track.ts';
 import type { Point } from '../layout/geometry.ts';
-import { WHOLE, type Zoom } from '../layout/zoom.ts';
-import { rememberedTagText } from './tag-text.ts';
-import type { Pen } from '../layout/pen.ts';
+import { NO_ZOOM, type Zoom } from '../layout/zoom.ts';
+import { memoizedTagText } from './tag-text.ts';
+import type { DrawingContext } from '../layout/pen.ts';
 
 /** The colours of packets, read from the tokens when the theme changes. */
 export interface PacketColors {
@@ -38,11 +38,11 @@ const HELD_AT = 0.25;
  * With reduced motion, a request rests at the middle of its route and a response slightly further on, so that they do
  * not overlap.
  */
-function stillAt({ answer }: MessageView, { track }: Route): number {
-  return answer ? 0.5 + Math.min(0.25, ANSWER_AHEAD / track.length) : 0.5;
+function reducedMotionProgress({ answer }: MessageView, { track }: Route): number {
+  return answer ? 0.5 + Math.min(0.25, RESPONSE_OFFSET / track.length) : 0.5;
 }
 
-const ANSWER_AHEAD = 16;
+const RESPONSE_OFFSET = 16;
 
 interface PacketsInput {
   readonly layout: StageLayout;
@@ -60,14 +60,18 @@ export function packetsAt(input: PacketsInput): DrawnPacket[] {
     if (!message.held && (input.nowUs < message.sentUs || input.nowUs >= message.arrivesUs)) continue;
     const route = input.routes.get(message);
     if (route === null) continue;
-    const progress = message.held ? HELD_AT : input.still ? stillAt(message, route) : progressOf(message, input.nowUs);
+    const progress = message.held
+      ? HELD_AT
+      : input.still
+        ? reducedMotionProgress(message, route)
+        : progressOf(message, input.nowUs);
     const along = progress * route.track.length;
     drawn.push({
       message,
       route,
       along,
       at: pointAlong(route.track, along),
-      text: rememberedTagText(message, input.words),
+      text: memoizedTagText(message, input.words),
     });
   }
   return drawn;
@@ -78,7 +82,7 @@ export interface RouteCache {
   get(message: Pick<MessageView, 'from' | 'to' | 'kind'>): Route | null;
 }
 
-export function routeCache(layout: StageLayout, zoom: Zoom = WHOLE): RouteCache {
+export function routeCache(layout: StageLayout, zoom: Zoom = NO_ZOOM): RouteCache {
   const known = new Map<string, Route | null>();
   return {
     get: (message) => {
@@ -86,7 +90,7 @@ export function routeCache(layout: StageLayout, zoom: Zoom = WHOLE): RouteCache 
       const before = known.get(key);
       if (before !== undefined) return before;
       const way = routeOf(layout, message.from, message.to, message.kind);
-      const route = way === null || zoom === WHOLE ? way : routeInSight(way, zoom);
+      const route = way === null || zoom === NO_ZOOM ? way : zoomedRoute(way, zoom);
       known.set(key, route);
       return route;
     },
@@ -123,7 +127,7 @@ export function messagesInFocus(
   );
 }
 
-export interface TagSetting {
+export interface TagOptions {
   /**
    * The leaders of the partition shown on a phone. Only their traffic gets tags, one per lane, and a packet keeps its
    * tag until it arrives.
@@ -138,9 +142,9 @@ export function tagsFor(
   packets: readonly DrawnPacket[],
   before: ReadonlyMap<number, TagPlace>,
   measure: Measure,
-  { leaders = null, texts = [] }: TagSetting = {},
+  { leaders = null, texts = [] }: TagOptions = {},
 ): PlacedTag[] {
-  const wishes = packets.map((packet): TagWish => {
+  const requests = packets.map((packet): TagRequest => {
     const { id, kind, label } = packet.message;
     const hasTag = kind !== 'zk' && label !== '' && (leaders === null || concernsLeaders(packet.message, leaders));
     return {
@@ -148,25 +152,25 @@ export function tagsFor(
       at: packet.at,
       width: hasTag ? measure(packet.text, TAG_TEXT) + TAG_PAD : 0,
       tag: hasTag ? packet.route.tag : 'none',
-      room: packet.route.tagRoom,
+      room: packet.route.tagBounds,
       weight: WEIGHTS[kind] + (leaders !== null && before.has(id) ? WEIGHTS.control : 0),
       before: before.get(id),
     };
   });
-  return placeTags(wishes, leaders === null ? { texts } : { texts, mostInLane: 1 });
+  return placeTags(requests, leaders === null ? { texts } : { texts, maxInLane: 1 });
 }
 
 export const TAIL_PIXELS = 46;
 /** The number of steps in which a tail fades. With many packets it has only one. */
 const TAIL_STEPS = { fine: 5, plain: 1, none: 0 } as const;
 export type Tail = keyof typeof TAIL_STEPS;
-const FEW = 60;
+const MAX_PACKETS_WITH_FINE_TAIL = 60;
 
-export function tailAmong(packetCount: number, still: boolean): Tail {
-  return still ? 'none' : packetCount > FEW ? 'plain' : 'fine';
+export function tailStyle(packetCount: number, still: boolean): Tail {
+  return still ? 'none' : packetCount > MAX_PACKETS_WITH_FINE_TAIL ? 'plain' : 'fine';
 }
 
-export function paintPacket(context: Pen, packet: DrawnPacket, colors: PacketColors, tail: Tail): void {
+export function paintPacket(context: DrawingContext, packet: DrawnPacket, colors: PacketColors, tail: Tail): void {
   const color = packet.message.held ? colors.dead : colorOf(packet.message.kind, colors);
   if (!packet.message.held) paintTail(context, packet, { color, steps: TAIL_STEPS[tail] });
   paintShape(context, { kind: packet.message.kind, at: packet.at, color, ground: colors.ground });
@@ -174,7 +178,7 @@ export function paintPacket(context: Pen, packet: DrawnPacket, colors: PacketCol
 
 /** Paints the tail behind a packet, thinner and fainter with distance. */
 function paintTail(
-  context: Pen,
+  context: DrawingContext,
   packet: DrawnPacket,
   { color, steps }: { readonly color: string; readonly steps: number },
 ): void {
@@ -183,7 +187,7 @@ function paintTail(
   context.lineCap = 'round';
   for (let step = 0; step < steps; step++) {
     const from = packet.along - tail + (tail * step) / steps;
-    const points = stretchOf(packet.route.track, from, from + tail / steps);
+    const points = sliceTrack(packet.route.track, from, from + tail / steps);
     context.globalAlpha = steps === 1 ? 0.4 : 0.1 + step * 0.17;
     context.lineWidth = 1 + step * 0.55;
     context.beginPath();
@@ -193,7 +197,10 @@ function paintTail(
   context.globalAlpha = 1;
 }
 
-function paintShape(context: Pen, packet: { kind: MessageKind; at: Point; color: string; ground: string }): void {
+function paintShape(
+  context: DrawingContext,
+  packet: { kind: MessageKind; at: Point; color: string; ground: string },
+): void {
   const { x, y } = packet.at;
   context.beginPath();
   switch (packet.kind) {
@@ -232,7 +239,7 @@ function paintShape(context: Pen, packet: { kind: MessageKind; at: Point; color:
 }
 
 export function paintTag(
-  context: Pen,
+  context: DrawingContext,
   input: { tag: PlacedTag; message: MessageView; text: string; colors: PacketColors },
 ): void {
   const { rect } = input.tag;
@@ -253,7 +260,7 @@ function colorOf(kind: MessageKind, colors: PacketColors): string {
   return kind === 'fetch' || kind === 'data' ? colors.fetch : colors.control;
 }
 
-const REACH = 12;
+const HIT_RADIUS = 12;
 
 /** Returns the message whose tag contains the point, or else the nearest packet within reach. */
 export function packetUnder(
@@ -261,20 +268,20 @@ export function packetUnder(
   tags: readonly PlacedTag[],
   at: Point,
 ): MessageView | null {
-  const tagged = tags.find((tag) => holds(tag.rect, at));
+  const tagged = tags.find((tag) => contains(tag.rect, at));
   if (tagged !== undefined) return packets.find((packet) => packet.message.id === tagged.id)?.message ?? null;
   let nearest: DrawnPacket | null = null;
-  let least = REACH;
+  let minDistance = HIT_RADIUS;
   for (const packet of packets) {
     const distance = Math.hypot(packet.at.x - at.x, packet.at.y - at.y);
-    if (distance <= least) {
-      least = distance;
+    if (distance <= minDistance) {
+      minDistance = distance;
       nearest = packet;
     }
   }
   return nearest?.message ?? null;
 }
 
-function holds(rect: Rect, at: Point): boolean {
+function contains(rect: Rect, at: Point): boolean {
   return at.x >= rect.x && at.x <= rect.x + rect.width && at.y >= rect.y && at.y <= rect.y + rect.height;
 }

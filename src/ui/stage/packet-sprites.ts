@@ -8,12 +8,12 @@ import {
   paintTag,
   TAG_TEXT,
   TAIL_PIXELS,
-  tailAmong,
+  tailStyle,
   type DrawnPacket,
   type PacketColors,
 } from './packet-painter.ts';
-import { MOST_SVG_MARKS, SpritePool, type Sprite } from './sprites.ts';
-import type { Pen } from '../layout/pen.ts';
+import { MAX_SVG_MARKS, SpritePool, type Sprite } from './sprites.ts';
+import type { DrawingContext } from '../layout/pen.ts';
 
 /** The messages of one frame. */
 export interface Frame {
@@ -25,11 +25,11 @@ export interface Frame {
 }
 
 /** The SVG elements per packet: its shape, five tail steps and its tag. */
-const MARKS_A_PACKET = 9;
+const MARKS_PER_PACKET = 9;
 /** Padding for stroke widths. */
-const RIM = 2;
+const PADDING = 2;
 /** Almost every tag fits in this width, so its sprite rarely needs resizing. */
-const TAG_ROOM = 200;
+const TAG_SPRITE_WIDTH = 200;
 const TAG_FONT = canvasFont(TAG_TEXT);
 
 /**
@@ -48,7 +48,7 @@ export class PacketSurface {
   }
 
   show(frame: Frame, stage: Size): void {
-    const isSvg = frame.packets.length * MARKS_A_PACKET <= MOST_SVG_MARKS;
+    const isSvg = frame.packets.length * MARKS_PER_PACKET <= MAX_SVG_MARKS;
     this.packets.show(isSvg ? packetSprites(frame) : []);
     this.tags.show(isSvg ? tagSprites(frame) : []);
     if (isSvg) this.canvas.remove();
@@ -56,15 +56,15 @@ export class PacketSurface {
   }
 }
 
-export function paintFrame(pen: Pen, frame: Frame): void {
-  const tail = tailAmong(frame.packets.length, frame.still);
+export function paintFrame(pen: DrawingContext, frame: Frame): void {
+  const tail = tailStyle(frame.packets.length, frame.still);
   for (const packet of frame.packets) paintPacket(pen, packet, frame.colors, tail);
   for (const sprite of tagSprites(frame)) sprite.paint(pen);
 }
 
 function packetSprites({ packets, colors, still }: Frame): Sprite[] {
-  const tail = tailAmong(packets.length, still);
-  const reach = TAIL_PIXELS + RIM;
+  const tail = tailStyle(packets.length, still);
+  const reach = TAIL_PIXELS + PADDING;
   return packets.map((packet) => {
     const { message, at, route, along } = packet;
     const behind = (pixels: number): string => {
@@ -86,12 +86,17 @@ function tagSprites({ packets, tags, colors }: Frame): Sprite[] {
     if (packet === undefined) return [];
     const { message, text } = packet;
     const { x, y, width, height } = tag.rect;
-    const paint = (pen: Pen): void => {
+    const paint = (pen: DrawingContext): void => {
       pen.font = TAG_FONT;
       pen.textBaseline = 'alphabetic';
       paintTag(pen, { tag, message, text, colors });
     };
-    const box = { x: x - RIM, y: y - RIM, width: Math.max(TAG_ROOM, width + 2 * RIM), height: height + 2 * RIM };
+    const box = {
+      x: x - PADDING,
+      y: y - PADDING,
+      width: Math.max(TAG_SPRITE_WIDTH, width + 2 * PADDING),
+      height: height + 2 * PADDING,
+    };
     return [{ id: tag.id, box, look: `${colors.ground} ${message.kind} ${message.held} ${width} ${text}`, paint }];
   });
 }

@@ -2,7 +2,7 @@ import { path as d3Path } from 'd3-path';
 import type { Rect } from '../layout/geometry.ts';
 
 /** Returns the path of an open tank with rounded bottom corners, from its left rim to its right rim. */
-export function vesselPath(box: Rect, radius: number): string {
+export function tankPath(box: Rect, radius: number): string {
   const { x, y, width, height } = box;
   const path = d3Path();
   path.moveTo(x, y);
@@ -33,6 +33,6 @@ export function roundedBox({ x, y, width, height }: Rect, radius: number): strin
 }
 
 /** Returns the fillable path of a line across a tank with a wedge at each wall. */
-export function seamPath(y: number, width: number): string {
+export function segmentBoundaryPath(y: number, width: number): string {
   return `M0 ${y - 4}l5 3H${width - 5}l5 -3v8l-5 -3H5l-5 3z`;
 }

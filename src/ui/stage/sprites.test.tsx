@@ -28,7 +28,7 @@ function packet(id: number, along: number): DrawnPacket {
   if (message === undefined) throw new Error('expected a message');
   return {
     message: { ...message, id },
-    route: { track: TRACK, tag: 'none', tagRoom: STAGE },
+    route: { track: TRACK, tag: 'none', tagBounds: STAGE },
     text: '',
     along,
     at: pointAlong(TRACK, along),

@@ -1,10 +1,10 @@
 import type { Rect } from '../layout/geometry.ts';
 import { pixelRatio } from './layer-canvas.ts';
 import { svgMarksOf, type SvgMark } from './svg-marks.ts';
-import type { Pen } from '../layout/pen.ts';
+import type { DrawingContext } from '../layout/pen.ts';
 
 /** Up to this many bars, cells or packet parts are drawn as SVG. More are painted on a canvas. */
-export const MOST_SVG_MARKS = 300;
+export const MAX_SVG_MARKS = 300;
 
 /** Something that is drawn in its own small SVG element. */
 export interface Sprite {
@@ -14,7 +14,7 @@ export interface Sprite {
   /** A cache key that stays equal while its appearance is unchanged. Null always redraws. */
   readonly look: string | null;
   /** Paints in stage coordinates. */
-  paint(pen: Pen): void;
+  paint(pen: DrawingContext): void;
 }
 
 interface Slot {
@@ -61,11 +61,11 @@ function place(slot: Slot, sprite: Sprite): void {
   const { x, y, width, height } = sprite.box;
   const ratio = pixelRatio();
   // Snap to device pixels to avoid blur.
-  const whole = (pixels: number): string => `${Math.round(pixels * ratio) / ratio}px`;
+  const snapped = (pixels: number): string => `${Math.round(pixels * ratio) / ratio}px`;
   slot.id = sprite.id;
-  slot.svg.style.transform = `translate(${whole(x)}, ${whole(y)})`;
+  slot.svg.style.transform = `translate(${snapped(x)}, ${snapped(y)})`;
   if (sprite.look !== null && sprite.look === slot.look) return;
-  Object.assign(slot.svg.style, { width: whole(width), height: whole(height) });
+  Object.assign(slot.svg.style, { width: snapped(width), height: snapped(height) });
   slot.group.setAttribute('transform', `translate(${-x} ${-y})`);
   draw(slot, { look: sprite.look, marks: svgMarksOf((pen) => sprite.paint(pen)) });
 }
@@ -76,15 +76,15 @@ function draw(slot: Slot, { look, marks }: Pick<Slot, 'look' | 'marks'>): void {
   const elements = Array.from(group.children);
   for (const [i, { tag, attributes, text }] of marks.entries()) {
     const [before, old] = [slot.marks[i], elements[i]];
-    const isKept = old !== undefined && before?.tag === tag;
-    const element = isKept ? old : document.createElementNS(SVG, tag);
-    const had = isKept ? before.attributes : {};
+    const isReused = old !== undefined && before?.tag === tag;
+    const element = isReused ? old : document.createElementNS(SVG, tag);
+    const had = isReused ? before.attributes : {};
     for (const name of Object.keys(had)) if (!(name in attributes)) element.removeAttribute(name);
     for (const [name, value] of Object.entries(attributes))
       if (had[name] !== value) element.setAttribute(name, String(value));
     if (tag === 'text' && element.textContent !== text) element.textContent = text;
     if (old === undefined) group.append(element);
-    else if (!isKept) old.replaceWith(element);
+    else if (!isReused) old.replaceWith(element);
   }
   for (const element of elements.slice(marks.length)) element.remove();
   Object.assign(slot, { look, marks });

@@ -6,15 +6,15 @@ import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { Language } from '../../projection/narration/sentence.ts';
 import type { View } from '../../projection/view.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
-import { InWords, nothingPainted, PageContext } from '../context/playground-context.tsx';
-import { fetchWords } from '../i18n/dictionary.ts';
+import { StringsProvider, emptyStagePainter, PageContext } from '../context/playground-context.tsx';
+import { loadStrings } from '../i18n/dictionary.ts';
 import { layoutStage } from '../layout/stage-layout.ts';
 import type { StageInput, StageLayout } from '../layout/stage-types.ts';
-import { castKeeper } from './cast.ts';
+import { createNodesSelector } from './stage-nodes.ts';
 
-await fetchWords('en');
+await loadStrings('en');
 
-interface Setting {
+interface MountOptions {
   /** The stage size, and any overrides of the fixture's layout input. */
   readonly input: Pick<StageInput, 'width' | 'height'> & Partial<StageInput>;
   readonly change: (view: View) => Partial<View>;
@@ -25,7 +25,7 @@ interface Setting {
 export function mountPart(
   fixture: Parameters<typeof fixtureSession>[0],
   part: (layout: StageLayout) => ReactNode,
-  { input, change, language }: Setting,
+  { input, change, language }: MountOptions,
 ) {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const playground = startPlayground(fixtureSession(fixture, { nowMs: () => 0, everyFrame: () => () => undefined }), {
@@ -34,15 +34,15 @@ export function mountPart(
   });
   playground.store.setState(({ view }) => ({ view: { ...view, ...change(view) } }));
   const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
-  const layout = layoutStage({ focus: 'orders-0', ...castKeeper()(playground.store.getState()), ...input });
+  const layout = layoutStage({ focus: 'orders-0', ...createNodesSelector()(playground.store.getState()), ...input });
   const holder = document.body.appendChild(document.createElement('div'));
   const root = createRoot(holder);
   act(() =>
     root.render(
-      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: nothingPainted() }}>
-        <InWords>
+      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: emptyStagePainter() }}>
+        <StringsProvider>
           <svg>{part(layout)}</svg>
-        </InWords>
+        </StringsProvider>
       </PageContext>,
     ),
   );

@@ -1,4 +1,4 @@
-import type { Pen } from '../layout/pen.ts';
+import type { DrawingContext } from '../layout/pen.ts';
 
 /** A description of an SVG element. */
 export interface SvgMark {
@@ -8,7 +8,7 @@ export interface SvgMark {
 }
 
 /** Records canvas drawing calls as SVG elements, so that one function can draw on both. */
-export function svgMarksOf(paint: (pen: Pen) => void): SvgMark[] {
+export function svgMarksOf(paint: (pen: DrawingContext) => void): SvgMark[] {
   const marks: SvgMark[] = [];
   let path = '';
   /** Consecutive rectangles of one colour are merged into one path. */
@@ -22,7 +22,7 @@ export function svgMarksOf(paint: (pen: Pen) => void): SvgMark[] {
     marks.push(mark);
     return mark;
   };
-  const pen: Pen = {
+  const pen: DrawingContext = {
     fillStyle: '#000000',
     strokeStyle: '#000000',
     lineWidth: 1,
@@ -71,7 +71,7 @@ export function svgMarksOf(paint: (pen: Pen) => void): SvgMark[] {
 }
 
 /** Only plain colours are supported, not canvas gradients or patterns. */
-function colorOf(style: Pen['fillStyle']): string {
+function colorOf(style: DrawingContext['fillStyle']): string {
   return typeof style === 'string' ? style : 'none';
 }
 

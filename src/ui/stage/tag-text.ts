@@ -1,17 +1,17 @@
-import { remember } from '../../projection/remember.ts';
+import { memoize } from '../../projection/memoize.ts';
 import type { MessageView } from '../../projection/view.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
-type TagWords = Dictionary['stage']['tag'];
+type TagStrings = Dictionary['stage']['tag'];
 
 /**
  * Returns a message's label in the user's language. A fetch response without partitions has no high watermark, so it is
  * labelled as empty.
  */
-export function tagText({ label, api }: MessageView, words: TagWords): string {
+export function tagText({ label, api }: MessageView, words: TagStrings): string {
   if (label === '') return api;
   return label === 'HW' ? words.empty : label.replace('refused', words.refused).replace('epoch', words.epoch);
 }
 
 /** Memoised, so that the label is not rebuilt every frame. */
-export const rememberedTagText = remember(tagText);
+export const memoizedTagText = memoize(tagText);

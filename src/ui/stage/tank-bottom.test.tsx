@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import { tankWindow } from '../layout/tank-window.ts';
-import { seamPath } from './shapes.ts';
+import { segmentBoundaryPath } from './shapes.ts';
 import { Tank } from './Tank.tsx';
 
 const ROW_HEIGHT = 100;
@@ -89,7 +89,7 @@ test('draws a boundary below the first record of each visible segment', () => {
       />
     </svg>,
   );
-  expect(document.querySelector('.seams')?.getAttribute('d')).toBe(seamPath(-42 * ROW_HEIGHT, 40));
+  expect(document.querySelector('.seams')?.getAttribute('d')).toBe(segmentBoundaryPath(-42 * ROW_HEIGHT, 40));
 });
 
 test.each([0, 3, 7])('stripes a dead tank up to its flushed offset, with high watermark %i', (highWatermark) => {

@@ -2,7 +2,7 @@ import { useRef, useState, type RefObject } from 'react';
 import { usePage } from '../context/playground-context.tsx';
 import { zoomOf } from '../interactions/pointer-within.ts';
 import type { Size } from '../interactions/use-size.ts';
-import { GREATEST_ZOOM, WHOLE, within, type Zoom } from '../layout/zoom.ts';
+import { MAX_ZOOM, NO_ZOOM, clampZoom, type Zoom } from '../layout/zoom.ts';
 import { useGestures } from './gestures.ts';
 
 export interface StageZoom {
@@ -22,8 +22,8 @@ export const CLICK_PIXELS = 4;
  */
 export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): StageZoom {
   const { frames } = usePage();
-  const live = useRef<Zoom>(WHOLE);
-  const [settled, setSettled] = useState<Zoom>(WHOLE);
+  const live = useRef<Zoom>(NO_ZOOM);
+  const [settled, setSettled] = useState<Zoom>(NO_ZOOM);
   const moveTo = useRef<((zoom: Zoom) => void) | null>(null);
   useGestures(
     layers,
@@ -39,9 +39,9 @@ export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): Stag
         .zoom<HTMLElement, unknown>()
         .extent(room)
         .translateExtent(room)
-        .scaleExtent([1, GREATEST_ZOOM])
+        .scaleExtent([1, MAX_ZOOM])
         .clickDistance(CLICK_PIXELS)
-        .filter(isOurs)
+        .filter(isZoomGesture)
         .on('zoom', ({ transform }: { readonly transform: Zoom }) => {
           const [k, x, y] = [transform.k, transform.x / enlarged, transform.y / enlarged];
           live.current = { k, x, y };
@@ -53,14 +53,14 @@ export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): Stag
       const move = ({ k, x, y }: Zoom): void =>
         zoom.transform(d3.select(element), d3.zoomIdentity.translate(x * enlarged, y * enlarged).scale(k));
       moveTo.current = move;
-      if (live.current.k > 1) move(within(live.current, size));
+      if (live.current.k > 1) move(clampZoom(live.current, size));
       return () => {
         selection.on('.zoom', null);
       };
     },
     size,
   );
-  const to = (zoom: Zoom): void => moveTo.current?.(within(zoom, size));
+  const to = (zoom: Zoom): void => moveTo.current?.(clampZoom(zoom, size));
   return { live, settled, to };
 }
 
@@ -68,11 +68,11 @@ export function useZoom(layers: RefObject<HTMLElement | null>, size: Size): Stag
  * Checks whether the stage handles a gesture. In an iframe, or where CSS allows touch scrolling, the wheel scrolls the
  * page unless Control is held. A touchpad pinch arrives as Control + wheel.
  */
-function isOurs(this: HTMLElement, event: MouseEvent | TouchEvent): boolean {
+function isZoomGesture(this: HTMLElement, event: MouseEvent | TouchEvent): boolean {
   const scrolls = getComputedStyle(this).touchAction.includes('pan');
   if ('touches' in event) return !scrolls || event.touches.length > 1;
   if (event.type === 'wheel') return event.ctrlKey || (window.self === window.top && !scrolls);
-  if (event.type === 'mousedown' && event.target instanceof Element && isGrip(event.target)) return false;
+  if (event.type === 'mousedown' && event.target instanceof Element && isDragHandle(event.target)) return false;
   return !event.ctrlKey && (event.type !== 'mousedown' || event.button === 0);
 }
 
@@ -80,7 +80,7 @@ function isOurs(this: HTMLElement, event: MouseEvent | TouchEvent): boolean {
  * Checks whether a mouse drag from this element drags an item instead of panning. That is anywhere on a machine, or
  * only on its buttons when zoomed in.
  */
-export function isGrip(target: Element): boolean {
+export function isDragHandle(target: Element): boolean {
   if (target.closest('[data-host]') === null) return false;
   return target.closest('.zoomed') === null || target.closest('.pressable') !== null;
 }

@@ -72,7 +72,7 @@ function lab(color: string, [red, green, blue]: readonly [Rgb, Rgb, Rgb]): Rgb {
 }
 
 /** Pairs of colours that appear side by side with different meanings. Shapes also distinguish them. */
-const APART = [
+const DISTINCT_PAIRS = [
   ['leader', 'isr'],
   ['leader', 'out'],
   ['isr', 'out'],
@@ -82,9 +82,9 @@ const APART = [
   ['disk', 'dirty'],
   ['produce', 'fetch'],
 ] as const;
-const LEAST_APART = 15;
+const MIN_DISTANCE = 15;
 
-const GROUNDS = ['bg', 'bg-2', 'card', 'well', 'raised'];
+const BACKGROUNDS = ['bg', 'bg-2', 'card', 'well', 'raised'];
 const TEXTS = [
   'ink',
   'ink-2',
@@ -106,11 +106,11 @@ const MARKS = ['dirty', 'disk', 'out', 'isr', 'dry', 'dead', 'surf', 'leader-rim
 
 describe.each(['dark', 'light'] as const)('colours of the %s theme', (theme) => {
   const tokens = tokensOf(theme);
-  const weak = (names: readonly string[], least: number): string[] =>
+  const weak = (names: readonly string[], minRatio: number): string[] =>
     names.flatMap((name) =>
-      GROUNDS.flatMap((ground) => {
+      BACKGROUNDS.flatMap((ground) => {
         const ratio = contrast(tokens.get(name) ?? '#000000', tokens.get(ground) ?? '#000000');
-        return ratio >= least ? [] : [`${name} on ${ground}: ${ratio.toFixed(2)}`];
+        return ratio >= minRatio ? [] : [`${name} on ${ground}: ${ratio.toFixed(2)}`];
       }),
     );
 
@@ -130,10 +130,10 @@ describe.each(['dark', 'light'] as const)('colours of the %s theme', (theme) => 
   test.each(['protanopia', 'deuteranopia', 'tritanopia'] as const)(
     'keeps adjacent colours distinguishable with %s',
     (blindness) => {
-      const close = APART.flatMap(([a, b]) => {
+      const close = DISTINCT_PAIRS.flatMap(([a, b]) => {
         const [first, second] = [a, b].map((name) => lab(tokens.get(name) ?? '#000000', BLINDNESS[blindness]));
         const distance = Math.hypot(...(first ?? []).map((value, i) => value - (second?.[i] ?? 0)));
-        return distance >= LEAST_APART ? [] : [`${a} and ${b}: ${distance.toFixed(1)}`];
+        return distance >= MIN_DISTANCE ? [] : [`${a} and ${b}: ${distance.toFixed(1)}`];
       });
       expect(close).toEqual([]);
     },
@@ -146,7 +146,7 @@ describe.each(['dark', 'light'] as const)('colours of the %s theme', (theme) => 
       [...block.matchAll(/--([\w-]+): (#[0-9a-f]{6});/g)].map(([, name = '', color = '']) => [name, color]),
     );
     const faint = ['ink-2', 'ink-3'].flatMap((name) =>
-      GROUNDS.filter((ground) => contrast(louder.get(name) ?? '#808080', tokens.get(ground) ?? '#808080') < 7),
+      BACKGROUNDS.filter((ground) => contrast(louder.get(name) ?? '#808080', tokens.get(ground) ?? '#808080') < 7),
     );
     expect(faint).toEqual([]);
   });

@@ -1,12 +1,12 @@
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 
 /** The buttons for undo, redo and the branch list. */
 export function BranchButtons() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const { canUndo, canRedo, branches } = usePlayground((state) => state.time);
   const isOff = usePlayground(({ phase }) => phase === 'loading' || phase === 'failed' || phase === 'branching');
   const { session, store } = playground;
@@ -33,7 +33,7 @@ export function BranchButtons() {
         type="button"
         className={branches.length > 1 ? 'btn icon branches counted' : 'btn icon branches'}
         disabled={isOff}
-        onClick={() => changeLook(store, { dialog: 'branches' })}
+        onClick={() => setUiState(store, { dialog: 'branches' })}
         aria-label={words.time.branchCount(branches.length)}
         title={words.time.branchCount(branches.length)}
       >

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import { branchPaths } from '../layout/branch-lines.ts';
 import { fitText } from '../layout/text-measure.ts';
-import { branchName } from './branch-words.ts';
-import { LINE_Y, placeOf, type Span } from './span.ts';
+import { branchName } from './branch-text.ts';
+import { LINE_Y, xAtTime, type Span } from './span.ts';
 
 const ROWS = [LINE_Y + 30, LINE_Y + 41] as const;
 const NAME = { size: 11 } as const;
-const MOST_NAME = 230;
+const MAX_NAME_WIDTH = 230;
 
 /**
  * Draws other branches as dashed lines from where they fork, each ending in a name that opens the branch. Branches that
@@ -18,19 +18,21 @@ const MOST_NAME = 230;
 export function BranchLines(span: Span) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const { branches, openBranch, comparedWith } = usePlayground((state) => state.time);
   const paths = useMemo(() => branchPaths(branches, openBranch), [branches, openBranch]);
   const { window, x0, x1 } = span;
   // Show only the latest branches if there are more than rows. The branch list has all of them.
-  const seen = paths.filter((path) => path.fromUs < window.toUs && path.toUs > window.fromUs).slice(-ROWS.length);
-  const moreCount = branches.length - 1 - seen.length;
+  const visiblePaths = paths
+    .filter((path) => path.fromUs < window.toUs && path.toUs > window.fromUs)
+    .slice(-ROWS.length);
+  const moreCount = branches.length - 1 - visiblePaths.length;
   return (
     <>
       <svg className="branch-lines" width={x1 + 200} height={80} aria-hidden="true">
-        {seen.map(({ branch, fromUs, toUs }, i) => {
-          const [from, y] = [placeOf(span, fromUs), ROWS[i] ?? ROWS[0]];
-          const to = Math.max(from + 26, placeOf(span, toUs));
+        {visiblePaths.map(({ branch, fromUs, toUs }, i) => {
+          const [from, y] = [xAtTime(span, fromUs), ROWS[i] ?? ROWS[0]];
+          const to = Math.max(from + 26, xAtTime(span, toUs));
           return (
             <g key={branch.id} stroke="var(--control)" fill="none" strokeWidth={branch.id === comparedWith ? 2.6 : 1.8}>
               <path
@@ -42,10 +44,10 @@ export function BranchLines(span: Span) {
           );
         })}
       </svg>
-      {seen.map(({ branch, fromUs, toUs }, i) => {
-        const end = Math.max(placeOf(span, fromUs) + 26, placeOf(span, toUs));
+      {visiblePaths.map(({ branch, fromUs, toUs }, i) => {
+        const end = Math.max(xAtTime(span, fromUs) + 26, xAtTime(span, toUs));
         const name = branchName(servers, words, branch);
-        const text = fitText(name, NAME, { width: Math.min(MOST_NAME, Math.max(60, x1 - x0)), measure });
+        const text = fitText(name, NAME, { width: Math.min(MAX_NAME_WIDTH, Math.max(60, x1 - x0)), measure });
         const width = measure(text, NAME) + 12;
         const left = end + 8 + width > x1 + x0 - 8 ? end - width - 8 : end + 6;
         return (
@@ -68,7 +70,7 @@ export function BranchLines(span: Span) {
           style={{ top: LINE_Y - 14 }}
           aria-label={words.time.moreBranches(moreCount)}
           title={words.time.moreBranches(moreCount)}
-          onClick={() => changeLook(playground.store, { dialog: 'branches' })}
+          onClick={() => setUiState(playground.store, { dialog: 'branches' })}
         >
           +{moreCount}
         </button>

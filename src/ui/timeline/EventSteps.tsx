@@ -1,19 +1,19 @@
-import type { EventsOf } from '../../engine/world/markers.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import type { EventFilter } from '../../engine/world/markers.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
-import { Unbroken } from '../components/Unbroken.tsx';
+import { NoWrapNames } from '../components/NoWrapNames.tsx';
 
 /** Buttons that step to the previous or next event of one item. */
-export function EventSteps({ of, name }: { readonly of: EventsOf; readonly name: string }) {
+export function EventSteps({ of, name }: { readonly of: EventFilter; readonly name: string }) {
   const { playground } = usePage();
-  const { time } = useWords();
+  const { time } = useStrings();
   const isOff = usePlayground(({ phase }) => phase === 'loading' || phase === 'failed' || phase === 'branching');
   const { session } = playground;
   if (!session.can.seek) return null;
   return (
     <div className="event-steps" role="group" aria-label={time.eventsOf(name)}>
       <span>
-        <Unbroken text={time.eventsOf(name)} />
+        <NoWrapNames text={time.eventsOf(name)} />
       </span>
       <IconButton
         icon="previous"

@@ -1,13 +1,13 @@
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 
 /** Indicates that the page shows the past, and offers a return to the present. */
 export function PastBar() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const phase = usePlayground((state) => state.phase);
-  const edgeUs = usePlayground((state) => state.time.edgeUs);
+  const headUs = usePlayground((state) => state.time.headUs);
   if (phase === 'branching')
     return (
       <div className="past-bar">
@@ -25,13 +25,13 @@ export function PastBar() {
       <button
         type="button"
         className="btn"
-        onClick={() => (phase === 'history' ? session.watchAgain() : session.pause())}
+        onClick={() => (phase === 'history' ? session.replayHistory() : session.pause())}
       >
         <Icon name={phase === 'history' ? 'play' : 'pause'} size={12} />
-        {phase === 'history' ? words.time.watchAgain : words.timeline.pause}
+        {phase === 'history' ? words.time.replayHistory : words.timeline.pause}
       </button>
       <button type="button" className="btn pri" onClick={() => session.returnToLive()}>
-        {words.time.toPresent(clockText(edgeUs, 'seconds'))}
+        {words.time.toPresent(clockText(headUs, 'seconds'))}
       </button>
     </div>
   );

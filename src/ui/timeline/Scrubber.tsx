@@ -1,8 +1,8 @@
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import { ANY_EVENT } from '../../runtime/api/time.ts';
-import { useFrame, usePage, useWords } from '../context/playground-context.tsx';
+import { useFrame, usePage, useStrings } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
-import { instantAt, type Span } from './span.ts';
+import { timeAtX, type Span } from './span.ts';
 import { pointerWithin } from '../interactions/pointer-within.ts';
 
 /** The fraction of the visible time range that an arrow key moves by. */
@@ -12,7 +12,7 @@ const PAGE_STEP = 1 / 8;
 /** A slider that seeks to any time by pointer or keyboard. Shift with an arrow key goes to the adjacent event. */
 export function Scrubber({ span, children }: { readonly span: Span; readonly children: ReactNode }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const slider = useRef<HTMLDivElement>(null);
   const { session, store } = playground;
   useFrame((nowUs) => {
@@ -25,10 +25,10 @@ export function Scrubber({ span, children }: { readonly span: Span; readonly chi
   });
   const edgeOf = (nowUs: number): number => {
     const { time } = store.getState();
-    return time.standing === 'live' ? nowUs : time.edgeUs;
+    return time.standing === 'live' ? nowUs : time.headUs;
   };
   const seekToPointer = (event: PointerEvent<HTMLDivElement>): void => {
-    session.seekTo(instantAt(span, pointerWithin(event.currentTarget, event).x));
+    session.seekTo(timeAtX(span, pointerWithin(event.currentTarget, event).x));
   };
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     const lengthUs = span.window.toUs - span.window.fromUs;

@@ -1,15 +1,15 @@
 import { useMemo, useRef } from 'react';
-import { changeLook } from '../../app/store/playground-store.ts';
-import { goesBySeconds, playsOn } from '../../app/store/selectors.ts';
-import { useFrame, usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { updatesOncePerSecond, isTimeAdvancing } from '../../app/store/selectors.ts';
+import { useFrame, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { useSize } from '../interactions/use-size.ts';
 import { clockText, ticksOf, TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
 import { SvgText } from '../stage/SvgText.tsx';
 import { BranchLines } from './BranchLines.tsx';
-import { Marks } from './Marks.tsx';
+import { Markers } from './Markers.tsx';
 import { Scrubber } from './Scrubber.tsx';
-import { HEAD_Y, labelSize, LINE_Y, padOf, placeOf, type Span } from './span.ts';
+import { HEAD_Y, labelSize, LINE_Y, padOf, xAtTime, type Span } from './span.ts';
 import { TrafficWave } from './TrafficWave.tsx';
 import { useTimeWindow } from './use-time-window.ts';
 
@@ -17,11 +17,11 @@ import { useTimeWindow } from './use-time-window.ts';
 export function Timeline() {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
-  const words = useWords();
+  const words = useStrings();
   return (
     <div className="timeline" role="group" aria-label={words.timeline.label}>
       <div ref={frame} className="timeline-line">
-        {size === null || size.width < 40 ? null : <Line width={size.width} />}
+        {size === null || size.width < 40 ? null : <TimelineTrack width={size.width} />}
       </div>
       <ZoomButtons />
     </div>
@@ -30,12 +30,12 @@ export function Timeline() {
 
 function ZoomButtons() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const zoom = usePlayground((state) => state.look.timelineZoom);
   const at = TIMELINE_ZOOMS.findIndex((value) => value === zoom);
   const turn = (by: number): void => {
     const next = TIMELINE_ZOOMS[at + by];
-    if (next !== undefined) changeLook(playground.store, { timelineZoom: next });
+    if (next !== undefined) setUiState(playground.store, { timelineZoom: next });
   };
   return (
     <div className="timeline-zoom">
@@ -51,7 +51,7 @@ function ZoomButtons() {
   );
 }
 
-function Line({ width }: { readonly width: number }) {
+function TimelineTrack({ width }: { readonly width: number }) {
   const window = useTimeWindow();
   const size = usePlayground(labelSize);
   const span = useMemo(() => ({ window, x0: padOf(width), x1: width - padOf(width) }), [window, width]);
@@ -59,7 +59,7 @@ function Line({ width }: { readonly width: number }) {
   return (
     <>
       <Scrubber span={span}>
-        <Played {...span} />
+        <ProgressBar {...span} />
         <svg width={width} height={80}>
           <TrafficWave {...span} y={LINE_Y} />
           {ticks.map((tick) => (
@@ -78,7 +78,7 @@ function Line({ width }: { readonly width: number }) {
               )}
             </g>
           ))}
-          <Marks {...span} />
+          <Markers {...span} />
         </svg>
         <Playhead {...span} />
       </Scrubber>
@@ -91,9 +91,9 @@ function Line({ width }: { readonly width: number }) {
  * The progress bar, including the part ahead while viewing the past. It changes every frame, so only the compositor
  * moves it.
  */
-function Played(span: Span) {
+function ProgressBar(span: Span) {
   const bar = useRef<HTMLDivElement>(null);
-  const edgeUs = usePlayground(({ time }) => (time.standing === 'live' ? null : time.edgeUs));
+  const headUs = usePlayground(({ time }) => (time.standing === 'live' ? null : time.headUs));
   // Translate rather than scale: only then does the browser avoid re-layerising the page.
   const upTo = (atUs: number): string => `translateX(${pixelOf(span, atUs) - span.x1}px)`;
   useFrame((nowUs) => {
@@ -102,7 +102,7 @@ function Played(span: Span) {
   const place = { left: span.x0, top: LINE_Y - 1.5, width: span.x1 - span.x0 };
   return (
     <div className="timeline-track" style={place}>
-      {edgeUs === null ? null : <div className="ahead" style={{ transform: upTo(edgeUs) }} />}
+      {headUs === null ? null : <div className="ahead" style={{ transform: upTo(headUs) }} />}
       <div ref={bar} className="played" />
     </div>
   );
@@ -111,7 +111,7 @@ function Played(span: Span) {
 /** Snaps to a device pixel, which keeps text sharp and leaves most frames with nothing to move. */
 function pixelOf(span: Span, atUs: number): number {
   const ratio = window.devicePixelRatio;
-  return Math.round(placeOf(span, atUs) * ratio) / ratio;
+  return Math.round(xAtTime(span, atUs) * ratio) / ratio;
 }
 
 /** The minimum interval between updates of a running clock. */
@@ -126,8 +126,8 @@ function Playhead(span: Span) {
     if (head.current !== null) head.current.style.transform = `translateX(${pixelOf(span, nowUs)}px)`;
     const wallMs = performance.now();
     const state = store.getState();
-    if (clock.current === null || (playsOn(state) && wallMs - written.current.wallMs < CLOCK_MS)) return;
-    const text = clockText(nowUs, goesBySeconds(state) ? 'seconds' : 'millis');
+    if (clock.current === null || (isTimeAdvancing(state) && wallMs - written.current.wallMs < CLOCK_MS)) return;
+    const text = clockText(nowUs, updatesOncePerSecond(state) ? 'seconds' : 'millis');
     if (text === written.current.text) return;
     written.current = { text, wallMs };
     const node =

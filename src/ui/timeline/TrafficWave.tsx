@@ -1,6 +1,6 @@
 import { area, curveBasis } from 'd3-shape';
 import { memo, useMemo } from 'react';
-import { SENT_STRETCH_US } from '../../projection/view.ts';
+import { SENT_BUCKET_US } from '../../projection/view.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { useSampled } from '../context/use-sampled.ts';
 import type { TimeWindow } from '../layout/timeline-layout.ts';
@@ -13,7 +13,7 @@ interface WaveProps {
 }
 
 const REDRAW_US = 500_000;
-const GREATEST_HEIGHT = 13;
+const MAX_HEIGHT = 13;
 const SAMPLES = 160;
 
 /**
@@ -23,24 +23,24 @@ const SAMPLES = 160;
 export const TrafficWave = memo(function TrafficWave({ window, x0, x1, y }: WaveProps) {
   const { playground } = usePage();
   const untilUs = useSampled(
-    ({ view, time }) => Math.floor((time.standing === 'live' ? view.nowUs : time.edgeUs) / REDRAW_US) * REDRAW_US,
+    ({ view, time }) => Math.floor((time.standing === 'live' ? view.nowUs : time.headUs) / REDRAW_US) * REDRAW_US,
   );
   // Counts arrive just before each view, so store updates cover them too.
   const counts = usePlayground(() => playground.traffic.counts());
   const path = useMemo(() => {
-    const step = Math.max(SENT_STRETCH_US, (window.toUs - window.fromUs) / SAMPLES);
+    const step = Math.max(SENT_BUCKET_US, (window.toUs - window.fromUs) / SAMPLES);
     const points: { readonly x: number; readonly count: number }[] = [];
     for (let atUs = window.fromUs; atUs <= Math.min(untilUs, window.toUs); atUs += step) {
       let count = 0;
-      for (let inner = atUs; inner < atUs + step; inner += SENT_STRETCH_US)
-        count += counts[Math.floor(inner / SENT_STRETCH_US)] ?? 0;
+      for (let inner = atUs; inner < atUs + step; inner += SENT_BUCKET_US)
+        count += counts[Math.floor(inner / SENT_BUCKET_US)] ?? 0;
       points.push({ x: x0 + ((atUs - window.fromUs) / (window.toUs - window.fromUs)) * (x1 - x0), count });
     }
     const greatest = points.reduce((most, point) => Math.max(most, point.count), 4);
     return area<{ readonly x: number; readonly count: number }>()
       .x((point) => point.x)
       .y0(y)
-      .y1((point) => y - Math.sqrt(point.count / greatest) * GREATEST_HEIGHT)
+      .y1((point) => y - Math.sqrt(point.count / greatest) * MAX_HEIGHT)
       .curve(curveBasis)(points);
   }, [counts, window, x0, x1, y, untilUs]);
   return path === null ? null : <path d={path} fill="var(--accent)" fillOpacity={0.34} />;

@@ -1,7 +1,7 @@
 import { ANY_EVENT } from '../../runtime/api/time.ts';
 import { SPEEDS, type Speed } from '../../runtime/api/session.ts';
-import { playsOn } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../context/playground-context.tsx';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { BranchButtons } from './BranchButtons.tsx';
@@ -9,10 +9,10 @@ import { BranchButtons } from './BranchButtons.tsx';
 /** The playback controls: play and pause, step to an event, and speed. */
 export function Transport() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const phase = usePlayground((state) => state.phase);
   const status = usePlayground((state) => state.status);
-  const playing = usePlayground(playsOn);
+  const playing = usePlayground(isTimeAdvancing);
   const off = phase === 'loading' || phase === 'failed' || phase === 'branching';
   const { session } = playground;
   return (

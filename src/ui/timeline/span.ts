@@ -24,13 +24,13 @@ export interface Span {
   readonly x1: number;
 }
 
-export function placeOf({ window, x0, x1 }: Span, atUs: number): number {
+export function xAtTime({ window, x0, x1 }: Span, atUs: number): number {
   const t = (atUs - window.fromUs) / (window.toUs - window.fromUs);
   return x0 + Math.max(0, Math.min(1, t)) * (x1 - x0);
 }
 
 /** Returns the time at an x position, clamped to the range. */
-export function instantAt({ window, x0, x1 }: Span, x: number): number {
+export function timeAtX({ window, x0, x1 }: Span, x: number): number {
   const t = Math.max(0, Math.min(1, (x - x0) / (x1 - x0)));
   return Math.round(window.fromUs + t * (window.toUs - window.fromUs));
 }

@@ -6,8 +6,8 @@ import { spanOf, timeWindow, type TimeWindow } from '../layout/timeline-layout.t
 export function useTimeWindow(): TimeWindow {
   const spanUs = usePlayground((state) => spanOf(state.view.run.timing, state.look.timelineZoom));
   const fromUs = usePlayground(({ view, time, look }) => {
-    const edgeUs = time.standing === 'live' ? view.nowUs : Math.max(time.edgeUs, view.nowUs);
-    return timeWindow({ nowUs: view.nowUs, edgeUs, spanUs: spanOf(view.run.timing, look.timelineZoom) }).fromUs;
+    const headUs = time.standing === 'live' ? view.nowUs : Math.max(time.headUs, view.nowUs);
+    return timeWindow({ nowUs: view.nowUs, headUs, spanUs: spanOf(view.run.timing, look.timelineZoom) }).fromUs;
   });
   return useMemo(() => ({ fromUs, toUs: fromUs + spanUs }), [fromUs, spanUs]);
 }

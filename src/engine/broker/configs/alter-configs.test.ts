@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { alterConfigs, BROKER_RESOURCE, TOPIC_RESOURCE, type AlterFacts, type Alteration } from './alter-configs.ts';
+import { alterConfigs, BROKER_RESOURCE, TOPIC_RESOURCE, type ConfigContext, type Alteration } from './alter-configs.ts';
 
 const [SET, DELETE, APPEND, SUBTRACT] = [0, 1, 2, 3] as const;
 type Operation = readonly [string, number, string | null];
 
-const FACTS: AlterFacts = {
+const CONTEXT: ConfigContext = {
   brokerId: 1,
   sources: {
     staticConfigs: { 'log.cleaner.max.compaction.lag.ms': '5000' },
@@ -36,12 +36,12 @@ describe('altering stored configs', () => {
       ['retention.ms', DELETE, null],
       ['cleanup.policy', APPEND, 'compact'],
     ] as const;
-    expect(alterConfigs(shop(...operations), before, FACTS)).toEqual({
+    expect(alterConfigs(shop(...operations), before, CONTEXT)).toEqual({
       ok: true,
       configs: { 'min.insync.replicas': '2', 'segment.bytes': '2048', 'cleanup.policy': 'delete,compact' },
     });
     expect(
-      alterConfigs(shop(['cleanup.policy', SUBTRACT, 'delete']), { 'cleanup.policy': 'delete,compact' }, FACTS),
+      alterConfigs(shop(['cleanup.policy', SUBTRACT, 'delete']), { 'cleanup.policy': 'delete,compact' }, CONTEXT),
     ).toEqual({
       ok: true,
       configs: { 'cleanup.policy': 'compact' },
@@ -51,14 +51,14 @@ describe('altering stored configs', () => {
 
   test('AlterConfigs replaces all stored configs', () => {
     const all = { ...shop(['segment.bytes', SET, '2048']), replacesAll: true };
-    expect(alterConfigs(all, { 'retention.ms': '1000' }, FACTS)).toEqual({
+    expect(alterConfigs(all, { 'retention.ms': '1000' }, CONTEXT)).toEqual({
       ok: true,
       configs: { 'segment.bytes': '2048' },
     });
   });
 
   test('rejects a topic config that conflicts with a broker default', () => {
-    expect(alterConfigs(shop(['min.compaction.lag.ms', SET, '6000']), {}, FACTS)).toMatchObject({
+    expect(alterConfigs(shop(['min.compaction.lag.ms', SET, '6000']), {}, CONTEXT)).toMatchObject({
       error: 'INVALID_CONFIG',
       message: 'conflict topic config setting min.compaction.lag.ms (6000) > max.compaction.lag.ms (5000)',
     });
@@ -66,18 +66,18 @@ describe('altering stored configs', () => {
 
   test('rejects a broker resource that does not name this broker', () => {
     const set: Operation = ['log.retention.ms', SET, '1000'];
-    expect(alterConfigs(on(BROKER_RESOURCE, '2', set), {}, FACTS)).toMatchObject({
+    expect(alterConfigs(on(BROKER_RESOURCE, '2', set), {}, CONTEXT)).toMatchObject({
       error: 'INVALID_REQUEST',
       message: 'Unexpected broker id, expected 1, but received 2',
     });
-    expect(alterConfigs(on(BROKER_RESOURCE, 'b1', set), {}, FACTS)).toMatchObject({
+    expect(alterConfigs(on(BROKER_RESOURCE, 'b1', set), {}, CONTEXT)).toMatchObject({
       message: 'Node id must be an integer, but it is: b1',
     });
-    expect(alterConfigs(on(9, 'x', set), {}, FACTS)).toMatchObject({
+    expect(alterConfigs(on(9, 'x', set), {}, CONTEXT)).toMatchObject({
       error: 'INVALID_REQUEST',
       message: 'Unknown resource type 9',
     });
-    expect(alterConfigs(on(BROKER_RESOURCE, '1', ['log.retention.ms', 7, '1']), {}, FACTS)).toMatchObject({
+    expect(alterConfigs(on(BROKER_RESOURCE, '1', ['log.retention.ms', 7, '1']), {}, CONTEXT)).toMatchObject({
       message: 'Unknown operations type 7',
     });
   });

@@ -1,4 +1,4 @@
-import { dynamicConfigProblem } from '../../configs/broker-conflicts.ts';
+import { validateDynamicConfigs } from '../../configs/broker-conflicts.ts';
 import { effectiveBrokerConfigs, type BrokerConfigSources } from '../../configs/broker-sources.ts';
 import type { ConfigTexts } from '../../configs/config-def.ts';
 import { findConfig } from '../../configs/config-tables.ts';
@@ -27,14 +27,14 @@ export interface Alteration {
 }
 
 /** The state of the broker that handles the request. */
-export interface AlterFacts {
+export interface ConfigContext {
   readonly brokerId: BrokerId;
   readonly sources: BrokerConfigSources;
   knowsTopic(topic: string): boolean;
 }
 
-export type AlterOutcome = { readonly ok: true; readonly configs: ConfigTexts } | Refused;
-interface Refused {
+export type AlterOutcome = { readonly ok: true; readonly configs: ConfigTexts } | AlterError;
+interface AlterError {
   readonly ok: false;
   readonly error: ErrorName;
   readonly message: string | null;
@@ -62,40 +62,40 @@ export function alterationsOf(
  * Applies all operations to the stored configs and returns the result, or returns Kafka's error and applies none
  * (ConfigAdminManager.preprocess, then ZkAdminManager.incrementalAlterConfigs).
  */
-export function alterConfigs(alteration: Alteration, stored: ConfigTexts, facts: AlterFacts): AlterOutcome {
+export function alterConfigs(alteration: Alteration, stored: ConfigTexts, context: ConfigContext): AlterOutcome {
   const { resourceType, operations } = alteration;
   const names = operations.map(({ name }) => name);
-  if (new Set(names).size < names.length) return refused('INVALID_REQUEST', 'Error due to duplicate config keys');
+  if (new Set(names).size < names.length) return alterError('INVALID_REQUEST', 'Error due to duplicate config keys');
   const nulls = operations
     .filter(({ value, operation }) => value === null && operation !== DELETE)
     .map(({ name }) => name);
-  if (nulls.length > 0) return refused('INVALID_REQUEST', `Null value not supported for : ${nulls.join(', ')}`);
+  if (nulls.length > 0) return alterError('INVALID_REQUEST', `Null value not supported for : ${nulls.join(', ')}`);
   const before = alteration.replacesAll ? {} : stored;
-  if (resourceType === TOPIC_RESOURCE) return alterTopic(alteration, before, facts);
-  if (resourceType === BROKER_RESOURCE) return alterBroker(alteration, before, facts);
+  if (resourceType === TOPIC_RESOURCE) return alterTopic(alteration, before, context);
+  if (resourceType === BROKER_RESOURCE) return alterBroker(alteration, before, context);
   if (resourceType === CLIENT_METRICS_RESOURCE)
-    return refused(
+    return alterError(
       'INVALID_REQUEST',
       'AlterConfigs is only supported for topics and brokers, but resource type is CLIENT_METRICS',
     );
-  return refused('INVALID_REQUEST', `Unknown resource type ${resourceType}`);
+  return alterError('INVALID_REQUEST', `Unknown resource type ${resourceType}`);
 }
 
 /**
  * Alters a topic's configs. The admin manager wraps the ConfigException for an unparsable value and returns other
  * errors unchanged.
  */
-function alterTopic(alteration: Alteration, before: ConfigTexts, facts: AlterFacts): AlterOutcome {
+function alterTopic(alteration: Alteration, before: ConfigTexts, context: ConfigContext): AlterOutcome {
   const { resourceName } = alteration;
-  if (resourceName === '') return refused('INVALID_REQUEST', 'Default topic resources are not allowed.');
+  if (resourceName === '') return alterError('INVALID_REQUEST', 'Default topic resources are not allowed.');
   const altered = applyOperations(alteration, before);
   if (!altered.ok) return altered;
-  if (!facts.knowsTopic(resourceName))
-    return refused('UNKNOWN_TOPIC_OR_PARTITION', `The topic '${resourceName}' does not exist.`);
-  const invalid = validateTopicConfigs(altered.configs, effectiveBrokerConfigs(facts.sources));
+  if (!context.knowsTopic(resourceName))
+    return alterError('UNKNOWN_TOPIC_OR_PARTITION', `The topic '${resourceName}' does not exist.`);
+  const invalid = validateTopicConfigs(altered.configs, effectiveBrokerConfigs(context.sources));
   if (invalid === null) return altered;
   const resource = `ConfigResource(type=TOPIC, name='${resourceName}')`;
-  return refused(
+  return alterError(
     'INVALID_CONFIG',
     invalid.exception === 'ConfigException'
       ? `Invalid config value for resource ${resource}: ${invalid.message}`
@@ -103,22 +103,26 @@ function alterTopic(alteration: Alteration, before: ConfigTexts, facts: AlterFac
   );
 }
 
-function alterBroker(alteration: Alteration, before: ConfigTexts, facts: AlterFacts): AlterOutcome {
+function alterBroker(alteration: Alteration, before: ConfigTexts, context: ConfigContext): AlterOutcome {
   const { resourceName } = alteration;
-  const { brokerId, sources } = facts;
+  const { brokerId, sources } = context;
   const perBroker = resourceName !== '';
   if (perBroker && !/^[+-]?\d+$/.test(resourceName))
-    return refused('INVALID_REQUEST', `Node id must be an integer, but it is: ${resourceName}`);
+    return alterError('INVALID_REQUEST', `Node id must be an integer, but it is: ${resourceName}`);
   if (perBroker && Number(resourceName) !== brokerId)
-    return refused('INVALID_REQUEST', `Unexpected broker id, expected ${brokerId}, but received ${resourceName}`);
+    return alterError('INVALID_REQUEST', `Unexpected broker id, expected ${brokerId}, but received ${resourceName}`);
   const altered = applyOperations(alteration, before);
   if (!altered.ok) return altered;
   const after = effectiveBrokerConfigs({
     ...sources,
     [perBroker ? 'dynamicBrokerConfigs' : 'dynamicDefaultConfigs']: altered.configs,
   });
-  const problem = dynamicConfigProblem(altered.configs, { perBroker, before: effectiveBrokerConfigs(sources), after });
-  return problem === null ? altered : refused('INVALID_REQUEST', problem);
+  const problem = validateDynamicConfigs(altered.configs, {
+    perBroker,
+    before: effectiveBrokerConfigs(sources),
+    after,
+  });
+  return problem === null ? altered : alterError('INVALID_REQUEST', problem);
 }
 
 /** Applies incremental operations to a set of configs (ConfigAdminManager.prepareIncrementalConfigs). */
@@ -136,15 +140,15 @@ function applyOperations({ resourceType, operations }: Alteration, before: Confi
       case SUBTRACT: {
         const def = findConfig(resourceType === TOPIC_RESOURCE ? 'topic' : 'broker', name);
         // Kafka does not check that the name exists, so the client gets the resulting exception.
-        if (def === undefined) return refused('UNKNOWN_SERVER_ERROR', null);
+        if (def === undefined) return alterError('UNKNOWN_SERVER_ERROR', null);
         const verb = operation === APPEND ? 'append' : 'subtract';
         if (def.type !== 'LIST')
-          return refused('INVALID_CONFIG', `Config value ${verb} is not allowed for config key: ${name}`);
+          return alterError('INVALID_CONFIG', `Config value ${verb} is not allowed for config key: ${name}`);
         configs.set(name, changedList(configs.get(name) ?? def.defaultText ?? '', value ?? '', verb));
         break;
       }
       default:
-        return refused('INVALID_REQUEST', `Unknown operations type ${operation}`);
+        return alterError('INVALID_REQUEST', `Unknown operations type ${operation}`);
     }
   }
   return { ok: true, configs: Object.fromEntries(configs) };
@@ -160,6 +164,6 @@ function changedList(before: string, elements: string, verb: 'append' | 'subtrac
   ).join(',');
 }
 
-function refused(error: ErrorName, message: string | null): Refused {
+function alterError(error: ErrorName, message: string | null): AlterError {
   return { ok: false, error, message };
 }

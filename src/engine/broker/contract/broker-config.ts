@@ -71,7 +71,7 @@ export function resolveBrokerConfig(staticConfigs: ConfigTexts): BrokerConfig {
 }
 
 /** Resolves the config again after a change to the cluster-wide or per-broker dynamic configs. */
-export function reconfigured(config: BrokerConfig, change: Partial<BrokerConfigSources>): BrokerConfig {
+export function reconfigure(config: BrokerConfig, change: Partial<BrokerConfigSources>): BrokerConfig {
   return resolveSources({ ...config.sources, ...change });
 }
 

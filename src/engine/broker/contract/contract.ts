@@ -37,7 +37,7 @@ export type BrokerInput =
    */
   | TopicsCreated
   /** The result of a `writeIsr` effect. */
-  | { readonly type: 'isrWritten'; readonly answer: AlterPartitionAnswer }
+  | { readonly type: 'isrWritten'; readonly answer: AlterPartitionResult }
   | SystemInput<WireMessage, never>;
 
 export interface TopicsCreated {
@@ -100,7 +100,7 @@ export interface BrokerIdentity {
 }
 
 /** The controller's result for one item: the state that it wrote, or an error. */
-export type AlterPartitionAnswer =
+export type AlterPartitionResult =
   | { readonly item: AlterPartitionItem; readonly error: null; readonly state: AlterPartitionResponsePartitionData }
   | { readonly item: AlterPartitionItem; readonly error: ErrorName };
 

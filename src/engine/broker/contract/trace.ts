@@ -10,7 +10,7 @@ import type {
   PartitionId,
 } from '../../kernel/units.ts';
 import type { DeletionReason } from '../../log/retention.ts';
-import type { CutReason } from '../../log/recovery.ts';
+import type { TruncationCause } from '../../log/recovery.ts';
 import type { CoordinatorTrace } from './coordinator-trace.ts';
 import type { GroupTrace } from '../groups/trace.ts';
 import type { TransactionTrace } from '../transactions/trace.ts';
@@ -60,7 +60,7 @@ export type BrokerTrace =
       /** The base offsets of the segments that were scanned and reindexed. */
       readonly segments: readonly Offset[];
       /** The reason why the first invalid batch was discarded, or `none`. */
-      readonly cutReason: CutReason | 'none';
+      readonly cutReason: TruncationCause | 'none';
       /** The index errors that caused segments to be scanned. */
       readonly indexProblems: readonly string[];
     })

@@ -15,7 +15,7 @@ import type {
 } from '../../protocol/generated/alter-partition-response.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
 import { ALTER_PARTITION_RETRY_MS, type BrokerConfig } from '../contract/broker-config.ts';
-import type { BrokerScope, AlterPartitionItem, AlterPartitionAnswer } from '../contract/contract.ts';
+import type { BrokerScope, AlterPartitionItem, AlterPartitionResult } from '../contract/contract.ts';
 import {
   newControllerChannel,
   onChannelInput,
@@ -36,7 +36,7 @@ export interface AlterPartitionManager {
 }
 
 /** The current broker state that the manager needs. */
-export interface ControllerFacts {
+export interface AlterPartitionContext {
   readonly brokerId: BrokerId;
   readonly brokerEpoch: BrokerEpoch;
   /** The controller according to the metadata cache. */
@@ -56,25 +56,29 @@ export function newAlterPartitionManager(config: BrokerConfig, brokerId: BrokerI
 export function submitAlterPartition(
   manager: AlterPartitionManager,
   item: AlterPartitionItem,
-  facts: ControllerFacts,
+  context: AlterPartitionContext,
   scope: BrokerScope,
 ): { readonly manager: AlterPartitionManager; readonly accepted: boolean } {
   if (manager.unsent.some((other) => other.key === item.key)) return { manager, accepted: false };
   const queued: AlterPartitionManager = { ...manager, unsent: [...manager.unsent, item] };
-  return { manager: propagate(queued, facts, scope), accepted: true };
+  return { manager: propagate(queued, context, scope), accepted: true };
 }
 
-function propagate(manager: AlterPartitionManager, facts: ControllerFacts, scope: BrokerScope): AlterPartitionManager {
+function propagate(
+  manager: AlterPartitionManager,
+  context: AlterPartitionContext,
+  scope: BrokerScope,
+): AlterPartitionManager {
   if (manager.unsent.length === 0 || manager.inFlight !== null) return manager;
-  const body = buildRequest(manager.unsent, facts);
+  const body = buildRequest(manager.unsent, context);
   return {
     ...manager,
     inFlight: manager.unsent,
-    channel: sendToController(manager.channel, { api: 'AlterPartition', body }, facts.controller, scope),
+    channel: sendToController(manager.channel, { api: 'AlterPartition', body }, context.controller, scope),
   };
 }
 
-function buildRequest(items: readonly AlterPartitionItem[], facts: ControllerFacts): AlterPartitionRequest {
+function buildRequest(items: readonly AlterPartitionItem[], context: AlterPartitionContext): AlterPartitionRequest {
   const topics: AlterPartitionRequestTopicData[] = [];
   for (const item of items) {
     const partition = alterPartitionRequestPartitionData({
@@ -90,7 +94,7 @@ function buildRequest(items: readonly AlterPartitionItem[], facts: ControllerFac
       topics.push(alterPartitionRequestTopicData({ topicId: item.topicId, partitions: [partition] }));
     else topics[at] = { ...topic, partitions: [...topic.partitions, partition] };
   }
-  return alterPartitionRequest({ brokerId: facts.brokerId, brokerEpoch: facts.brokerEpoch, topics });
+  return alterPartitionRequest({ brokerId: context.brokerId, brokerEpoch: context.brokerEpoch, topics });
 }
 
 /**
@@ -100,12 +104,12 @@ function buildRequest(items: readonly AlterPartitionItem[], facts: ControllerFac
 export function onAlterPartitionInput(
   manager: AlterPartitionManager,
   input: SystemInput<WireMessage, never>,
-  facts: ControllerFacts,
+  context: AlterPartitionContext,
   scope: BrokerScope,
-): { readonly manager: AlterPartitionManager; readonly answers: readonly AlterPartitionAnswer[] | null } {
+): { readonly manager: AlterPartitionManager; readonly answers: readonly AlterPartitionResult[] | null } {
   if (input.type === 'timer' && input.name === RETRY)
-    return { manager: propagate(manager, facts, scope), answers: null };
-  const { channel, response } = onChannelInput(manager.channel, input, facts.controller, scope);
+    return { manager: propagate(manager, context, scope), answers: null };
+  const { channel, response } = onChannelInput(manager.channel, input, context.controller, scope);
   const next: AlterPartitionManager = { ...manager, channel };
   if (response === null || response.api !== 'AlterPartition') return { manager: next, answers: null };
   if (errorName(response.body.errorCode) !== 'NONE') {
@@ -117,17 +121,17 @@ export function onAlterPartitionInput(
     });
     return { manager: { ...next, inFlight: null }, answers: null };
   }
-  return readAnswers(next, response.body);
+  return readResults(next, response.body);
 }
 
 /** Matches the response to the items in flight. An omitted item stays in `unsent` and is resent. */
-function readAnswers(
+function readResults(
   manager: AlterPartitionManager,
   body: AlterPartitionResponse,
 ): ReturnType<typeof onAlterPartitionInput> {
-  const answers: AlterPartitionAnswer[] = [];
+  const answers: AlterPartitionResult[] = [];
   for (const item of manager.inFlight ?? []) {
-    const state = findAnswer(body, item);
+    const state = findPartitionData(body, item);
     if (state === undefined) continue;
     const error = errorName(state.errorCode);
     answers.push(error === 'NONE' ? { item, error: null, state } : { item, error });
@@ -136,7 +140,7 @@ function readAnswers(
   return { manager: { ...manager, unsent: manager.unsent.filter((item) => !answered.has(item.key)) }, answers };
 }
 
-function findAnswer(
+function findPartitionData(
   body: AlterPartitionResponse,
   item: AlterPartitionItem,
 ): AlterPartitionResponsePartitionData | undefined {
@@ -145,10 +149,10 @@ function findAnswer(
 }
 
 /** Completes the request in flight after its results were applied, and sends the next one. */
-export function settleAlterPartition(
+export function completeAlterPartition(
   manager: AlterPartitionManager,
-  facts: ControllerFacts,
+  context: AlterPartitionContext,
   scope: BrokerScope,
 ): AlterPartitionManager {
-  return propagate({ ...manager, inFlight: null }, facts, scope);
+  return propagate({ ...manager, inFlight: null }, context, scope);
 }

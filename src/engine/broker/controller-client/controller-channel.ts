@@ -105,7 +105,7 @@ export function onChannelInput(
       (event.frame.api !== 'AlterPartition' && event.frame.api !== 'AllocateProducerIds')
     )
       continue;
-    if (saysNotController(event.frame)) {
+    if (hasNotControllerError(event.frame)) {
       next = sendAgain(
         { ...next, client: disconnectNode(next.client, event.nodeId, networkScope(scope)).client },
         controller,
@@ -123,7 +123,7 @@ export function onChannelInput(
  * Returns whether NOT_CONTROLLER appears anywhere in the response (errorCounts). On a partition, it means that the
  * leader knows of a newer controller.
  */
-function saysNotController(frame: ControllerResponse): boolean {
+function hasNotControllerError(frame: ControllerResponse): boolean {
   const codes = [frame.body.errorCode];
   if (frame.api === 'AlterPartition')
     for (const topic of frame.body.topics) for (const partition of topic.partitions) codes.push(partition.errorCode);

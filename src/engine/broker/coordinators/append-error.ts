@@ -1,12 +1,12 @@
 import type { ErrorName } from '../../protocol/errors.ts';
 
-type Told = Readonly<Partial<Record<ErrorName, ErrorName>>>;
+type ErrorMapping = Readonly<Partial<Record<ErrorName, ErrorName>>>;
 
 /**
  * The append errors that all coordinators translate alike, so that the client rediscovers its coordinator or retries
  * later.
  */
-const ALIKE: Told = {
+const COMMON_MAPPING: ErrorMapping = {
   UNKNOWN_TOPIC_OR_PARTITION: 'COORDINATOR_NOT_AVAILABLE',
   NOT_ENOUGH_REPLICAS: 'COORDINATOR_NOT_AVAILABLE',
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: 'COORDINATOR_NOT_AVAILABLE',
@@ -18,6 +18,6 @@ const ALIKE: Told = {
  * Translates a coordinator's append error for the client, preferring the mappings in `own`. Returns null if there is no
  * mapping.
  */
-export function toldOfAppend(error: ErrorName, own: Told): ErrorName | null {
-  return own[error] ?? ALIKE[error] ?? null;
+export function translateAppendError(error: ErrorName, own: ErrorMapping): ErrorName | null {
+  return own[error] ?? COMMON_MAPPING[error] ?? null;
 }

@@ -28,7 +28,7 @@ const SHARE_TYPE = 2;
 /** The equivalent of Node.noNode. */
 const NO_NODE = { nodeId: -1 as BrokerId, host: '', port: -1 };
 
-interface Found {
+interface CoordinatorLookup {
   readonly error: ErrorName;
   readonly node: NodeAddress | typeof NO_NODE;
 }
@@ -53,7 +53,7 @@ export function onFindCoordinator(
 }
 
 function responseTo(state: BrokerState, { version, body }: RequestFrameOf<'FindCoordinator'>): FindCoordinatorResponse {
-  const find = (key: string): Found => findCoordinator(state, { key, keyType: body.keyType, version });
+  const find = (key: string): CoordinatorLookup => findCoordinator(state, { key, keyType: body.keyType, version });
   if (version >= FIRST_VERSION_WITH_MANY_KEYS) {
     const coordinators = body.coordinatorKeys.map((key) => {
       const { error, node } = find(key);
@@ -80,14 +80,14 @@ function responseTo(state: BrokerState, { version, body }: RequestFrameOf<'FindC
 
 function findCoordinator(
   state: BrokerState,
-  asked: { readonly key: string; readonly keyType: number; readonly version: number },
-): Found {
-  const topic = TOPICS[asked.keyType];
+  query: { readonly key: string; readonly keyType: number; readonly version: number },
+): CoordinatorLookup {
+  const topic = TOPICS[query.keyType];
   if (topic === undefined) {
-    const known = asked.keyType === SHARE_TYPE && asked.version >= FIRST_VERSION_WITH_SHARE_GROUPS;
+    const known = query.keyType === SHARE_TYPE && query.version >= FIRST_VERSION_WITH_SHARE_GROUPS;
     return { error: known ? 'COORDINATOR_NOT_AVAILABLE' : 'INVALID_REQUEST', node: NO_NODE };
   }
-  const partition = findPartition(state.metadata, topic, partitionFor(asked.key, topic, state));
+  const partition = findPartition(state.metadata, topic, partitionFor(query.key, topic, state));
   const node = partition === null ? null : nodeOf(state.metadata, partition.leader);
   return node === null ? { error: 'COORDINATOR_NOT_AVAILABLE', node: NO_NODE } : { error: 'NONE', node };
 }

@@ -1,4 +1,4 @@
-import { canStep, stepChart, type Chart } from '../../kernel/chart.ts';
+import { canTransition, applyTransition, type TransitionTable } from '../../kernel/transition-table.ts';
 import { mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import type { LeaderEpoch, PartitionId } from '../../kernel/units.ts';
 import { logSizeBytes, segmentList } from '../../log/log-state.ts';
@@ -9,7 +9,7 @@ import { COORDINATOR_LOADING } from '../contract/owners.ts';
 import type { CoordinatorTopic } from '../metadata/internal-topics.ts';
 import type { CoordinatorPartitionState, CoordinatorPartition } from '../state/inbox.ts';
 
-export const COORDINATOR_PARTITION_CHART: Chart<CoordinatorPartitionState> = {
+export const COORDINATOR_PARTITION_TRANSITIONS: TransitionTable<CoordinatorPartitionState> = {
   initial: 'Resigned',
   states: {
     Resigned: { on: { LOADING: 'Loading' } },
@@ -23,7 +23,7 @@ export const COORDINATOR_PARTITION_CHART: Chart<CoordinatorPartitionState> = {
  * time.
  */
 const LOAD_BYTES_PER_SECOND = 150_000_000;
-const LEAST_LOAD_US = 1_000;
+const MIN_LOAD_US = 1_000;
 const MICROSECONDS_PER_SECOND = 1_000_000;
 
 /**
@@ -42,17 +42,18 @@ export function beginLoading(
   if (
     hosted === null ||
     (before !== null &&
-      (leaderEpoch < before.coordinatorEpoch || !canStep(COORDINATOR_PARTITION_CHART, before.state, 'LOADING')))
+      (leaderEpoch < before.coordinatorEpoch ||
+        !canTransition(COORDINATOR_PARTITION_TRANSITIONS, before.state, 'LOADING')))
   )
     return state;
   const { log } = hosted;
   for (const { paths, sizeBytes } of segmentList(log))
     if (sizeBytes > 0) scope.effects.push({ type: 'read', path: paths.log, position: 0, sizeBytes, by: 'read' });
-  const waitUs = LEAST_LOAD_US + Math.ceil((logSizeBytes(log) / LOAD_BYTES_PER_SECOND) * MICROSECONDS_PER_SECOND);
+  const waitUs = MIN_LOAD_US + Math.ceil((logSizeBytes(log) / LOAD_BYTES_PER_SECOND) * MICROSECONDS_PER_SECOND);
   scope.effects.push({ type: 'setTimer', owner: COORDINATOR_LOADING, name: key, atUs: scope.context.nowUs + waitUs });
-  const loading = stepChart(
-    COORDINATOR_PARTITION_CHART,
-    before?.state ?? COORDINATOR_PARTITION_CHART.initial,
+  const loading = applyTransition(
+    COORDINATOR_PARTITION_TRANSITIONS,
+    before?.state ?? COORDINATOR_PARTITION_TRANSITIONS.initial,
     'LOADING',
   );
   return putCoordinatorPartition(state, { key, topic, partition, coordinatorEpoch: leaderEpoch, state: loading });
@@ -70,7 +71,7 @@ export function finishLoading(
   if (loading === null || loading.state !== 'Loading') return null;
   const loaded: CoordinatorPartition = {
     ...loading,
-    state: stepChart(COORDINATOR_PARTITION_CHART, loading.state, 'LOADED'),
+    state: applyTransition(COORDINATOR_PARTITION_TRANSITIONS, loading.state, 'LOADED'),
   };
   return { state: putCoordinatorPartition(state, loaded), loaded };
 }
@@ -91,14 +92,17 @@ export function resign(
   const before = coordinatorPartition(state, partitionKey(resigned.topic, resigned.partition));
   if (before === null) return null;
   const coordinatorEpoch = resigned.leaderEpoch ?? before.coordinatorEpoch;
-  if (coordinatorEpoch < before.coordinatorEpoch || !canStep(COORDINATOR_PARTITION_CHART, before.state, 'RESIGNED'))
+  if (
+    coordinatorEpoch < before.coordinatorEpoch ||
+    !canTransition(COORDINATOR_PARTITION_TRANSITIONS, before.state, 'RESIGNED')
+  )
     return null;
   if (before.state === 'Loading')
     scope.effects.push({ type: 'cancelTimer', owner: COORDINATOR_LOADING, name: before.key });
   return putCoordinatorPartition(state, {
     ...before,
     coordinatorEpoch,
-    state: stepChart(COORDINATOR_PARTITION_CHART, before.state, 'RESIGNED'),
+    state: applyTransition(COORDINATOR_PARTITION_TRANSITIONS, before.state, 'RESIGNED'),
   });
 }
 

@@ -13,7 +13,7 @@ import { COORDINATOR_LOADING } from '../contract/owners.ts';
 import type { CoordinatorTopic } from '../metadata/internal-topics.ts';
 
 /** The state of a coordinator partition, as sent by the controller in a test. */
-export interface ToldPartition {
+export interface TestCoordinatorPartition {
   readonly topic: CoordinatorTopic;
   readonly partition?: number;
   readonly leader: number;
@@ -25,18 +25,18 @@ export interface ToldPartition {
 const TOPIC_IDS = { __consumer_offsets: '1'.repeat(32), __transaction_state: '2'.repeat(32) } as const;
 
 /** Sends UpdateMetadata and LeaderAndIsr for one partition, and finishes loading it if the broker is the leader. */
-export function tellCoordinatorPartition(broker: TestBroker, told: ToldPartition): void {
-  tellOfPartition(broker, told);
-  const { topic, partition = 0 } = told;
+export function assignAndLoadPartition(broker: TestBroker, assignment: TestCoordinatorPartition): void {
+  assignCoordinatorPartition(broker, assignment);
+  const { topic, partition = 0 } = assignment;
   const name = partitionKey(topic, partition);
   if (broker.timers.delete(`${COORDINATOR_LOADING}/${name}`))
     step(broker, { type: 'timer', owner: COORDINATOR_LOADING, name });
 }
 
 /** Sends UpdateMetadata and LeaderAndIsr for one partition without finishing the load. */
-export function tellOfPartition(
+export function assignCoordinatorPartition(
   broker: TestBroker,
-  { topic, partition = 0, leader, leaderEpoch, replicas }: ToldPartition,
+  { topic, partition = 0, leader, leaderEpoch, replicas }: TestCoordinatorPartition,
 ): void {
   const topicId = TOPIC_IDS[topic];
   const fields = {

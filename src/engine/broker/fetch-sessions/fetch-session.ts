@@ -45,7 +45,7 @@ export interface FetchedPartition {
 }
 
 /** Resolves a requested partition to its key and topic name. */
-export type NamePartition = (
+export type PartitionNameResolver = (
   topic: { readonly topic: string; readonly topicId: Uuid },
   partition: PartitionId,
 ) => { readonly key: string; readonly topic: string };
@@ -59,7 +59,7 @@ export function fetchedPartition(
 }
 
 /** Returns all partitions named in a request. */
-export function partitionsOfRequest(body: FetchRequest, name: NamePartition): readonly FetchedPartition[] {
+export function partitionsOfRequest(body: FetchRequest, name: PartitionNameResolver): readonly FetchedPartition[] {
   const partitions: FetchedPartition[] = [];
   for (const topic of body.topics)
     for (const fetch of topic.partitions)
@@ -71,28 +71,28 @@ export function partitionsOfRequest(body: FetchRequest, name: NamePartition): re
 export function updatePartitions(
   session: FetchSession,
   body: FetchRequest,
-  name: NamePartition,
+  name: PartitionNameResolver,
 ): readonly FetchedPartition[] {
   if (body.topics.length === 0 && body.forgottenTopicsData.length === 0) return session.partitions;
   const partitions = session.partitions.slice();
   let from = 0;
   for (const topic of body.topics) {
     for (const fetch of topic.partitions) {
-      const at = placeOf(
+      const at = indexOfPartition(
         partitions,
         { topicId: topic.topicId, topic: topic.topic, partition: fetch.partition, usesTopicIds: session.usesTopicIds },
         from,
       );
       const known = partitions[at];
       if (known === undefined) partitions.push(fetchedPartition(name(topic, fetch.partition), topic.topicId, fetch));
-      else partitions[at] = askedAnew(known, fetch);
+      else partitions[at] = withFetchParams(known, fetch);
       from = at + 1;
     }
   }
   return body.forgottenTopicsData.length === 0 ? partitions : withoutForgotten(partitions, session, body);
 }
 
-function askedAnew(
+function withFetchParams(
   { key, topic, topicId, highWatermark, logStartOffset }: FetchedPartition,
   fetch: FetchRequestFetchPartition,
 ): FetchedPartition {
@@ -110,7 +110,7 @@ interface PartitionName {
  * Returns a partition's index, or -1. Requests list partitions in nearly this order, so the search resumes where the
  * previous one ended.
  */
-function placeOf(partitions: readonly FetchedPartition[], name: PartitionName, from: number): number {
+function indexOfPartition(partitions: readonly FetchedPartition[], name: PartitionName, from: number): number {
   for (let i = from; i < partitions.length; i++) if (isNamed(partitions[i] as FetchedPartition, name)) return i;
   for (let i = 0; i < from && i < partitions.length; i++)
     if (isNamed(partitions[i] as FetchedPartition, name)) return i;

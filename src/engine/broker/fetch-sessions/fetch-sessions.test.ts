@@ -17,15 +17,15 @@ import {
   produce,
   request,
   responseTo,
-  tellLeader,
-  tellMetadata,
-  thePartition,
+  sendLeaderAndIsr,
+  sendUpdateMetadata,
+  testPartition,
   TOPIC_ID,
   type TestBroker,
 } from '../test-support.ts';
 import { findSession } from './session-cache.ts';
 
-interface Asked {
+interface FetchOptions {
   readonly replicaId?: number;
   readonly sessionId?: number;
   readonly sessionEpoch: number;
@@ -35,8 +35,8 @@ interface Asked {
 }
 
 /** Sends a fetch for `orders` and returns its request id. */
-function ask(broker: TestBroker, asked: Asked): number {
-  const { replicaId = -1, sessionId = 0, sessionEpoch, partitions = [], forgotten = [], maxWaitMs = 0 } = asked;
+function sendFetch(broker: TestBroker, options: FetchOptions): number {
+  const { replicaId = -1, sessionId = 0, sessionEpoch, partitions = [], forgotten = [], maxWaitMs = 0 } = options;
   const body: FetchRequest = fetchRequest({
     replicaState: { replicaId, replicaEpoch: replicaId < 0 ? -1 : 100 + replicaId },
     maxWaitMs,
@@ -67,8 +67,8 @@ function answered(broker: TestBroker, requestId: number): FetchResponse {
   return body;
 }
 
-function fetchNow(broker: TestBroker, asked: Asked): FetchResponse {
-  return answered(broker, ask(broker, asked));
+function fetchNow(broker: TestBroker, options: FetchOptions): FetchResponse {
+  return answered(broker, sendFetch(broker, options));
 }
 
 function partitionsIn(response: FetchResponse): readonly (readonly [number, number, number])[] {
@@ -85,8 +85,8 @@ function leaderOf(
 ): TestBroker {
   const broker = newTestBroker(brokerId, configs);
   for (const partitionIndex of partitions) {
-    tellMetadata(broker, replicas, { partitionIndex, leader: brokerId, leaderEpoch: 0, isr: replicas, replicas });
-    tellLeader(broker, { partitionIndex, leader: brokerId, replicas, leaderEpoch: 0 });
+    sendUpdateMetadata(broker, replicas, { partitionIndex, leader: brokerId, leaderEpoch: 0, isr: replicas, replicas });
+    sendLeaderAndIsr(broker, { partitionIndex, leader: brokerId, replicas, leaderEpoch: 0 });
   }
   return broker;
 }
@@ -136,7 +136,7 @@ describe('fetch sessions', () => {
     const moved = fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 3 });
     expect(moved.responses[0]?.partitions).toMatchObject([{ highWatermark: 1, errorCode: 0 }]);
     expect(fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 4 }).responses).toEqual([]);
-    tellLeader(broker, { leader: 1, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    sendLeaderAndIsr(broker, { leader: 1, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
     const fenced = errorCode('FENCED_LEADER_EPOCH');
     expect(partitionsIn(fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 5 }))).toEqual([[0, fenced, 0]]);
     expect(partitionsIn(fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 6 }))).toEqual([[0, fenced, 0]]);
@@ -177,17 +177,17 @@ describe('fetch sessions', () => {
   test('completes a delayed fetch with the changes made while it waited', () => {
     const broker = leaderOf(1, [0, 1]);
     const { sessionId } = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }, { partition: 1 }] });
-    const quiet = ask(broker, { sessionId, sessionEpoch: 1, maxWaitMs: 500 });
+    const quiet = sendFetch(broker, { sessionId, sessionEpoch: 1, maxWaitMs: 500 });
     expect(broker.state.delayedFetch.operations.map((each) => each.keys)).toEqual([['orders-0', 'orders-1']]);
     expect(responseTo(advance(broker, 500), quiet, 'Fetch')).toMatchObject({ sessionId, responses: [] });
-    const waiting = ask(broker, { sessionId, sessionEpoch: 2, maxWaitMs: 500 });
+    const waiting = sendFetch(broker, { sessionId, sessionEpoch: 2, maxWaitMs: 500 });
     produce(broker, 1);
     expect(partitionsIn(answered(broker, waiting))).toEqual([[0, 0, 1]]);
   });
 
   test('resolves an unknown topic id once the broker receives its metadata', () => {
     const broker = newTestBroker(1);
-    tellMetadata(broker, [1]);
+    sendUpdateMetadata(broker, [1]);
     const full = fetchNow(broker, { sessionEpoch: 0, partitions: [{ partition: 0 }] });
     expect(partitionsIn(full)).toEqual([[0, errorCode('UNKNOWN_TOPIC_ID'), 0]]);
     makeLeader(broker, [1]);
@@ -232,12 +232,15 @@ describe('fetch session cache', () => {
   const one = [{ partition: 0 }];
 
   /** Fills the cache with eight sessions, one in each shard. */
-  function full(asked: Omit<Asked, 'sessionEpoch'> = { partitions: one }): {
+  function full(options: Omit<FetchOptions, 'sessionEpoch'> = { partitions: one }): {
     readonly broker: TestBroker;
     readonly ids: readonly number[];
   } {
     const broker = leaderOf(1, [0, 1], [1, 2], ONE_SLOT_A_SHARD);
-    return { broker, ids: Array.from({ length: 8 }, () => fetchNow(broker, { ...asked, sessionEpoch: 0 }).sessionId) };
+    return {
+      broker,
+      ids: Array.from({ length: 8 }, () => fetchNow(broker, { ...options, sessionEpoch: 0 }).sessionId),
+    };
   }
 
   test('gives a consumer no session when the cache is full', () => {
@@ -297,11 +300,11 @@ describe('follower fetch times in a session', () => {
   test('tracks the last caught-up time on idle fetches without updating the partition', () => {
     const { broker, sessionId } = inSession();
     fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 1 });
-    const before = thePartition(broker);
+    const before = testPartition(broker);
     advance(broker, 5000);
     const { nowUs } = broker;
     fetchNow(broker, { replicaId: 2, sessionId, sessionEpoch: 2 });
-    expect(thePartition(broker)).toBe(before);
+    expect(testPartition(broker)).toBe(before);
     advance(broker, 3000);
     const follower = leaderRole(broker).followers[0];
     expect(follower === undefined ? null : lastCaughtUpMs(follower, broker.state.fetchSessions)).toBe(
@@ -343,15 +346,15 @@ describe('follower fetch times in a session', () => {
     const [withSession, without] = [inSession(), inSession()];
     let epoch = 1;
     let offset = 0;
-    let chance = 12_345;
-    const draw = (bound: number): number => (chance = (Math.imul(chance, 48_271) >>> 0) % 2_147_483_647) % bound;
+    let prngState = 12_345;
+    const draw = (bound: number): number => (prngState = (Math.imul(prngState, 48_271) >>> 0) % 2_147_483_647) % bound;
     for (let i = 0; i < 400; i++) {
       const [doing, waitMs, step] = [draw(5), draw(4000), draw(3)];
       for (const { broker } of [withSession, without]) {
         advance(broker, waitMs);
         if (doing === 0) produce(broker, 1);
       }
-      const end = thePartition(without.broker).log.logEndOffset;
+      const end = testPartition(without.broker).log.logEndOffset;
       if (doing > 1) {
         const moved = Math.min(end, offset + step);
         const partitions = moved === offset ? [] : [{ partition: 0, fetchOffset: moved, currentLeaderEpoch: 0 }];
@@ -367,7 +370,7 @@ describe('follower fetch times in a session', () => {
       const [one, other] = [withSession, without].map(({ broker }) => {
         const { followers, pendingIsr } = leaderRole(broker);
         const follower = followers[0];
-        const { highWatermark } = thePartition(broker).log;
+        const { highWatermark } = testPartition(broker).log;
         return follower === undefined
           ? null
           : [

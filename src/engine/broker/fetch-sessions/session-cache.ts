@@ -51,24 +51,24 @@ export interface NewSession {
  * available, then prefers a session unused for two minutes, then the smallest one that the new session outranks.
  * Returns `refused` if none qualifies.
  */
-export function makeRoom(
+export function chooseEviction(
   cache: FetchSessionCache,
   wanted: NewSession,
-  facts: { readonly nowMs: EpochMs; readonly slots: number },
+  params: { readonly nowMs: EpochMs; readonly slots: number },
 ): FetchSession | 'free' | 'refused' {
   const shard = cache.created % SHARDS;
   const inShard = mapValues(cache.sessions).filter((session) => shardOf(session.sessionId) === shard);
-  if (inShard.length < Math.floor(facts.slots / SHARDS)) return 'free';
-  const oldest = least(inShard, (a, b) => a.lastUsedMs - b.lastUsedMs || a.sessionId - b.sessionId);
+  if (inShard.length < Math.floor(params.slots / SHARDS)) return 'free';
+  const oldest = minBy(inShard, (a, b) => a.lastUsedMs - b.lastUsedMs || a.sessionId - b.sessionId);
   if (oldest === null) return 'refused';
-  if (facts.nowMs - oldest.lastUsedMs > MIN_EVICTION_MS) return oldest;
-  const evictable = inShard.filter((session) => isSettled(session) || (wanted.privileged && !session.privileged));
-  const weakest = least(evictable, (a, b) => compareWeight(a, b) || a.sessionId - b.sessionId);
+  if (params.nowMs - oldest.lastUsedMs > MIN_EVICTION_MS) return oldest;
+  const evictable = inShard.filter((session) => isEvictable(session) || (wanted.privileged && !session.privileged));
+  const weakest = minBy(evictable, (a, b) => compareWeight(a, b) || a.sessionId - b.sessionId);
   return weakest === null || compareWeight(wanted, weakest) <= 0 ? 'refused' : weakest;
 }
 
 /** Returns whether the session is old enough to be evicted. Kafka evaluates this when the session is used. */
-function isSettled(session: FetchSession): boolean {
+function isEvictable(session: FetchSession): boolean {
   return session.lastUsedMs - session.creationMs > MIN_EVICTION_MS;
 }
 
@@ -79,7 +79,7 @@ function compareWeight(
   return Number(a.privileged) - Number(b.privileged) || a.partitions.length - b.partitions.length;
 }
 
-function least(
+function minBy(
   sessions: readonly FetchSession[],
   compare: (a: FetchSession, b: FetchSession) => number,
 ): FetchSession | null {
@@ -99,7 +99,7 @@ export function addSession(
   scope: BrokerScope,
 ): { readonly cache: FetchSessionCache; readonly sessionId: number } {
   const { nowMs } = scope.context;
-  const sessionId = drawId(cache, scope);
+  const sessionId = randomSessionId(cache, scope);
   const session: FetchSession = {
     sessionId,
     privileged: wanted.privileged,
@@ -109,11 +109,11 @@ export function addSession(
     epoch: nextSessionEpoch(INITIAL_SESSION_EPOCH),
     partitions: wanted.partitions,
   };
-  return { cache: putSession(inNextShard(cache), session), sessionId };
+  return { cache: putSession(advanceShard(cache), session), sessionId };
 }
 
 /** Advances to the next shard. Every creation attempt does this, even a failed one. */
-export function inNextShard(cache: FetchSessionCache): FetchSessionCache {
+export function advanceShard(cache: FetchSessionCache): FetchSessionCache {
   return { sessions: cache.sessions, created: cache.created + 1, evictions: cache.evictions };
 }
 
@@ -122,7 +122,7 @@ export function countEviction(cache: FetchSessionCache): FetchSessionCache {
 }
 
 /** Picks a random id and probes for the next free one. Kafka redraws instead, which is equivalent. */
-function drawId(cache: FetchSessionCache, scope: BrokerScope): number {
+function randomSessionId(cache: FetchSessionCache, scope: BrokerScope): number {
   const first = (cache.created % SHARDS) * IDS_PER_SHARD;
   let place = scope.context.draw('fetch-session-id') % IDS_PER_SHARD;
   while (first + place === NO_SESSION || findSession(cache, first + place) !== null)

@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { NO_EPOCH, type InstantUs } from '../../kernel/units.ts';
 import type { SessionPartition } from '../../network-client/fetch-session-handler.ts';
 import { queueRequest } from '../../network-client/network-client.ts';
@@ -36,7 +36,7 @@ import type { FetcherPartition, ReplicaFetcher } from '../state/replica-fetcher-
  * and again for an earlier one if the leader does not know it (KIP-279). `Simplified:` up to 2.0, a broker halted if it
  * had to truncate to the leader's end while unclean elections were disabled.
  */
-export function asksForEpochEnds({ truncation }: Features): boolean {
+export function usesOffsetsForLeaderEpoch({ truncation }: Features): boolean {
   return truncation === 'epochEnd' || truncation === 'commonEpoch';
 }
 
@@ -47,16 +47,16 @@ export function truncatingWithEpochs(fetcher: ReplicaFetcher, nowUs: InstantUs):
   );
 }
 
-export function askEpochEnds(
+export function requestEpochEnds(
   state: BrokerState,
   fetcher: ReplicaFetcher,
-  doubtful: readonly FetcherPartition[],
+  truncating: readonly FetcherPartition[],
   scope: BrokerScope,
 ): BrokerState {
-  const topics = [...new Set(doubtful.map((partition) => partition.topic))].map((topic) =>
+  const topics = [...new Set(truncating.map((partition) => partition.topic))].map((topic) =>
     offsetForLeaderEpochRequestOffsetForLeaderTopic({
       topic,
-      partitions: doubtful
+      partitions: truncating
         .filter((partition) => partition.topic === topic)
         .map(({ partition, currentLeaderEpoch, lastFetchedEpoch }) =>
           offsetForLeaderEpochRequestOffsetForLeaderPartition({
@@ -76,11 +76,14 @@ export function askEpochEnds(
   );
   return putFetcher(
     state,
-    changed(copyFetcher(fetcher), { client, request: { kind: 'epochEnds', asked: doubtful.map(askedOf) } }),
+    assignFields(copyFetcher(fetcher), {
+      client,
+      request: { kind: 'epochEnds', asked: truncating.map(toSessionPartition) },
+    }),
   );
 }
 
-function askedOf({
+function toSessionPartition({
   key,
   topic,
   topicId,
@@ -108,7 +111,7 @@ export function onEpochEnds(
   if (fetcher?.request?.kind !== 'epochEnds') return state;
   const { asked } = fetcher.request;
   const delayed: string[] = [];
-  let next = putFetcher(state, changed(copyFetcher(fetcher), { request: null }));
+  let next = putFetcher(state, assignFields(copyFetcher(fetcher), { request: null }));
   for (const { topic, partitions } of body.topics) {
     for (const answer of partitions) {
       const about = asked.find((each) => each.topic === topic && each.fetch.partition === answer.partition);
@@ -121,14 +124,14 @@ export function onEpochEnds(
 function onEpochEnd(
   state: BrokerState,
   owner: string,
-  told: {
+  result: {
     readonly about: SessionPartition;
     readonly answer: OffsetForLeaderEpochResponseEpochEndOffset;
     readonly delayed: string[];
   },
   scope: BrokerScope,
 ): BrokerState {
-  const { about, answer, delayed } = told;
+  const { about, answer, delayed } = result;
   const fetcher = getFetcher(state, owner);
   const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, about.key);
   if (

@@ -2,17 +2,17 @@ import { appendAsFollower, type AppendResult } from '../../log/append.ts';
 import type { EpochEnd } from '../../log/epoch-cache.ts';
 import { incrementLogStartOffset } from '../../log/retention.ts';
 import { truncateFully } from '../../log/truncate.ts';
-import { onSessionAnswer, type SessionPartition } from '../../network-client/fetch-session-handler.ts';
+import { onSessionResponse, type SessionPartition } from '../../network-client/fetch-session-handler.ts';
 import { errorName } from '../../protocol/errors.ts';
 import type { FetchResponse, FetchResponsePartitionData } from '../../protocol/generated/fetch-response.ts';
 import { baseOffset, lastOffset, partitionLeaderEpoch } from '../../protocol/record-batch.ts';
 import { getPartition, putPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { armFileDeletion } from '../logs/file-deletion.ts';
+import { scheduleFileDeletion } from '../logs/file-deletion.ts';
 import { completeFetches } from '../purgatory/completion.ts';
 import { isThrottled, recordTransfer } from '../quotas/throttling.ts';
 import { moveHighWatermark } from '../partition/high-watermark.ts';
-import { onReplica, withLog, type Partition } from '../partition/partition.ts';
+import { replicaTraceFields, withLog, type Partition } from '../partition/partition.ts';
 import { traceAppend } from '../partition/trace-append.ts';
 import {
   copyFetcher,
@@ -22,13 +22,13 @@ import {
   putFetcher,
   updateAndMoveToEnd,
 } from './fetcher-state.ts';
-import { askLatestOffset } from './out-of-range.ts';
+import { requestLatestOffset } from './out-of-range.ts';
 import { delayPartitions, markPartitionFailed, onFenced } from './partition-errors.ts';
 import { fetchingFrom, truncateReplica, truncationOf } from './truncation.ts';
 import type { FetcherPartition } from '../state/replica-fetcher-state.ts';
 
 /** The work deferred until all partitions of a response have been processed. */
-interface Leftovers {
+interface DeferredWork {
   readonly diverging: { readonly key: string; readonly end: EpochEnd }[];
   readonly delayed: string[];
   readonly outOfRange: SessionPartition[];
@@ -47,41 +47,46 @@ export function onFetchResponse(
 ): BrokerState {
   const fetcher = getFetcher(state, owner);
   if (fetcher === null || fetcher.request === null || fetcher.request.kind !== 'fetch') return state;
-  const { handler, usable } = onSessionAnswer(fetcher.session, body);
-  const answered = copyFetcher(fetcher);
-  answered.session = handler;
-  answered.request = null;
-  const leftovers: Leftovers = { diverging: [], delayed: [], outOfRange: [], movedHighWatermark: [] };
-  let next = putFetcher(state, answered);
+  const { handler, usable } = onSessionResponse(fetcher.session, body);
+  const updated = copyFetcher(fetcher);
+  updated.session = handler;
+  updated.request = null;
+  const deferred: DeferredWork = { diverging: [], delayed: [], outOfRange: [], movedHighWatermark: [] };
+  let next = putFetcher(state, updated);
   // Kafka throws if the two brokers disagree about topic ids. Any other session error just makes the next fetch a full
   // one.
   if (errorName(body.errorCode) === 'FETCH_SESSION_TOPIC_ID_ERROR')
-    for (const { key } of fetcher.partitions) leftovers.delayed.push(key);
+    for (const { key } of fetcher.partitions) deferred.delayed.push(key);
   if (usable) {
     for (const topic of body.responses) {
       for (const data of topic.partitions) {
         const asked = handler.partitions.find(
           (each) => each.fetch.partition === data.partitionIndex && each.topicId === topic.topicId,
         );
-        if (asked !== undefined) next = onPartitionData(next, owner, { asked, data, leftovers }, scope);
+        if (asked !== undefined) next = onPartitionData(next, owner, { asked, data, deferred }, scope);
       }
     }
   }
-  for (const { key, end } of leftovers.diverging) next = truncateToDivergence(next, owner, { key, end }, scope);
-  next = delayPartitions(next, owner, leftovers.delayed, scope);
-  for (const key of leftovers.movedHighWatermark) next = completeFetches(next, key, scope);
-  return askLatestOffset(next, owner, leftovers.outOfRange, scope);
+  for (const { key, end } of deferred.diverging) next = truncateToDivergence(next, owner, { key, end }, scope);
+  next = delayPartitions(next, owner, deferred.delayed, scope);
+  for (const key of deferred.movedHighWatermark) next = completeFetches(next, key, scope);
+  return requestLatestOffset(next, owner, deferred.outOfRange, scope);
 }
 
-interface PartitionAnswer {
+interface PartitionResponse {
   readonly asked: SessionPartition;
   readonly data: FetchResponsePartitionData;
-  readonly leftovers: Leftovers;
+  readonly deferred: DeferredWork;
 }
 
 /** Processes one partition's data, unless its fetch offset has changed or it is no longer ready to fetch. */
-function onPartitionData(state: BrokerState, owner: string, answer: PartitionAnswer, scope: BrokerScope): BrokerState {
-  const { asked, data, leftovers } = answer;
+function onPartitionData(
+  state: BrokerState,
+  owner: string,
+  response: PartitionResponse,
+  scope: BrokerScope,
+): BrokerState {
+  const { asked, data, deferred } = response;
   const fetcher = getFetcher(state, owner);
   const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, asked.key);
   if (
@@ -93,20 +98,20 @@ function onPartitionData(state: BrokerState, owner: string, answer: PartitionAns
   switch (errorName(data.errorCode)) {
     case 'NONE':
       if (data.divergingEpoch.epoch >= 0) {
-        leftovers.diverging.push({
+        deferred.diverging.push({
           key: asked.key,
           end: { leaderEpoch: data.divergingEpoch.epoch, endOffset: data.divergingEpoch.endOffset },
         });
         return state;
       }
-      return processRecords(state, owner, { fetchState, data, leftovers }, scope);
+      return processRecords(state, owner, { fetchState, data, deferred }, scope);
     case 'OFFSET_OUT_OF_RANGE':
-      leftovers.outOfRange.push(asked);
+      deferred.outOfRange.push(asked);
       return state;
     case 'FENCED_LEADER_EPOCH':
-      return onFenced(state, owner, asked, leftovers.delayed);
+      return onFenced(state, owner, asked, deferred.delayed);
     default:
-      leftovers.delayed.push(asked.key);
+      deferred.delayed.push(asked.key);
       return state;
   }
 }
@@ -114,7 +119,7 @@ function onPartitionData(state: BrokerState, owner: string, answer: PartitionAns
 interface RecordsToProcess {
   readonly fetchState: FetcherPartition;
   readonly data: FetchResponsePartitionData;
-  readonly leftovers: Leftovers;
+  readonly deferred: DeferredWork;
 }
 
 /**
@@ -122,26 +127,26 @@ interface RecordsToProcess {
  * (ReplicaFetcherThread.processPartitionData).
  */
 function processRecords(state: BrokerState, owner: string, what: RecordsToProcess, scope: BrokerScope): BrokerState {
-  const { fetchState, data, leftovers } = what;
+  const { fetchState, data, deferred } = what;
   const { key } = fetchState;
   const partition = getPartition(state, key);
   if (partition === null || partition.log.logEndOffset !== fetchState.fetchOffset)
     return markPartitionFailed(state, owner, key);
   const records = data.records ?? [];
-  if (records.length === 0 && hasNoNews(partition, fetchState, data)) return state;
+  if (records.length === 0 && isUnchanged(partition, fetchState, data)) return state;
   const result = appendFetched(partition, records, scope);
   const written = withLog(partition, result.log);
   if (result.error !== null) {
     const refused = putPartition(state, written);
     if (result.error !== 'CORRUPT_MESSAGE' && result.error !== 'INVALID_RECORD')
       return markPartitionFailed(refused, owner, key);
-    leftovers.delayed.push(key);
+    deferred.delayed.push(key);
     return refused;
   }
   const { brokerId } = state.identity;
   traceAppend(written, result.info, brokerId, scope);
   const followed = moveHighWatermark(written, data.highWatermark, brokerId, scope);
-  if (followed !== written) leftovers.movedHighWatermark.push(key);
+  if (followed !== written) deferred.movedHighWatermark.push(key);
   const started = incrementLogStartOffset(followed.log, data.logStartOffset, scope);
   if (started.changed) {
     const { logStartOffset } = started.log;
@@ -149,7 +154,7 @@ function processRecords(state: BrokerState, owner: string, what: RecordsToProces
       type: 'trace',
       event: {
         type: 'LogStartOffsetIncremented',
-        ...onReplica(partition, brokerId),
+        ...replicaTraceFields(partition, brokerId),
         logStartOffset,
         reason: 'leaderOffsetIncremented',
       },
@@ -186,12 +191,12 @@ function appendFetched(
   const startsWithin = log.logEndOffset === log.logStartOffset && from < log.logEndOffset && to >= log.logEndOffset;
   if (!startsWithin) return result;
   const restarted = truncateFully(log, { startAt: from }, scope);
-  armFileDeletion(restarted, scope);
+  scheduleFileDeletion(restarted, scope);
   return appendAsFollower(restarted, records, scope, leaderEpoch);
 }
 
 /** Returns whether the response leaves this replica's offsets unchanged, which is the common case. */
-function hasNoNews(partition: Partition, fetchState: FetcherPartition, data: FetchResponsePartitionData): boolean {
+function isUnchanged(partition: Partition, fetchState: FetcherPartition, data: FetchResponsePartitionData): boolean {
   const { log } = partition;
   const highWatermark = Math.min(Math.max(data.highWatermark, log.logStartOffset), log.logEndOffset);
   return highWatermark === log.highWatermark && data.logStartOffset <= log.logStartOffset && fetchState.lag !== null;

@@ -1,4 +1,4 @@
-import { changed, type Mutable } from '../../kernel/mutable.ts';
+import { assignFields, type Mutable } from '../../kernel/mutable.ts';
 import { mapDelete, mapGet, mapSet, mapValues } from '../../kernel/persistent-map.ts';
 import type { InstantUs, PartitionId } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
@@ -80,7 +80,7 @@ export function putFetcher(state: BrokerState, fetcher: ReplicaFetcher): BrokerS
 }
 
 export function dropFetcher(state: BrokerState, owner: string): BrokerState {
-  return changed(copyBroker(state), { fetchers: mapDelete(state.fetchers, owner) });
+  return assignFields(copyBroker(state), { fetchers: mapDelete(state.fetchers, owner) });
 }
 
 export function allFetchers(state: BrokerState): readonly ReplicaFetcher[] {
@@ -121,5 +121,5 @@ export function delayPartition(
 ): ReplicaFetcher {
   const partition = findFetcherPartition(fetcher, key);
   if (partition === null || isDelayed(partition, at.nowUs)) return fetcher;
-  return updateAndMoveToEnd(fetcher, changed(copyFetcherPartition(partition), { delayedUntilUs: at.untilUs }));
+  return updateAndMoveToEnd(fetcher, assignFields(copyFetcherPartition(partition), { delayedUntilUs: at.untilUs }));
 }

@@ -14,14 +14,14 @@ import type { RequestFrame } from '../../protocol/wire.ts';
 import {
   acceptConnection,
   advance,
-  answer,
+  respondTo,
   connects,
   makeFollower,
   newTestBroker,
   offsets,
   sentRequests,
   testBatch,
-  thePartition,
+  testPartition,
   TOPIC,
   TOPIC_ID,
   type OpenConnection,
@@ -53,9 +53,9 @@ function takeSent(following: Following): RequestFrame | null {
   return sent;
 }
 
-function answerFetch(following: Following, fields: Partial<FetchResponsePartitionData>): void {
+function respondToFetch(following: Following, fields: Partial<FetchResponsePartitionData>): void {
   const partitions = [fetchResponsePartitionData({ highWatermark: 0, logStartOffset: 0, ...fields })];
-  answer(
+  respondTo(
     following.follower,
     following.to,
     following.sent,
@@ -65,9 +65,9 @@ function answerFetch(following: Following, fields: Partial<FetchResponsePartitio
   takeSent(following);
 }
 
-function answerOffset(following: Following, offset: number, error = 0): void {
+function respondToListOffsets(following: Following, offset: number, error = 0): void {
   const partitions = [listOffsetsResponseListOffsetsPartitionResponse({ offset, errorCode: error, leaderEpoch: 0 })];
-  answer(
+  respondTo(
     following.follower,
     following.to,
     following.sent,
@@ -81,7 +81,7 @@ function answerOffset(following: Following, offset: number, error = 0): void {
 function withThreeRecords(): Following {
   const following = startFollowing();
   const records = [0, 1, 2].map((baseOffset) => testBatch(['m'], { baseOffset, partitionLeaderEpoch: 0 }));
-  answerFetch(following, { records, highWatermark: 3 });
+  respondToFetch(following, { records, highWatermark: 3 });
   expect(offsets(following.follower)).toEqual({ leo: 3, hw: 3 });
   return following;
 }
@@ -95,12 +95,12 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
 
   test("truncates to the leader's log end offset when that is lower", () => {
     const following = withThreeRecords();
-    answerFetch(following, outOfRange);
+    respondToFetch(following, outOfRange);
     expect(following.sent).toMatchObject({
       api: 'ListOffsets',
       body: { replicaId: 1, topics: [{ name: TOPIC, partitions: [{ timestamp: -1, currentLeaderEpoch: 0 }] }] },
     });
-    answerOffset(following, 1);
+    respondToListOffsets(following, 1);
     expect(offsets(following.follower)).toEqual({ leo: 1, hw: 1 });
     expect(fetchOffset(following.sent)).toBe(1);
     expect(following.follower.traces.find((event) => event.type === 'LogTruncated')).toMatchObject({
@@ -112,14 +112,14 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
 
   test("restarts the log at the leader's start offset when that is past its end", () => {
     const following = withThreeRecords();
-    answerFetch(following, outOfRange);
-    answerOffset(following, 20);
+    respondToFetch(following, outOfRange);
+    respondToListOffsets(following, 20);
     expect(following.sent).toMatchObject({
       api: 'ListOffsets',
       body: { topics: [{ partitions: [{ timestamp: -2 }] }] },
     });
-    answerOffset(following, 10);
-    expect(thePartition(following.follower).log).toMatchObject({
+    respondToListOffsets(following, 10);
+    expect(testPartition(following.follower).log).toMatchObject({
       logStartOffset: 10,
       logEndOffset: 10,
       highWatermark: 10,
@@ -129,17 +129,17 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
 
   test('keeps the log if the leader has caught up in the meantime', () => {
     const following = withThreeRecords();
-    answerFetch(following, outOfRange);
-    answerOffset(following, 5);
-    answerOffset(following, 0);
+    respondToFetch(following, outOfRange);
+    respondToListOffsets(following, 5);
+    respondToListOffsets(following, 0);
     expect(offsets(following.follower)).toEqual({ leo: 3, hw: 3 });
     expect(fetchOffset(following.sent)).toBe(3);
   });
 
   test('backs off when ListOffsets returns an error', () => {
     const following = withThreeRecords();
-    answerFetch(following, outOfRange);
-    answerOffset(following, -1, errorCode('NOT_LEADER_OR_FOLLOWER'));
+    respondToFetch(following, outOfRange);
+    respondToListOffsets(following, -1, errorCode('NOT_LEADER_OR_FOLLOWER'));
     expect(sentRequests(following.follower.effects)).toEqual([]);
     expect(sentRequests(advance(following.follower, 999))).toEqual([]);
     expect(sentRequests(advance(following.follower, 1)).map((each) => each.frame.api)).toEqual(['Fetch']);
@@ -149,7 +149,7 @@ describe('OFFSET_OUT_OF_RANGE at a follower', () => {
 describe('fetch responses', () => {
   test('marks the partition as failed when fetched records are out of order', () => {
     const following = withThreeRecords();
-    answerFetch(following, { records: [testBatch(['x'], { baseOffset: 1, partitionLeaderEpoch: 0 })] });
+    respondToFetch(following, { records: [testBatch(['x'], { baseOffset: 1, partitionLeaderEpoch: 0 })] });
     expect(following.follower.state.failedPartitions).toEqual(['orders-0']);
     expect(getFetcher(following.follower.state, 'fetcher-0-2')?.partitions).toEqual([]);
     expect(offsets(following.follower).leo).toBe(3);
@@ -164,7 +164,7 @@ describe('fetch responses', () => {
     'KAFKA_STORAGE_ERROR',
   ] as const)('retries after replica.fetch.backoff.ms on %s', (error) => {
     const following = withThreeRecords();
-    answerFetch(following, { errorCode: errorCode(error), highWatermark: -1 });
+    respondToFetch(following, { errorCode: errorCode(error), highWatermark: -1 });
     expect(sentRequests(following.follower.effects)).toEqual([]);
     expect(sentRequests(advance(following.follower, 999))).toEqual([]);
     expect(sentRequests(advance(following.follower, 1)).map((each) => each.frame.api)).toEqual(['Fetch']);
@@ -175,25 +175,25 @@ describe('fetch responses', () => {
     const following = withThreeRecords();
     const damaged = testBatch(['x'], { baseOffset: 3, partitionLeaderEpoch: 0 });
     damaged[damaged.length - 1] = (damaged[damaged.length - 1] ?? 0) ^ 1;
-    answerFetch(following, { records: [damaged] });
+    respondToFetch(following, { records: [damaged] });
     expect(offsets(following.follower).leo).toBe(3);
     expect(sentRequests(advance(following.follower, 1000)).map((each) => fetchOffset(each.frame))).toEqual([3]);
   });
 
   test("adopts the leader's high watermark up to its own log end, even if it decreases", () => {
     const following = withThreeRecords();
-    answerFetch(following, {
+    respondToFetch(following, {
       records: [testBatch(['x'], { baseOffset: 3, partitionLeaderEpoch: 0 })],
       highWatermark: 9,
     });
     expect(offsets(following.follower)).toEqual({ leo: 4, hw: 4 });
-    answerFetch(following, { highWatermark: 2 });
+    respondToFetch(following, { highWatermark: 2 });
     expect(offsets(following.follower)).toEqual({ leo: 4, hw: 2 });
   });
 
   test('truncates on a diverging epoch and ignores the high watermark in that response', () => {
     const following = withThreeRecords();
-    answerFetch(following, { divergingEpoch: { epoch: 0, endOffset: 2 }, highWatermark: 9 });
+    respondToFetch(following, { divergingEpoch: { epoch: 0, endOffset: 2 }, highWatermark: 9 });
     expect(offsets(following.follower)).toEqual({ leo: 2, hw: 2 });
     expect(fetchOffset(following.sent)).toBe(2);
   });

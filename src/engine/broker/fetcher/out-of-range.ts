@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import type { Offset } from '../../kernel/units.ts';
 import type { SessionPartition } from '../../network-client/fetch-session-handler.ts';
 import { queueRequest } from '../../network-client/network-client.ts';
@@ -21,14 +21,14 @@ import { delayPartitions, onFenced } from './partition-errors.ts';
 import { fetchingFrom, restartReplica, truncateReplica } from './truncation.ts';
 import type { FetcherPartition, FetcherRequest } from '../state/replica-fetcher-state.ts';
 
-type OffsetQuestion = Extract<FetcherRequest, { kind: 'listOffsets' }>;
+type OffsetRequest = Extract<FetcherRequest, { kind: 'listOffsets' }>;
 const UNKNOWN_OFFSET = -1;
 
 /**
  * Requests the leader's log end offset after OFFSET_OUT_OF_RANGE. Partitions are handled one at a time, and fetching
  * pauses meanwhile.
  */
-export function askLatestOffset(
+export function requestLatestOffset(
   state: BrokerState,
   owner: string,
   outOfRange: readonly SessionPartition[],
@@ -36,7 +36,7 @@ export function askLatestOffset(
 ): BrokerState {
   const [asked, ...waiting] = outOfRange;
   if (asked === undefined) return state;
-  return ask(
+  return sendListOffsets(
     state,
     owner,
     { kind: 'listOffsets', asked, bound: 'latest', leaderEndOffset: UNKNOWN_OFFSET, waiting },
@@ -44,7 +44,7 @@ export function askLatestOffset(
   );
 }
 
-function ask(state: BrokerState, owner: string, question: OffsetQuestion, scope: BrokerScope): BrokerState {
+function sendListOffsets(state: BrokerState, owner: string, question: OffsetRequest, scope: BrokerScope): BrokerState {
   const fetcher = getFetcher(state, owner);
   if (fetcher === null) return state;
   const { asked, bound } = question;
@@ -67,7 +67,7 @@ function ask(state: BrokerState, owner: string, question: OffsetQuestion, scope:
     expectsResponse: true,
   } as const;
   const { client } = queueRequest(fetcher.client, request, networkScope(scope));
-  return putFetcher(state, changed(copyFetcher(fetcher), { client, request: question }));
+  return putFetcher(state, assignFields(copyFetcher(fetcher), { client, request: question }));
 }
 
 /**
@@ -81,37 +81,37 @@ export function onListOffsetsResponse(
   body: ListOffsetsResponse,
   scope: BrokerScope,
 ): BrokerState {
-  const question = takeQuestion(state, owner);
+  const question = pendingOffsetRequest(state, owner);
   if (question === null) return state;
   const answer = body.topics[0]?.partitions[0];
   const cleared = withoutRequest(state, owner);
-  const fetchState = stillAsked(cleared, owner, question.asked);
-  if (fetchState === null) return askLatestOffset(cleared, owner, question.waiting, scope);
+  const fetchState = fetchStateIfCurrent(cleared, owner, question.asked);
+  if (fetchState === null) return requestLatestOffset(cleared, owner, question.waiting, scope);
   if (answer === undefined || answer.errorCode !== 0)
-    return askLatestOffset(onError(cleared, owner, { question, answer }, scope), owner, question.waiting, scope);
+    return requestLatestOffset(onError(cleared, owner, { question, answer }, scope), owner, question.waiting, scope);
   const { logEndOffset } = requirePartition(cleared, question.asked.key).log;
   if (question.bound === 'latest' && answer.offset >= logEndOffset) {
-    return ask(cleared, owner, { ...question, bound: 'earliest', leaderEndOffset: answer.offset }, scope);
+    return sendListOffsets(cleared, owner, { ...question, bound: 'earliest', leaderEndOffset: answer.offset }, scope);
   }
   const moved =
     question.bound === 'latest'
-      ? cutToLeaderEnd(cleared, owner, { fetchState, to: answer.offset }, scope)
+      ? truncateToLeaderEnd(cleared, owner, { fetchState, to: answer.offset }, scope)
       : resumeAt(cleared, owner, { fetchState, leaderStart: answer.offset, question }, scope);
-  return askLatestOffset(moved, owner, question.waiting, scope);
+  return requestLatestOffset(moved, owner, question.waiting, scope);
 }
 
-function takeQuestion(state: BrokerState, owner: string): OffsetQuestion | null {
+function pendingOffsetRequest(state: BrokerState, owner: string): OffsetRequest | null {
   const request = getFetcher(state, owner)?.request ?? null;
   return request !== null && request.kind === 'listOffsets' ? request : null;
 }
 
 function withoutRequest(state: BrokerState, owner: string): BrokerState {
   const fetcher = getFetcher(state, owner);
-  return fetcher === null ? state : putFetcher(state, changed(copyFetcher(fetcher), { request: null }));
+  return fetcher === null ? state : putFetcher(state, assignFields(copyFetcher(fetcher), { request: null }));
 }
 
 /** Returns the partition's fetch state if its leader epoch has not changed since the request. */
-function stillAsked(state: BrokerState, owner: string, asked: SessionPartition): FetcherPartition | null {
+function fetchStateIfCurrent(state: BrokerState, owner: string, asked: SessionPartition): FetcherPartition | null {
   const fetcher = getFetcher(state, owner);
   const fetchState = fetcher === null ? null : findFetcherPartition(fetcher, asked.key);
   if (
@@ -123,7 +123,7 @@ function stillAsked(state: BrokerState, owner: string, asked: SessionPartition):
   return fetchState;
 }
 
-function cutToLeaderEnd(
+function truncateToLeaderEnd(
   state: BrokerState,
   owner: string,
   cut: { readonly fetchState: FetcherPartition; readonly to: Offset },
@@ -136,7 +136,7 @@ function cutToLeaderEnd(
 function resumeAt(
   state: BrokerState,
   owner: string,
-  where: { readonly fetchState: FetcherPartition; readonly leaderStart: Offset; readonly question: OffsetQuestion },
+  where: { readonly fetchState: FetcherPartition; readonly leaderStart: Offset; readonly question: OffsetRequest },
   scope: BrokerScope,
 ): BrokerState {
   const { fetchState, leaderStart, question } = where;
@@ -158,7 +158,7 @@ function onError(
   state: BrokerState,
   owner: string,
   failure: {
-    readonly question: OffsetQuestion;
+    readonly question: OffsetRequest;
     readonly answer: ListOffsetsResponseListOffsetsPartitionResponse | undefined;
   },
   scope: BrokerScope,
@@ -173,8 +173,8 @@ function onError(
 
 /** Handles a ListOffsets request that got no response: it delays this partition and moves on to the next. */
 export function onListOffsetsFailed(state: BrokerState, owner: string, scope: BrokerScope): BrokerState {
-  const question = takeQuestion(state, owner);
+  const question = pendingOffsetRequest(state, owner);
   if (question === null) return state;
   const delayed = delayPartitions(withoutRequest(state, owner), owner, [question.asked.key], scope);
-  return askLatestOffset(delayed, owner, question.waiting, scope);
+  return requestLatestOffset(delayed, owner, question.waiting, scope);
 }

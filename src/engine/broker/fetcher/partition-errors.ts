@@ -1,5 +1,5 @@
-import { compareTexts } from '../../kernel/order.ts';
-import { changed } from '../../kernel/mutable.ts';
+import { compareStrings } from '../../kernel/order.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { copyBroker } from '../state/broker-state.ts';
 import { msToUs } from '../../kernel/units.ts';
 import type { BrokerState } from '../state/broker-state.ts';
@@ -43,8 +43,8 @@ export function markPartitionFailed(state: BrokerState, owner: string, key: stri
   if (fetcher === null) return state;
   const next = putFetcher(
     state,
-    changed(copyFetcher(fetcher), { partitions: fetcher.partitions.filter((partition) => partition.key !== key) }),
+    assignFields(copyFetcher(fetcher), { partitions: fetcher.partitions.filter((partition) => partition.key !== key) }),
   );
-  const failed = [...state.failedPartitions.filter((other) => other !== key), key].sort(compareTexts);
-  return changed(copyBroker(next), { failedPartitions: failed });
+  const failed = [...state.failedPartitions.filter((other) => other !== key), key].sort(compareStrings);
+  return assignFields(copyBroker(next), { failedPartitions: failed });
 }

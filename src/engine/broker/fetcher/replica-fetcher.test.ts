@@ -7,7 +7,7 @@ import {
   newTestCluster,
   run,
   takeDown,
-  tellState,
+  sendControllerState,
   values,
   type TestCluster,
 } from '../test-cluster.ts';
@@ -19,9 +19,9 @@ import {
   produce,
   produceError,
   request,
-  tellLeader,
-  tellMetadata,
-  thePartition,
+  sendLeaderAndIsr,
+  sendUpdateMetadata,
+  testPartition,
   TOPIC,
   type TestBroker,
 } from '../test-support.ts';
@@ -54,11 +54,11 @@ describe('replication', () => {
       }),
     );
     bringUp(cluster, 2);
-    tellState(cluster, [1, 2]);
+    sendControllerState(cluster, [1, 2]);
     run(cluster, 5000);
     send(cluster, 1, 'e');
     run(cluster, 5000);
-    const follower = thePartition(brokerOf(cluster, 2)).log;
+    const follower = testPartition(brokerOf(cluster, 2)).log;
     expect([follower.logStartOffset, follower.logEndOffset, follower.highWatermark]).toEqual([2, 5, 5]);
     expect(getFetcher(brokerOf(cluster, 2).state, 'fetcher-0-1')).not.toBeNull();
   });
@@ -92,7 +92,7 @@ describe('replication', () => {
     elect(cluster, 1, [1, 2], [2]);
     const follower = brokerOf(cluster, 2);
     expect(getFetcher(follower.state, 'fetcher-0-1')?.partitions[0]?.delayedUntilUs).toBe(follower.nowUs + 1_000_000);
-    tellState(cluster, [1]);
+    sendControllerState(cluster, [1]);
     send(cluster, 1, 'a');
     run(cluster, 990);
     expect(values(follower)).toEqual([]);
@@ -134,7 +134,7 @@ describe('replication', () => {
     const follower = brokerOf(cluster, 2);
     expect(follower.state.failedPartitions).toEqual(['orders-0']);
     expect(getFetcher(follower.state, 'fetcher-0-1')?.partitions).toEqual([]);
-    tellState(cluster, [2]);
+    sendControllerState(cluster, [2]);
     expect(follower.state.failedPartitions).toEqual([]);
     send(cluster, 1, 'a');
     run(cluster, 100);
@@ -146,8 +146,14 @@ describe('multiple fetchers per source broker (num.replica.fetchers)', () => {
   test('assigns partitions as Kafka does and gives each fetcher its own connection and session', () => {
     const follower = newTestBroker(2, { 'num.replica.fetchers': '3' });
     for (let partitionIndex = 0; partitionIndex < 6; partitionIndex++) {
-      tellMetadata(follower, [1, 2], { partitionIndex, leader: 1, leaderEpoch: 0, isr: [1, 2], replicas: [1, 2] });
-      tellLeader(follower, { partitionIndex, leader: 1, replicas: [1, 2], leaderEpoch: 0 });
+      sendUpdateMetadata(follower, [1, 2], {
+        partitionIndex,
+        leader: 1,
+        leaderEpoch: 0,
+        isr: [1, 2],
+        replicas: [1, 2],
+      });
+      sendLeaderAndIsr(follower, { partitionIndex, leader: 1, replicas: [1, 2], leaderEpoch: 0 });
     }
     // The expected values come from Java's Utils.abs(31 * "orders".hashCode() + partition) % 3, where the sum is
     // negative.
@@ -187,7 +193,7 @@ describe('log start offset propagation', () => {
     );
     expect(brokerOf(cluster, 1).state.delayedDelete.operations.length).toBe(1);
     run(cluster, 600);
-    expect([1, 2].map((id) => thePartition(brokerOf(cluster, id)).log.logStartOffset)).toEqual([2, 2]);
+    expect([1, 2].map((id) => testPartition(brokerOf(cluster, id)).log.logStartOffset)).toEqual([2, 2]);
     expect(brokerOf(cluster, 1).state.delayedDelete.operations.length).toBe(0);
   });
 });
@@ -199,7 +205,7 @@ describe('truncation', () => {
     send(cluster, 1, 'a');
     run(cluster, 1500);
     const follower = brokerOf(cluster, 2);
-    expect(thePartition(follower).log.leaderEpochs).toEqual([{ epoch: 0, startOffset: 0 }]);
+    expect(testPartition(follower).log.leaderEpochs).toEqual([{ epoch: 0, startOffset: 0 }]);
     expect(truncations(follower)).toEqual([]);
   });
 
@@ -216,7 +222,7 @@ describe('truncation', () => {
     send(cluster, 2, 'c');
     run(cluster, 600);
     bringUp(cluster, 1);
-    tellState(cluster, [1]);
+    sendControllerState(cluster, [1]);
     // The zombie broker ignores an epoch that it has already seen, so the controller bumps it.
     elect(cluster, 2, [2, 3]);
     run(cluster, 1500);
@@ -310,9 +316,9 @@ describe('rejoining', () => {
     const all = produce(zombie, -1, ['y']);
     expect(produceError(zombie.effects, all)).toBeNull();
     expect(offsets(zombie).hw).toBe(0);
-    expect(tellLeader(zombie, { leader: 2, replicas: [1, 2, 3], isr: [2, 3], leaderEpoch: 1, partitionEpoch: 1 })).toBe(
-      0,
-    );
+    expect(
+      sendLeaderAndIsr(zombie, { leader: 2, replicas: [1, 2, 3], isr: [2, 3], leaderEpoch: 1, partitionEpoch: 1 }),
+    ).toBe(0);
     expect(produceError(zombie.effects, all)).toBe(6);
   });
 });

@@ -1,9 +1,9 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import type { SystemInput } from '../../kernel/system.ts';
 import { msToUs, NO_EPOCH, type Offset } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import { buildFetch, renewSession, type SessionPartition } from '../../network-client/fetch-session-handler.ts';
-import { forgetNode, onNetworkInput, queueRequest } from '../../network-client/network-client.ts';
+import { removeNode, onNetworkInput, queueRequest } from '../../network-client/network-client.ts';
 import { latestLeaderEpoch } from '../../log/log-state.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import { LATEST_VERSIONS } from '../../protocol/generated/apis.ts';
@@ -13,9 +13,9 @@ import { copyBroker, getPartition, requirePartition, type BrokerState } from '..
 import type { BrokerScope } from '../contract/contract.ts';
 import { networkScope } from '../contract/network.ts';
 import { fetcherOwner } from '../contract/owners.ts';
-import { measureTransfers, shouldFollowerThrottle } from '../quotas/throttling.ts';
+import { purgeObsoleteSamples, shouldFollowerThrottle } from '../quotas/throttling.ts';
 import type { Partition } from '../partition/partition.ts';
-import { askEpochEnds, asksForEpochEnds, onEpochEnds, truncatingWithEpochs } from './epoch-ends.ts';
+import { requestEpochEnds, usesOffsetsForLeaderEpoch, onEpochEnds, truncatingWithEpochs } from './epoch-ends.ts';
 import { onFetchResponse } from './fetch-response.ts';
 import {
   copyFetcher,
@@ -63,8 +63,10 @@ export function addToFetcher(state: BrokerState, partition: Partition, source: N
   const fetcherId = fetcherIdOf(partition, state.config.numReplicaFetchers);
   const fetcher =
     getFetcher(state, fetcherOwner({ fetcherId, leader: source.nodeId })) ?? newFetcher(source, fetcherId, state);
-  const next = putFetcher(state, changed(copyFetcher(fetcher), { partitions: [...fetcher.partitions, added] }));
-  return changed(copyBroker(next), { failedPartitions: next.failedPartitions.filter((key) => key !== partition.key) });
+  const next = putFetcher(state, assignFields(copyFetcher(fetcher), { partitions: [...fetcher.partitions, added] }));
+  return assignFields(copyBroker(next), {
+    failedPartitions: next.failedPartitions.filter((key) => key !== partition.key),
+  });
 }
 
 /** Removes a partition from all fetchers (AbstractFetcherManager.removeFetcherForPartitions). */
@@ -73,14 +75,14 @@ export function removeFromFetchers(state: BrokerState, key: string): BrokerState
   for (const fetcher of allFetchers(state)) {
     const partitions = fetcher.partitions.filter((partition) => partition.key !== key);
     if (partitions.length < fetcher.partitions.length)
-      next = putFetcher(next, changed(copyFetcher(fetcher), { partitions }));
+      next = putFetcher(next, assignFields(copyFetcher(fetcher), { partitions }));
   }
   if (!next.failedPartitions.includes(key)) return next;
-  return changed(copyBroker(next), { failedPartitions: next.failedPartitions.filter((failed) => failed !== key) });
+  return assignFields(copyBroker(next), { failedPartitions: next.failedPartitions.filter((failed) => failed !== key) });
 }
 
 /** Stops idle fetchers and wakes the others after a leader change (shutdownIdleFetcherThreads, partitionMapCond). */
-export function settleFetchers(state: BrokerState, scope: BrokerScope): BrokerState {
+export function refreshFetchers(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
   for (const fetcher of allFetchers(state))
     next = fetcher.partitions.length === 0 ? stopFetcher(next, fetcher, scope) : runFetcher(next, fetcher.owner, scope);
@@ -88,7 +90,7 @@ export function settleFetchers(state: BrokerState, scope: BrokerScope): BrokerSt
 }
 
 export function stopFetcher(state: BrokerState, fetcher: ReplicaFetcher, scope: BrokerScope): BrokerState {
-  forgetNode(fetcher.client, fetcher.source.nodeId, networkScope(scope));
+  removeNode(fetcher.client, fetcher.source.nodeId, networkScope(scope));
   scope.effects.push({ type: 'cancelTimer', owner: fetcher.owner, name: WORK });
   return dropFetcher(state, fetcher.owner);
 }
@@ -100,13 +102,13 @@ export function stopFetcher(state: BrokerState, fetcher: ReplicaFetcher, scope: 
 function runFetcher(state: BrokerState, owner: string, scope: BrokerScope): BrokerState {
   const idle = getFetcher(state, owner);
   if (idle === null || idle.request !== null) return state;
-  const next = measureTransfers(truncateToHighWatermarks(state, idle, scope), 'follower', scope);
+  const next = purgeObsoleteSamples(truncateToHighWatermarks(state, idle, scope), 'follower', scope);
   const fetcher = getFetcher(next, owner) ?? idle;
-  if (asksForEpochEnds(state.features)) {
-    const doubtful = truncatingWithEpochs(fetcher, scope.context.nowUs);
-    if (doubtful.length > 0) return askEpochEnds(next, fetcher, doubtful, scope);
+  if (usesOffsetsForLeaderEpoch(state.features)) {
+    const truncating = truncatingWithEpochs(fetcher, scope.context.nowUs);
+    if (truncating.length > 0) return requestEpochEnds(next, fetcher, truncating, scope);
   }
-  const fetch = buildFetch(fetcher.session, wantedPartitions(next, fetcher, scope));
+  const fetch = buildFetch(fetcher.session, fetchablePartitions(next, fetcher, scope));
   if (fetch !== null) return sendFetch(next, fetcher, fetch, scope);
   if (fetcher.partitions.length > 0)
     scope.effects.push({ type: 'setTimer', owner, name: WORK, atUs: backOffEndUs(next, scope) });
@@ -131,7 +133,7 @@ function truncateToHighWatermarks(state: BrokerState, fetcher: ReplicaFetcher, s
 }
 
 /** Returns the partitions that are ready to fetch. An unchanged partition reuses its session entry. */
-function wantedPartitions(
+function fetchablePartitions(
   state: BrokerState,
   fetcher: ReplicaFetcher,
   scope: BrokerScope,
@@ -144,15 +146,15 @@ function wantedPartitions(
     const { logStartOffset } = replica.log;
     const known = fetcher.session.wanted[wanted.length];
     wanted.push(
-      known !== undefined && isAskedAlready(known, partition, logStartOffset)
+      known !== undefined && matchesSessionEntry(known, partition, logStartOffset)
         ? known
-        : askFor(state, partition, logStartOffset),
+        : buildSessionEntry(state, partition, logStartOffset),
     );
   }
   return wanted;
 }
 
-function isAskedAlready(
+function matchesSessionEntry(
   { key, topicId, fetch }: SessionPartition,
   partition: FetcherPartition,
   logStartOffset: Offset,
@@ -168,7 +170,7 @@ function isAskedAlready(
 }
 
 /** Builds a partition's fetch entry. Before 2.7 it did not include the last fetched epoch. */
-function askFor(
+function buildSessionEntry(
   { features, config }: BrokerState,
   partition: FetcherPartition,
   logStartOffset: Offset,
@@ -230,9 +232,9 @@ export function onFetcherInput(state: BrokerState, input: FetcherInput, scope: B
   if (fetcher === null) return state;
   if (input.type === 'timer' && input.name === WORK) return runFetcher(state, owner, scope);
   const { client, events } = onNetworkInput(fetcher.client, input, networkScope(scope));
-  const heard = copyFetcher(fetcher);
-  heard.client = client;
-  let next = putFetcher(state, heard);
+  const updated = copyFetcher(fetcher);
+  updated.client = client;
+  let next = putFetcher(state, updated);
   for (const event of events) {
     if (event.type === 'failed') next = onFailed(next, owner, scope);
     else if (event.type === 'response' && event.frame.api === 'Fetch')
@@ -251,7 +253,10 @@ function onFailed(state: BrokerState, owner: string, scope: BrokerScope): Broker
   if (fetcher === null || fetcher.request === null) return state;
   if (fetcher.request.kind === 'listOffsets') return onListOffsetsFailed(state, owner, scope);
   const at = { nowUs: scope.context.nowUs, untilUs: backOffEndUs(state, scope) };
-  let next: ReplicaFetcher = changed(copyFetcher(fetcher), { session: renewSession(fetcher.session), request: null });
+  let next: ReplicaFetcher = assignFields(copyFetcher(fetcher), {
+    session: renewSession(fetcher.session),
+    request: null,
+  });
   for (const partition of fetcher.partitions) next = delayPartition(next, partition.key, at);
   return putFetcher(state, next);
 }

@@ -1,7 +1,7 @@
 import { getPartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { allFetchers } from './fetcher-state.ts';
-import { addToFetcher, removeFromFetchers, settleFetchers } from './replica-fetcher.ts';
+import { addToFetcher, removeFromFetchers, refreshFetchers } from './replica-fetcher.ts';
 
 /**
  * Redistributes partitions over the fetchers after `num.replica.fetchers` changes
@@ -15,5 +15,5 @@ export function resizeFetchers(state: BrokerState, scope: BrokerScope): BrokerSt
       if (partition !== null) next = addToFetcher(removeFromFetchers(next, key), partition, source);
     }
   }
-  return settleFetchers(next, scope);
+  return refreshFetchers(next, scope);
 }

@@ -8,11 +8,11 @@ import {
   newTestCluster,
   run,
   takeDown,
-  tellState,
+  sendControllerState,
   values,
   type TestCluster,
 } from '../test-cluster.ts';
-import { offsets, produce, thePartition, type TestBroker } from '../test-support.ts';
+import { offsets, produce, testPartition, type TestBroker } from '../test-support.ts';
 
 /**
  * These tests replay the scenarios that motivated leader epochs under each historical truncation rule (KIP-101,
@@ -64,8 +64,8 @@ describe('an acknowledged record and two clean elections (KIP-101, scenario 1)',
     const cluster = twoRecordsBehindOneHighWatermark(features);
     takeDown(cluster, 3);
     elect(cluster, 1, [1, 2], []);
-    tellState(cluster, [2]);
-    tellState(cluster, [1]);
+    sendControllerState(cluster, [2]);
+    sendControllerState(cluster, [1]);
     return cluster;
   }
 
@@ -152,7 +152,7 @@ describe('two fast unclean elections (KIP-279)', () => {
         [3, 2, 'divergingEpoch'],
         [2, 1, 'divergingEpoch'],
       ]);
-      expect(thePartition(brokerOf(cluster, 2)).log.leaderEpochs).toEqual([
+      expect(testPartition(brokerOf(cluster, 2)).log.leaderEpochs).toEqual([
         { epoch: 0, startOffset: 0 },
         { epoch: 2, startOffset: 1 },
         { epoch: 4, startOffset: 4 },
@@ -188,7 +188,7 @@ describe('a leader that is unaware of its re-election (KIP-320)', () => {
     (features) => {
       const cluster = play(features);
       expect(truncations(brokerOf(cluster, 2))).toEqual([]);
-      tellState(cluster, [1]);
+      sendControllerState(cluster, [1]);
       run(cluster, 2000);
       expect(truncations(brokerOf(cluster, 2))).toEqual([[2, 1, 'divergingEpoch']]);
       expect(logs(cluster, 1, 2, 3)).toEqual([['m1/0'], ['m1/0'], ['m1/0']]);

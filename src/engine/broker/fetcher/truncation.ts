@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import type { Offset } from '../../kernel/units.ts';
 import type { EpochEnd } from '../../log/epoch-cache.ts';
 import { endOffsetForEpoch, latestLeaderEpoch } from '../../log/log-state.ts';
@@ -6,9 +6,9 @@ import { truncateFully, truncateTo } from '../../log/truncate.ts';
 import { putPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { writeRecoveryPoints } from '../logs/checkpoints.ts';
-import { armFileDeletion } from '../logs/file-deletion.ts';
+import { scheduleFileDeletion } from '../logs/file-deletion.ts';
 import { abortCleaning, truncateCleanerCheckpoint } from '../logs/log-cleaner.ts';
-import { copyPartition, onReplica, type Partition } from '../partition/partition.ts';
+import { copyPartition, replicaTraceFields, type Partition } from '../partition/partition.ts';
 import type { FetcherPartition } from '../state/replica-fetcher-state.ts';
 
 export type TruncationReason = 'divergingEpoch' | 'highWatermark' | 'outOfRange';
@@ -48,10 +48,10 @@ export function truncateReplica(
   // The cleaner works below the active segment only.
   const stopped = cut.to < partition.log.active.baseOffset ? abortCleaning(state, key, scope) : state;
   const { log, truncated } = truncateTo(partition.log, cut.to, scope);
-  const next = putPartition(stopped, changed(copyPartition(partition), { log }));
+  const next = putPartition(stopped, assignFields(copyPartition(partition), { log }));
   if (!truncated) return next;
   traceTruncation(state, partition, cut, scope);
-  return settle(truncateCleanerCheckpoint(next, key, cut.to, scope), key, scope);
+  return finishTruncation(truncateCleanerCheckpoint(next, key, cut.to, scope), key, scope);
 }
 
 /** Discards the entire log and restarts it at the leader's log start offset. */
@@ -60,14 +60,14 @@ export function restartReplica(state: BrokerState, key: string, startAt: Offset,
   const stopped = abortCleaning(state, key, scope);
   const next = putPartition(
     stopped,
-    changed(copyPartition(partition), { log: truncateFully(partition.log, { startAt }, scope) }),
+    assignFields(copyPartition(partition), { log: truncateFully(partition.log, { startAt }, scope) }),
   );
   traceTruncation(state, partition, { to: startAt, reason: 'outOfRange' }, scope);
-  return settle(truncateCleanerCheckpoint(next, key, startAt, scope), key, scope);
+  return finishTruncation(truncateCleanerCheckpoint(next, key, startAt, scope), key, scope);
 }
 
-function settle(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
-  armFileDeletion(requirePartition(state, key).log, scope);
+function finishTruncation(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
+  scheduleFileDeletion(requirePartition(state, key).log, scope);
   writeRecoveryPoints(state, scope);
   return state;
 }
@@ -83,7 +83,7 @@ function traceTruncation(
     type: 'trace',
     event: {
       type: 'LogTruncated',
-      ...onReplica(partition, state.identity.brokerId),
+      ...replicaTraceFields(partition, state.identity.brokerId),
       from: log.logEndOffset,
       to: cut.to,
       leaderEpoch,

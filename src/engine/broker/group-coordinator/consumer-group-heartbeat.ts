@@ -10,7 +10,7 @@ import type { BrokerScope } from '../contract/contract.ts';
 import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.ts';
 import { cancelGroupTimer, findGroup, groupError, setGroupTimer } from './group-work.ts';
 import {
-  AWAY_EPOCH,
+  STATIC_LEAVE_EPOCH,
   byTopicId,
   keysOf,
   namesOf,
@@ -25,7 +25,7 @@ import {
   change,
   changeConsumerGroup,
   findConsumerGroup,
-  refusal,
+  heartbeatErrorResponse,
   type ConsumerGroupWork,
 } from './consumer-group-work.ts';
 import { leaveConsumerGroup, removeMemberRecords } from './leave-consumer-group.ts';
@@ -57,16 +57,16 @@ export function onConsumerGroupHeartbeat(
   scope: BrokerScope,
 ): BrokerState {
   const { body, clientId } = frame;
-  const problem = state.features.consumerGroupProtocol
-    ? requestProblem(body)
+  const invalid = state.features.consumerGroupProtocol
+    ? validateRequest(body)
     : { error: 'UNSUPPORTED_VERSION' as const, message: null };
-  const error = problem?.error ?? groupError(state, body.groupId) ?? groupProblem(state, body);
+  const error = invalid?.error ?? groupError(state, body.groupId) ?? validateMember(state, body);
   if (error !== null) {
     scope.effects.push({
       type: 'respond',
       requestId,
       api: 'ConsumerGroupHeartbeat',
-      body: refusal(error, problem?.message),
+      body: heartbeatErrorResponse(error, invalid?.message),
     });
     return state;
   }
@@ -85,7 +85,7 @@ export function onConsumerGroupHeartbeat(
 }
 
 /** Validates the request's fields (GroupMetadataManager.throwIfConsumerGroupHeartbeatRequestIsInvalid). */
-function requestProblem(
+function validateRequest(
   body: ConsumerGroupHeartbeatRequest,
 ): { readonly error: ErrorName; readonly message: string } | null {
   const { memberEpoch, memberId, instanceId, serverAssignor } = body;
@@ -103,8 +103,8 @@ function requestProblem(
     if (body.subscribedTopicNames === null || body.subscribedTopicNames.length === 0)
       return invalid('SubscribedTopicNames must be set in first request.');
   }
-  if (memberEpoch < AWAY_EPOCH) return invalid('MemberEpoch is invalid.');
-  if (memberEpoch === AWAY_EPOCH && instanceId === null) return invalid("InstanceId can't be null.");
+  if (memberEpoch < STATIC_LEAVE_EPOCH) return invalid('MemberEpoch is invalid.');
+  if (memberEpoch === STATIC_LEAVE_EPOCH && instanceId === null) return invalid("InstanceId can't be null.");
   if (serverAssignor === null || isServerAssignor(serverAssignor)) return null;
   return {
     error: 'UNSUPPORTED_ASSIGNOR',
@@ -113,23 +113,23 @@ function requestProblem(
 }
 
 /** Validates the member against the group's state. */
-function groupProblem(state: BrokerState, body: ConsumerGroupHeartbeatRequest): ErrorName | null {
+function validateMember(state: BrokerState, body: ConsumerGroupHeartbeatRequest): ErrorName | null {
   const { groupId, memberId, memberEpoch, instanceId } = body;
   const classic = findGroup(state, groupId);
   // `Simplified:` all members of a group use the same protocol; Kafka allows mixed groups during a migration.
   if (classic !== null && classic.members.size > 0) return 'GROUP_ID_NOT_FOUND';
   const group = findConsumerGroup(state, groupId);
-  if (memberEpoch === 0) return joiningProblem(group, body, state.config.groups.consumerMaxSize);
+  if (memberEpoch === 0) return validateJoin(group, body, state.config.groups.consumerMaxSize);
   if (group === null) return 'GROUP_ID_NOT_FOUND';
   const current = instanceId === null ? memberId : mapGet(group.staticMembers, instanceId);
   if (current === undefined) return 'UNKNOWN_MEMBER_ID';
   if (current !== memberId) return 'FENCED_INSTANCE_ID';
   const member = mapGet(group.members, memberId);
   if (member === undefined) return 'UNKNOWN_MEMBER_ID';
-  return memberEpoch < 0 ? null : epochProblem(member, body);
+  return memberEpoch < 0 ? null : validateEpoch(member, body);
 }
 
-function joiningProblem(
+function validateJoin(
   group: ConsumerGroup | null,
   body: ConsumerGroupHeartbeatRequest,
   maxSize: number,
@@ -139,8 +139,8 @@ function joiningProblem(
   const known = mapGet(group.members, memberId);
   if (known === undefined && group.members.size >= maxSize) return 'GROUP_MAX_SIZE_REACHED';
   const holder = holderOf(group, instanceId);
-  if (holder !== undefined) return holder.memberEpoch === AWAY_EPOCH ? null : 'UNRELEASED_INSTANCE_ID';
-  return known === undefined ? null : epochProblem(known, body);
+  if (holder !== undefined) return holder.memberEpoch === STATIC_LEAVE_EPOCH ? null : 'UNRELEASED_INSTANCE_ID';
+  return known === undefined ? null : validateEpoch(known, body);
 }
 
 /** Returns the member that holds an instance id. */
@@ -152,7 +152,7 @@ function holderOf({ staticMembers, members }: ConsumerGroup, instanceId: string 
  * Validates the member epoch. Because a response can be lost, the previous epoch is accepted if the member owns only
  * partitions assigned to it.
  */
-function epochProblem(
+function validateEpoch(
   member: ConsumerMember,
   { memberEpoch, topicPartitions }: ConsumerGroupHeartbeatRequest,
 ): ErrorName | null {
@@ -223,7 +223,7 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
 function memberBefore(work: ConsumerGroupWork, memberId: string, instanceId: string | null): ConsumerMember {
   const { group, scope } = work;
   const away = holderOf(group, instanceId);
-  if (away?.memberEpoch !== AWAY_EPOCH) return mapGet(group.members, memberId) ?? newConsumerMember(memberId);
+  if (away?.memberEpoch !== STATIC_LEAVE_EPOCH) return mapGet(group.members, memberId) ?? newConsumerMember(memberId);
   const target = mapGet(group.targetAssignment, away.memberId) ?? [];
   const replaced = { ...away, memberId, memberEpoch: 0, previousMemberEpoch: 0 };
   removeMemberRecords(work, away.memberId);
@@ -265,9 +265,9 @@ function reconcile(work: ConsumerGroupWork, memberId: string, owned: AssignedKey
   const timer = { timer: 'consumerRebalance', groupId, memberId } as const;
   if (next.state === 'UNREVOKED_PARTITIONS') setGroupTimer(scope, timer, next.rebalanceTimeoutMs);
   else cancelGroupTimer(scope, timer);
-  const isNews =
+  const isFirstReport =
     next.state !== member.state || next.memberEpoch !== member.memberEpoch || !sameKeys(next.assigned, member.assigned);
-  if (isNews) traceReconciled(work, next, state.identity.brokerId);
+  if (isFirstReport) traceReconciled(work, next, state.identity.brokerId);
   return next;
 }
 

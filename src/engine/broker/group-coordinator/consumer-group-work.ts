@@ -5,7 +5,7 @@ import type { ConsumerGroupHeartbeatResponse } from '../../protocol/generated/co
 import { buildBatch } from '../../protocol/record-batch.ts';
 import { copyBroker, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { toldOfAppend } from '../coordinators/append-error.ts';
+import { translateAppendError } from '../coordinators/append-error.ts';
 import { appendAsCoordinator } from '../coordinators/coordinator-log.ts';
 import type { CoordinatorAppendResult } from '../state/inbox.ts';
 import { GROUP_METADATA_TOPIC } from '../metadata/internal-topics.ts';
@@ -74,7 +74,7 @@ function putConsumerGroup(state: BrokerState, group: ConsumerGroup): BrokerState
   return withConsumerGroups(state, mapSet(state.groupCoordinator.consumerGroups, group.groupId, group));
 }
 
-export function forgetConsumerGroup(state: BrokerState, groupId: string): BrokerState {
+export function removeConsumerGroup(state: BrokerState, groupId: string): BrokerState {
   return withConsumerGroups(state, mapDelete(state.groupCoordinator.consumerGroups, groupId));
 }
 
@@ -95,19 +95,22 @@ export function onConsumerGroupWritten(
   scope: BrokerScope,
 ): BrokerState {
   if (answer !== null) {
-    const body = result.error === 'NONE' ? answer.body : refusal(writeError(result.error));
+    const body = result.error === 'NONE' ? answer.body : heartbeatErrorResponse(writeError(result.error));
     scope.effects.push({ type: 'respond', requestId: answer.requestId, api: 'ConsumerGroupHeartbeat', body });
   }
   if (result.baseOffset >= 0 || findConsumerGroup(state, groupId) === null) return state;
-  return before === null ? forgetConsumerGroup(state, groupId) : putConsumerGroup(state, before);
+  return before === null ? removeConsumerGroup(state, groupId) : putConsumerGroup(state, before);
 }
 
 /** Translates a write error for the client (GroupCoordinatorService.handleOperationException). */
 function writeError(error: ErrorName): ErrorName {
-  return toldOfAppend(error, { REQUEST_TIMED_OUT: 'COORDINATOR_NOT_AVAILABLE' }) ?? 'UNKNOWN_SERVER_ERROR';
+  return translateAppendError(error, { REQUEST_TIMED_OUT: 'COORDINATOR_NOT_AVAILABLE' }) ?? 'UNKNOWN_SERVER_ERROR';
 }
 
-export function refusal(error: ErrorName, errorMessage: string | null = null): ConsumerGroupHeartbeatResponse {
+export function heartbeatErrorResponse(
+  error: ErrorName,
+  errorMessage: string | null = null,
+): ConsumerGroupHeartbeatResponse {
   return {
     throttleTimeMs: 0,
     errorCode: errorCode(error),

@@ -11,7 +11,7 @@ import {
   updateMetadataRequestUpdateMetadataBroker,
   updateMetadataRequestUpdateMetadataPartitionState,
 } from '../../protocol/generated/update-metadata-request.ts';
-import { tellCoordinatorPartition } from '../coordinators/test-coordinators.ts';
+import { assignAndLoadPartition } from '../coordinators/test-coordinators.ts';
 import { CONTROLLER_EPOCH, request, TOPIC, TOPIC_ID } from '../test-support.ts';
 import { BILLING, Calls, commitErrorOf, GROUPS, newCoordinator } from './test-groups.ts';
 import { consumerGroupState } from '../groups/consumer-group.ts';
@@ -200,9 +200,9 @@ describe('consumer protocol groups (KIP-848)', () => {
     members.join('b', { serverAssignor: 'range' });
     members.beat({ memberId: 'a', ...owning(a) });
     const before = findConsumerGroup(members.calls.broker.state, BILLING);
-    tellCoordinatorPartition(members.calls.broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
+    assignAndLoadPartition(members.calls.broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
     expect(members.state).toBe('none');
-    tellCoordinatorPartition(members.calls.broker, { topic: GROUPS, leader: 1, leaderEpoch: 2, replicas: [1] });
+    assignAndLoadPartition(members.calls.broker, { topic: GROUPS, leader: 1, leaderEpoch: 2, replicas: [1] });
     expect(findConsumerGroup(members.calls.broker.state, BILLING)).toEqual(before);
     expect(members.beat({ memberId: 'a', memberEpoch: 1 }).errorCode).toBe(0);
   });

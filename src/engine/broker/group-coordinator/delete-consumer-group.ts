@@ -6,7 +6,7 @@ import { appendWithoutAcks } from '../coordinators/coordinator-log.ts';
 import { GROUP_METADATA_TOPIC } from '../metadata/internal-topics.ts';
 import type { ConsumerGroup } from '../groups/consumer-group.ts';
 import { recordOf, type ConsumerGroupChange } from './consumer-group-changes.ts';
-import { forgetConsumerGroup } from './consumer-group-work.ts';
+import { removeConsumerGroup } from './consumer-group-work.ts';
 
 /** Writes tombstones for all records of an empty group (ConsumerGroup.createGroupTombstoneRecords). */
 export function deleteConsumerGroup(state: BrokerState, group: ConsumerGroup, scope: BrokerScope): BrokerState {
@@ -22,7 +22,7 @@ export function deleteConsumerGroup(state: BrokerState, group: ConsumerGroup, sc
   const batch = buildBatch(records, {}, (sizeBytes) => scope.context.allocate(sizeBytes));
   scope.effects.push({ type: 'trace', event: { type: 'GroupDeleted', brokerId: state.identity.brokerId, groupId } });
   return appendWithoutAcks(
-    forgetConsumerGroup(state, groupId),
+    removeConsumerGroup(state, groupId),
     { topic: GROUP_METADATA_TOPIC, partition, batch },
     scope,
   );

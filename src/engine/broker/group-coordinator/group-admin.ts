@@ -19,7 +19,7 @@ import { changeGroup, findGroup, groupError, transitionTo } from './group-work.t
 import { consumerGroupState } from '../groups/consumer-group.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { deleteConsumerGroup } from './delete-consumer-group.ts';
-import { forgetPartitions, removeOffsets } from './offset-removal.ts';
+import { removePartitionOffsets, removeOffsets } from './offset-removal.ts';
 import { isConsumerGroup } from './subscriptions.ts';
 
 const CLASSIC = 'classic';
@@ -185,7 +185,7 @@ export function onOffsetDelete(
   scope.effects.push({ type: 'respond', requestId, api: 'OffsetDelete', body: offsetDeleteResponse({ topics }) });
   return removed.length === 0
     ? state
-    : changeGroup(state, group, scope, (work) => forgetPartitions(work, removed, 'deleted'));
+    : changeGroup(state, group, scope, (work) => removePartitionOffsets(work, removed, 'deleted'));
 }
 
 function offsetDeletionError(group: Group | null): ErrorName | null {

@@ -8,7 +8,7 @@ import type { CoordinatorAppendResult, CoordinatorPartition } from '../state/inb
 import { storedBatches } from '../coordinators/partition-loading.ts';
 import { GROUP_COORDINATOR } from '../contract/owners.ts';
 import { onDeleteGroups, onDescribeGroups, onListGroups, onOffsetDelete } from './group-admin.ts';
-import { refuseParked } from './group-answers.ts';
+import { rejectPendingRequests } from './group-responses.ts';
 import { membersOf, type Group } from '../groups/group.ts';
 import {
   cancelGroupTimer,
@@ -194,7 +194,7 @@ function unloadGroup(work: GroupWork): void {
   const { groupId }: Pick<Group, 'groupId'> = group;
   for (const member of membersOf(group)) {
     const { memberId } = member;
-    refuseParked(work, member, { memberId, error: 'NOT_COORDINATOR' });
+    rejectPendingRequests(work, member, { memberId, error: 'NOT_COORDINATOR' });
     cancelGroupTimer(scope, { timer: 'session', groupId, memberId });
   }
   cancelGroupTimer(scope, { timer: 'rebalance', groupId });

@@ -1,4 +1,4 @@
-import { stepChart } from '../../kernel/chart.ts';
+import { applyTransition } from '../../kernel/transition-table.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
 import { mapDelete, mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import { msToUs } from '../../kernel/units.ts';
@@ -8,7 +8,7 @@ import type { BrokerScope } from '../contract/contract.ts';
 import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.ts';
 import { coordinatorError } from '../coordinators/partition-loading.ts';
 import { GROUP_COORDINATOR } from '../contract/owners.ts';
-import { GROUP_CHART } from '../groups/charts.ts';
+import { GROUP_TRANSITIONS } from '../groups/transitions.ts';
 import { copyGroup, type CommittedOffset, type Group } from '../groups/group.ts';
 import type { OffsetWrite } from '../state/group-writes.ts';
 import type { GroupTrace } from '../groups/trace.ts';
@@ -60,7 +60,7 @@ export function transitionTo(
   work: GroupWork,
   event: 'EMPTY' | 'PREPARING_REBALANCE' | 'COMPLETING_REBALANCE' | 'STABLE' | 'DEAD',
 ): void {
-  work.group.state = stepChart(GROUP_CHART, work.group.state, event);
+  work.group.state = applyTransition(GROUP_TRANSITIONS, work.group.state, event);
   work.group.stateSinceMs = work.scope.context.nowMs;
 }
 

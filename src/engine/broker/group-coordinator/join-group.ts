@@ -5,7 +5,7 @@ import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.ts';
-import { acceptJoin, refuseJoin } from './group-answers.ts';
+import { acceptJoin, rejectJoin } from './group-responses.ts';
 import {
   findMember,
   newGroup,
@@ -34,7 +34,7 @@ const FIRST_VERSION_WITH_KNOWN_IDS = 4;
 const NEW_MEMBER_JOIN_TIMEOUT_MS = 5 * 60 * 1000;
 
 /** The reason that ConsumerCoordinator sends when it rejoins after revoking partitions. */
-const HAS_REVOKED = 'need to revoke partitions and re-join';
+const REJOIN_AFTER_REVOKE_REASON = 'need to revoke partitions and re-join';
 
 /**
  * Handles JoinGroup, delaying the response until the next generation if a rebalance is needed
@@ -62,7 +62,7 @@ export function onJoinGroup(
     (isModern ? 'INCONSISTENT_GROUP_PROTOCOL' : null);
   const known = findGroup(state, groupId);
   if (error !== null || (known === null && memberId !== UNKNOWN_MEMBER)) {
-    refuseJoin(request, memberId, error ?? 'UNKNOWN_MEMBER_ID', scope);
+    rejectJoin(request, memberId, error ?? 'UNKNOWN_MEMBER_ID', scope);
     return state;
   }
   const group = known ?? newGroup(groupId, partitionFor(groupId, GROUP_METADATA_TOPIC, state), scope.context.nowMs);
@@ -80,11 +80,11 @@ export function onJoinGroup(
     reason,
   };
   return changeGroup(state, group, scope, (work) => {
-    if (!hasRoomFor(work, memberId)) {
+    if (!canAcceptMember(work, memberId)) {
       removeMembers(work.group, [memberId]);
-      refuseJoin(request, UNKNOWN_MEMBER, 'GROUP_MAX_SIZE_REACHED', scope);
+      rejectJoin(request, UNKNOWN_MEMBER, 'GROUP_MAX_SIZE_REACHED', scope);
     } else if (memberId === UNKNOWN_MEMBER) joinAsNewMember(work, join);
-    else joinAgain(work, join);
+    else joinAsKnownMember(work, join);
     tryCompleteJoin(work);
   });
 }
@@ -93,7 +93,7 @@ export function onJoinGroup(
  * Returns whether the group size allows the member. During a rebalance, only members that have rejoined count
  * (GroupCoordinator.acceptJoiningMember).
  */
-function hasRoomFor({ group, state }: GroupWork, memberId: string): boolean {
+function canAcceptMember({ group, state }: GroupWork, memberId: string): boolean {
   const { maxSize } = state.config.groups;
   const member = findMember(group, memberId);
   if (group.state === 'Empty' || group.state === 'Dead') return true;
@@ -109,7 +109,7 @@ function hasRoomFor({ group, state }: GroupWork, memberId: string): boolean {
 function joinAsNewMember(work: GroupWork, join: Join): void {
   const { group, scope } = work;
   if (!supportsProtocols(group, join.protocolType, join.protocols))
-    return refuseJoin(join.request, UNKNOWN_MEMBER, 'INCONSISTENT_GROUP_PROTOCOL', scope);
+    return rejectJoin(join.request, UNKNOWN_MEMBER, 'INCONSISTENT_GROUP_PROTOCOL', scope);
   const memberId = `${join.groupInstanceId ?? join.clientId}-${uuidText(scope)}`;
   if (join.groupInstanceId !== null) {
     const oldMemberId = mapGet(group.staticMembers, join.groupInstanceId);
@@ -118,7 +118,7 @@ function joinAsNewMember(work: GroupWork, join: Join): void {
   } else if (join.request.version >= FIRST_VERSION_WITH_KNOWN_IDS) {
     group.pendingMembers = mapSet(group.pendingMembers, memberId, true);
     setGroupTimer(scope, { timer: 'session', groupId: group.groupId, memberId }, join.sessionTimeoutMs);
-    refuseJoin(join.request, memberId, 'MEMBER_ID_REQUIRED', scope);
+    rejectJoin(join.request, memberId, 'MEMBER_ID_REQUIRED', scope);
   } else addMember(work, { ...join, memberId });
 }
 
@@ -162,14 +162,14 @@ function newMember(join: Join): GroupMember {
  * Handles a join with a member id (doCurrentMemberJoinGroup). A pending member is added, and an existing one rejoins or
  * receives the current generation again.
  */
-function joinAgain(work: GroupWork, join: Join): void {
+function joinAsKnownMember(work: GroupWork, join: Join): void {
   const { group, scope } = work;
   const { memberId, request, protocols } = join;
   if (!supportsProtocols(group, join.protocolType, protocols))
-    return refuseJoin(request, memberId, 'INCONSISTENT_GROUP_PROTOCOL', scope);
+    return rejectJoin(request, memberId, 'INCONSISTENT_GROUP_PROTOCOL', scope);
   if (mapHas(group.pendingMembers, memberId)) return addMember(work, { ...join, groupInstanceId: null });
   const error = memberError(group, join);
-  if (error !== null) return refuseJoin(request, memberId, error, scope);
+  if (error !== null) return rejectJoin(request, memberId, error, scope);
   const member = findMember(group, memberId);
   assert(member !== null, 'a member that was just found');
   switch (group.state) {
@@ -186,13 +186,13 @@ function joinAgain(work: GroupWork, join: Join): void {
         : rejoin(work, member, join, 'protocolsChanged');
     case 'Empty':
     case 'Dead':
-      return refuseJoin(request, memberId, 'UNKNOWN_MEMBER_ID', scope);
+      return rejectJoin(request, memberId, 'UNKNOWN_MEMBER_ID', scope);
   }
 }
 
 /** Updates a member and triggers a rebalance (updateMemberAndRebalance). */
 function rejoin(work: GroupWork, member: GroupMember, join: Join, seen: RebalanceReason): void {
-  const reason = join.reason === HAS_REVOKED ? 'partitionsRevoked' : seen;
+  const reason = join.reason === REJOIN_AFTER_REVOKE_REASON ? 'partitionsRevoked' : seen;
   const { protocols, rebalanceTimeoutMs, sessionTimeoutMs, request } = join;
   putMember(work.group, { ...member, protocols, rebalanceTimeoutMs, sessionTimeoutMs, join: request });
   maybePrepareRebalance(work, { reason, memberId: member.memberId, clientId: member.clientId });

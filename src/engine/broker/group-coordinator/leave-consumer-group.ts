@@ -5,7 +5,7 @@ import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { cancelGroupTimer } from './group-work.ts';
 import type { GroupTrace } from '../groups/trace.ts';
-import { AWAY_EPOCH } from '../groups/consumer-group.ts';
+import { STATIC_LEAVE_EPOCH } from '../groups/consumer-group.ts';
 import { currentOf } from './consumer-group-changes.ts';
 import { change, changeConsumerGroup, findConsumerGroup, type ConsumerGroupWork } from './consumer-group-work.ts';
 import { bumpGroupEpoch, refreshTopics } from './target-assignment.ts';
@@ -19,12 +19,12 @@ export function leaveConsumerGroup(
   { memberId, memberEpoch }: ConsumerGroupHeartbeatRequest,
 ): ConsumerGroupHeartbeatResponse {
   const member = mapGet(work.group.members, memberId);
-  if (memberEpoch !== AWAY_EPOCH) fenceMember(work, memberId, 'left');
+  if (memberEpoch !== STATIC_LEAVE_EPOCH) fenceMember(work, memberId, 'left');
   else if (member !== undefined)
     change(work, {
       type: 'current',
       memberId,
-      current: { ...currentOf(member), memberEpoch: AWAY_EPOCH, revoking: [] },
+      current: { ...currentOf(member), memberEpoch: STATIC_LEAVE_EPOCH, revoking: [] },
     });
   return {
     throttleTimeMs: 0,

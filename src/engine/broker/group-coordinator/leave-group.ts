@@ -5,7 +5,7 @@ import { leaveGroupResponse, type LeaveGroupResponse } from '../../protocol/gene
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { refuseJoin } from './group-answers.ts';
+import { rejectJoin } from './group-responses.ts';
 import { findMember, removeMembers } from '../groups/group.ts';
 import { cancelGroupTimer, changeGroup, findGroup, groupError, traceGroup, type GroupWork } from './group-work.ts';
 import { memberError } from './member-checks.ts';
@@ -36,7 +36,8 @@ export function onLeaveGroup(
     next = changeGroup(state, group, scope, (work) => {
       for (const member of leaving) errors.push(leave(work, member));
     });
-  const members = error === null ? leaving.map((member, i) => answerOf(member, errors[i] ?? 'UNKNOWN_MEMBER_ID')) : [];
+  const members =
+    error === null ? leaving.map((member, i) => memberResponse(member, errors[i] ?? 'UNKNOWN_MEMBER_ID')) : [];
   const answer: LeaveGroupResponse =
     version >= FIRST_VERSION_WITH_MANY_MEMBERS
       ? leaveGroupResponse({ errorCode: errorCode(error ?? 'NONE'), members })
@@ -45,7 +46,7 @@ export function onLeaveGroup(
   return next;
 }
 
-function answerOf(
+function memberResponse(
   { memberId, groupInstanceId }: LeaveGroupRequestMemberIdentity,
   error: ErrorName,
 ): LeaveGroupResponse['members'][number] {
@@ -86,7 +87,7 @@ function removeMember(work: GroupWork, memberId: string, reason: 'left' | 'sessi
   const { groupId } = group;
   const member = findMember(group, memberId);
   if (member === null) return;
-  if (member.join !== null) refuseJoin(member.join, '', 'UNKNOWN_MEMBER_ID', scope);
+  if (member.join !== null) rejectJoin(member.join, '', 'UNKNOWN_MEMBER_ID', scope);
   removeMembers(group, [memberId]);
   cancelGroupTimer(scope, { timer: 'session', groupId, memberId });
   traceGroup(work, {

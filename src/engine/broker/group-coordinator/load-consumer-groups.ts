@@ -20,11 +20,11 @@ export function readConsumerGroups(
     const read = readRecords(batch, at.codecs);
     if (!read.ok) break;
     for (const { key, value } of read.records) {
-      const told = key === null ? null : readChange(key, value);
-      if (told === null) continue;
-      const group = { ...(groups.get(told.groupId) ?? newConsumerGroup(told.groupId, at.partition)) };
-      applyChange(group, told.change);
-      groups.set(told.groupId, group);
+      const decoded = key === null ? null : readChange(key, value);
+      if (decoded === null) continue;
+      const group = { ...(groups.get(decoded.groupId) ?? newConsumerGroup(decoded.groupId, at.partition)) };
+      applyChange(group, decoded.change);
+      groups.set(decoded.groupId, group);
     }
   }
   // A deleted group has only tombstones, which reset its epoch.

@@ -53,13 +53,13 @@ export function readGroups(
         baseOffset: read.records[0]?.offset ?? 0,
         producer: isTransactional(batch) ? String(producerId(batch)) : null,
       };
-      for (const record of read.records) takeRecord(loaded, record, from, at);
+      for (const record of read.records) replayRecord(loaded, record, from, at);
     }
   }
   return collectGroups(loaded, at);
 }
 
-function takeRecord(
+function replayRecord(
   loaded: Loaded,
   { key, value }: BatchRecord,
   from: { readonly baseOffset: Offset; readonly producer: string | null },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { assignment, BILLING, Calls, errorOf, newCoordinator, subscription, theGroup } from './test-groups.ts';
+import { assignment, BILLING, Calls, errorOf, newCoordinator, subscription, requireGroup } from './test-groups.ts';
 
 function newCalls(configs: Readonly<Record<string, string>> = {}): Calls {
   return new Calls(newCoordinator(configs));
@@ -11,9 +11,13 @@ describe('joining', () => {
     const first = calls.join({ clientId: 'shop' });
     expect(errorOf(first)).toBe('MEMBER_ID_REQUIRED');
     expect(first.answer?.memberId).toMatch(/^shop-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/);
-    expect(theGroup(calls.broker)).toMatchObject({ state: 'Empty', members: { size: 0 }, pendingMembers: { size: 1 } });
+    expect(requireGroup(calls.broker)).toMatchObject({
+      state: 'Empty',
+      members: { size: 0 },
+      pendingMembers: { size: 1 },
+    });
     expect(errorOf(calls.join({ memberId: first.answer?.memberId ?? '' }))).toBe('parked');
-    expect(theGroup(calls.broker)).toMatchObject({
+    expect(requireGroup(calls.broker)).toMatchObject({
       state: 'PreparingRebalance',
       members: { size: 1 },
       pendingMembers: { size: 0 },
@@ -102,7 +106,11 @@ describe('rebalance', () => {
     const leader = calls.sync(a, { assignments: [{ memberId: b, assignment: assignment([1, 2]) }] });
     expect(follower.answer).toMatchObject({ errorCode: 0, protocolName: 'range', assignment: assignment([1, 2]) });
     expect(leader.answer?.assignment.length).toBe(0);
-    expect(theGroup(calls.broker)).toMatchObject({ state: 'Stable', generationId: 1, subscribedTopics: ['orders'] });
+    expect(requireGroup(calls.broker)).toMatchObject({
+      state: 'Stable',
+      generationId: 1,
+      subscribedTopics: ['orders'],
+    });
     expect(calls.broker.traces.at(-1)).toMatchObject({
       type: 'GroupAssigned',
       assignment: [{ memberId: a }, { memberId: b, partitions: ['orders-1', 'orders-2'] }],
@@ -159,7 +167,7 @@ describe('rebalance', () => {
     const { calls, a, b } = pair();
     expect(calls.join({ memberId: b }).answer).toMatchObject({ generationId: 1, leader: a, members: [] });
     expect(errorOf(calls.join({ memberId: a }))).toBe('parked');
-    expect(theGroup(calls.broker).state).toBe('PreparingRebalance');
+    expect(requireGroup(calls.broker).state).toBe('PreparingRebalance');
   });
 
   it('removes a member that sends no SyncGroup within the rebalance timeout', () => {
@@ -173,7 +181,7 @@ describe('rebalance', () => {
       calls.advance(5000);
     }
     expect(calls.heartbeat(b)).toBe('UNKNOWN_MEMBER_ID');
-    expect(theGroup(calls.broker)).toMatchObject({ state: 'PreparingRebalance', members: { size: 1 } });
+    expect(requireGroup(calls.broker)).toMatchObject({ state: 'PreparingRebalance', members: { size: 1 } });
   });
 
   it('removes only the member that sends no heartbeat within its session timeout', () => {
@@ -201,7 +209,7 @@ describe('rebalance', () => {
     const members = [a, 'nobody', b].map((memberId) => ({ memberId, groupInstanceId: null, reason: null }));
     const left = calls.send('LeaveGroup', { groupId: BILLING, memberId: '', members });
     expect(left.answer?.members.map((member) => member.errorCode)).toEqual([0, 25, 0]);
-    expect(theGroup(calls.broker)).toMatchObject({
+    expect(requireGroup(calls.broker)).toMatchObject({
       state: 'Empty',
       generationId: 2,
       members: { size: 0 },
@@ -226,7 +234,7 @@ describe('static members', () => {
     expect(again?.memberId).not.toBe(old);
     expect(calls.sync(again?.memberId ?? '', { groupInstanceId: 'i1' }).answer?.assignment).toEqual(assignment([0]));
     expect(calls.heartbeat(old, 1, 'i1')).toBe('FENCED_INSTANCE_ID');
-    expect(theGroup(calls.broker)).toMatchObject({ state: 'Stable', generationId: 1 });
+    expect(requireGroup(calls.broker)).toMatchObject({ state: 'Stable', generationId: 1 });
   });
 
   it('keeps an absent member through a rebalance until its session expires', () => {
@@ -234,7 +242,7 @@ describe('static members', () => {
     calls.join({ groupInstanceId: 'i1', sessionTimeoutMs: 600_000 });
     const { memberId } = calls.joinWithId({ clientId: 'b' });
     calls.advance(6000);
-    expect(theGroup(calls.broker).members.size).toBe(2);
+    expect(requireGroup(calls.broker).members.size).toBe(2);
     const rejoined = calls.join({
       memberId,
       clientId: 'b',
@@ -242,6 +250,6 @@ describe('static members', () => {
     });
     calls.advance(60_000);
     expect(rejoined.answer).toMatchObject({ generationId: 2, leader: memberId, members: [{}, {}] });
-    expect(theGroup(calls.broker)).toMatchObject({ state: 'CompletingRebalance', members: { size: 2 } });
+    expect(requireGroup(calls.broker)).toMatchObject({ state: 'CompletingRebalance', members: { size: 2 } });
   });
 });

@@ -10,22 +10,22 @@ import { GROUP_METADATA_TOPIC, partitionFor } from '../metadata/internal-topics.
 import { findPartition } from '../metadata/metadata-cache.ts';
 import { findMember, newGroup, type CommittedOffset, type Group, type StoredOffset } from '../groups/group.ts';
 import { changeGroup, findGroup, groupError, setGroupTimer, traceCommit, type GroupWork } from './group-work.ts';
-import type { OffsetWrite, PartitionAnswer } from '../state/group-writes.ts';
+import type { OffsetWrite, PartitionCommitResult } from '../state/group-writes.ts';
 import { offsetRecord } from './group-records.ts';
 import type { ConsumerGroup } from '../groups/consumer-group.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
 import { generationError, type MemberIdentity } from './member-checks.ts';
 import { appendForGroup, storeOffsetsError } from './store-group.ts';
-import { forgetTxnOffsets, noteTxnOffsets } from './txn-offsets.ts';
+import { discardTxnOffsets, onTxnOffsetsAppended } from './txn-offsets.ts';
 
-const NOT_GIVEN = -1;
+const UNSET = -1;
 const NO_OFFSETS: PersistentMap<StoredOffset> = emptyMap();
 
 /** The common form of OffsetCommit and TxnOffsetCommit. `partitions` contains only partitions that exist. */
 export interface Commit extends Omit<OffsetWrite, 'answers' | 'offsets'>, MemberIdentity {
   readonly producerEpoch: number;
   readonly partitions: readonly CommittedOffset[];
-  readonly answers: readonly PartitionAnswer[];
+  readonly answers: readonly PartitionCommitResult[];
 }
 
 /**
@@ -38,7 +38,7 @@ export function onOffsetCommit(
   scope: BrokerScope,
 ): BrokerState {
   const { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch: generationId } = body;
-  const { partitions, answers } = judgePartitions(state, offsetsOf(body, scope.context.nowMs));
+  const { partitions, answers } = validateCommitPartitions(state, offsetsOf(body, scope.context.nowMs));
   const commit: Commit = {
     api: 'OffsetCommit',
     requestId,
@@ -46,22 +46,22 @@ export function onOffsetCommit(
     memberId,
     groupInstanceId,
     generationId,
-    producerId: NOT_GIVEN,
-    producerEpoch: NOT_GIVEN,
+    producerId: UNSET,
+    producerEpoch: UNSET,
     partitions,
     answers,
   };
-  if (partitions.length === 0) return refuseCommit(state, commit, 'NONE', scope);
+  if (partitions.length === 0) return rejectCommit(state, commit, 'NONE', scope);
   const error = groupError(state, groupId, true);
-  if (error !== null) return refuseCommit(state, commit, error, scope);
+  if (error !== null) return rejectCommit(state, commit, error, scope);
   const known = findGroup(state, groupId);
   // A client without a generation uses the group only to store offsets.
   const modern = findConsumerGroup(state, groupId);
   if (known === null && modern === null && generationId >= 0)
-    return refuseCommit(state, commit, 'ILLEGAL_GENERATION', scope);
+    return rejectCommit(state, commit, 'ILLEGAL_GENERATION', scope);
   const group = known ?? newGroup(groupId, partitionFor(groupId, GROUP_METADATA_TOPIC, state), scope.context.nowMs);
-  const refusal = modern === null ? commitError(group, commit) : epochError(modern, commit);
-  if (refusal !== null) return refuseCommit(state, commit, refusal, scope);
+  const rejection = modern === null ? commitError(group, commit) : epochError(modern, commit);
+  if (rejection !== null) return rejectCommit(state, commit, rejection, scope);
   return changeGroup(state, group, scope, (work) => {
     const member = findMember(group, memberId);
     if (member !== null) setGroupTimer(scope, { timer: 'session', groupId, memberId }, member.sessionTimeoutMs);
@@ -70,7 +70,7 @@ export function onOffsetCommit(
 }
 
 function offsetsOf(body: OffsetCommitRequest, nowMs: EpochMs): readonly CommittedOffset[] {
-  const expireTimestampMs = body.retentionTimeMs === NOT_GIVEN ? NOT_GIVEN : nowMs + body.retentionTimeMs;
+  const expireTimestampMs = body.retentionTimeMs === UNSET ? UNSET : nowMs + body.retentionTimeMs;
   return body.topics.flatMap(({ name: topic, partitions }) =>
     partitions.map((each) => ({
       topic,
@@ -78,25 +78,25 @@ function offsetsOf(body: OffsetCommitRequest, nowMs: EpochMs): readonly Committe
       offset: each.committedOffset,
       leaderEpoch: each.committedLeaderEpoch,
       metadata: each.committedMetadata ?? '',
-      commitTimestampMs: each.commitTimestamp === NOT_GIVEN ? nowMs : each.commitTimestamp,
+      commitTimestampMs: each.commitTimestamp === UNSET ? nowMs : each.commitTimestamp,
       expireTimestampMs,
     })),
   );
 }
 
 /** Rejects the offsets of partitions that are not in the metadata cache (KafkaApis.handleOffsetCommitRequest). */
-export function judgePartitions(
+export function validateCommitPartitions(
   { metadata }: BrokerState,
-  asked: readonly CommittedOffset[],
-): { readonly partitions: readonly CommittedOffset[]; readonly answers: readonly PartitionAnswer[] } {
+  requested: readonly CommittedOffset[],
+): { readonly partitions: readonly CommittedOffset[]; readonly answers: readonly PartitionCommitResult[] } {
   const isKnown = ({ topic, partition }: CommittedOffset): boolean =>
     findPartition(metadata, topic, partition) !== null;
-  const answers = asked.map((each) => ({
+  const answers = requested.map((each) => ({
     topic: each.topic,
     partition: each.partition,
     errorCode: isKnown(each) ? null : errorCode('UNKNOWN_TOPIC_OR_PARTITION'),
   }));
-  return { partitions: asked.filter(isKnown), answers };
+  return { partitions: requested.filter(isKnown), answers };
 }
 
 /**
@@ -139,9 +139,9 @@ export function storeOffsets(work: GroupWork, commit: Commit): void {
   );
   const { api, requestId, memberId, generationId } = commit;
   const write: OffsetWrite = { api, requestId, groupId, memberId, generationId, producerId, offsets, answers };
-  if (offsets.length === 0) return answerCommit(write, 'NONE', scope);
+  if (offsets.length === 0) return respondToCommit(write, 'NONE', scope);
   const records = offsets.map((offset) => offsetRecord(groupId, offset, scope.context.nowMs));
-  if (producerId === NOT_GIVEN) {
+  if (producerId === UNSET) {
     for (const offset of offsets)
       group.pendingOffsets = mapSet(group.pendingOffsets, partitionKey(offset.topic, offset.partition), offset);
     return appendForGroup(work, records, { type: 'offsets', commit: write });
@@ -150,7 +150,7 @@ export function storeOffsets(work: GroupWork, commit: Commit): void {
   for (const offset of offsets)
     pending = mapSet(pending, partitionKey(offset.topic, offset.partition), {
       ...offset,
-      appendedBatchOffset: NOT_GIVEN,
+      appendedBatchOffset: UNSET,
     });
   group.pendingTxnOffsets = mapSet(group.pendingTxnOffsets, String(producerId), pending);
   appendForGroup(
@@ -161,13 +161,13 @@ export function storeOffsets(work: GroupWork, commit: Commit): void {
   );
 }
 
-function refuseCommit(state: BrokerState, commit: Commit, error: ErrorName, scope: BrokerScope): BrokerState {
-  answerCommit(commit, error, scope);
+function rejectCommit(state: BrokerState, commit: Commit, error: ErrorName, scope: BrokerScope): BrokerState {
+  respondToCommit(commit, error, scope);
   return state;
 }
 
 /** Responds to a commit, using `error` for the partitions that have no error of their own. */
-export function answerCommit(
+export function respondToCommit(
   { api, requestId, answers }: Pick<OffsetWrite, 'api' | 'requestId' | 'answers'>,
   error: ErrorName,
   scope: BrokerScope,
@@ -191,14 +191,14 @@ export function onOffsetsWritten(
   result: CoordinatorAppendResult,
   scope: BrokerScope,
 ): BrokerState {
-  answerCommit(write, storeOffsetsError(result.error), scope);
+  respondToCommit(write, storeOffsetsError(result.error), scope);
   const group = findGroup(state, write.groupId);
   if (group === null) return state;
   const isCommitted = result.error === 'NONE';
   return changeGroup(state, group, scope, (work) => {
-    if (write.producerId !== NOT_GIVEN)
-      return isCommitted ? noteTxnOffsets(work, write, result.baseOffset) : forgetTxnOffsets(work, write);
-    for (const offset of write.offsets) settleOffset(work, offset, isCommitted ? result.baseOffset : null);
+    if (write.producerId !== UNSET)
+      return isCommitted ? onTxnOffsetsAppended(work, write, result.baseOffset) : discardTxnOffsets(work, write);
+    for (const offset of write.offsets) completePendingOffset(work, offset, isCommitted ? result.baseOffset : null);
     if (isCommitted) traceCommit(work, write, write.offsets);
   });
 }
@@ -207,7 +207,11 @@ export function onOffsetsWritten(
  * Applies a pending offset (GroupMetadata.onOffsetCommitAppend), or discards it if the write failed
  * (failPendingOffsetWrite). It does nothing if the partition's offsets were deleted in the meantime.
  */
-function settleOffset({ group }: GroupWork, offset: CommittedOffset, appendedBatchOffset: number | null): void {
+function completePendingOffset(
+  { group }: GroupWork,
+  offset: CommittedOffset,
+  appendedBatchOffset: number | null,
+): void {
   const key = partitionKey(offset.topic, offset.partition);
   const pending = mapGet(group.pendingOffsets, key);
   if (pending === undefined) return;

@@ -27,7 +27,7 @@ export function onOffsetFetch(
 ): BrokerState {
   const { requireStable } = body;
   if (version >= FIRST_VERSION_WITH_MANY_GROUPS) {
-    const groups = body.groups.map((asked) => fetchOffsets(state, asked, requireStable));
+    const groups = body.groups.map((requested) => fetchOffsets(state, requested, requireStable));
     scope.effects.push({ type: 'respond', requestId, api: 'OffsetFetch', body: offsetFetchResponse({ groups }) });
     return state;
   }
@@ -44,17 +44,19 @@ export function onOffsetFetch(
 
 function fetchOffsets(
   state: BrokerState,
-  asked: OffsetFetchRequestOffsetFetchRequestGroup,
+  requested: OffsetFetchRequestOffsetFetchRequestGroup,
   requireStable: boolean,
 ): OffsetFetchResponseOffsetFetchResponseGroup {
-  const { groupId } = asked;
+  const { groupId } = requested;
   const error = groupError(state, groupId, true);
   if (error !== null) return { groupId, topics: [], errorCode: errorCode(error) };
   const group = findGroup(state, groupId);
-  const wanted = asked.topics ?? (group === null ? [] : topicsOf(group));
+  const wanted = requested.topics ?? (group === null ? [] : topicsOf(group));
   const topics = wanted.map(({ name, partitionIndexes }) => ({
     name,
-    partitions: partitionIndexes.map((partition) => offsetAnswer(group, { topic: name, partition }, requireStable)),
+    partitions: partitionIndexes.map((partition) =>
+      partitionOffsetResponse(group, { topic: name, partition }, requireStable),
+    ),
   }));
   return { groupId, topics, errorCode: 0 };
 }
@@ -73,7 +75,7 @@ function topicsOf(group: Group): readonly { readonly name: string; readonly part
  * Builds one partition's response. With `requireStable`, the client must retry while a commit or transaction is pending
  * for it.
  */
-function offsetAnswer(
+function partitionOffsetResponse(
   group: Group | null,
   { topic, partition }: { readonly topic: string; readonly partition: number },
   requireStable: boolean,

@@ -35,7 +35,7 @@ export function removeOffsets(work: GroupWork, removed: readonly StoredOffset[],
 }
 
 /** Removes the offsets of partitions, including pending and transactional ones (GroupMetadata.removeOffsets). */
-export function forgetPartitions(work: GroupWork, keys: readonly string[], reason: RemovalReason): void {
+export function removePartitionOffsets(work: GroupWork, keys: readonly string[], reason: RemovalReason): void {
   const { group } = work;
   const removed = mapValues(group.offsets).filter((offset) =>
     keys.includes(partitionKey(offset.topic, offset.partition)),
@@ -49,13 +49,13 @@ export function forgetPartitions(work: GroupWork, keys: readonly string[], reaso
 }
 
 /** Removes every group's offsets for deleted partitions (GroupCoordinator.handleDeletedPartitions). */
-export function forgetDeletedTopics(
+export function removeDeletedTopicOffsets(
   state: BrokerState,
   partitions: readonly { readonly topic: string; readonly partition: PartitionId }[],
   scope: BrokerScope,
 ): BrokerState {
   const keys = partitions.map(({ topic, partition }) => partitionKey(topic, partition));
-  return forEachGroup(state, scope, (work) => forgetPartitions(work, keys, 'topicDeleted'));
+  return forEachGroup(state, scope, (work) => removePartitionOffsets(work, keys, 'topicDeleted'));
 }
 
 /** Runs the `delete-expired-group-metadata` task, which repeats every `offsets.retention.check.interval.ms`. */
@@ -93,10 +93,10 @@ export function expiredOffsets(
   group: Group,
   { nowMs, retentionMs }: { readonly nowMs: EpochMs; readonly retentionMs: number },
 ): readonly StoredOffset[] {
-  const keeps = keepsSince(group);
-  if (keeps === null) return [];
+  const retentionStartOf = retentionStartResolver(group);
+  if (retentionStartOf === null) return [];
   return mapValues(group.offsets).filter((offset) => {
-    const sinceMs = keeps(offset);
+    const sinceMs = retentionStartOf(offset);
     if (sinceMs === null || mapHas(group.pendingOffsets, partitionKey(offset.topic, offset.partition))) return false;
     return offset.expireTimestampMs === -1 ? nowMs - sinceMs >= retentionMs : nowMs >= offset.expireTimestampMs;
   });
@@ -106,7 +106,7 @@ export function expiredOffsets(
  * Returns a function that gives the start of an offset's retention period, or null if it does not expire. Returns null
  * itself if none of the group's offsets expire.
  */
-function keepsSince(group: Group): ((offset: StoredOffset) => EpochMs | null) | null {
+function retentionStartResolver(group: Group): ((offset: StoredOffset) => EpochMs | null) | null {
   const { protocolType, state, stateSinceMs, subscribedTopics } = group;
   if (protocolType === null) return (offset) => offset.commitTimestampMs;
   if (state === 'Empty') return (offset) => (stateSinceMs === -1 ? offset.commitTimestampMs : stateSinceMs);

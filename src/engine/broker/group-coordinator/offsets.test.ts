@@ -10,7 +10,7 @@ import {
 import { recordCount } from '../../protocol/record-batch.ts';
 import { batchesBetween } from '../../log/read.ts';
 import { requirePartition } from '../state/broker-state.ts';
-import { tellCoordinatorPartition } from '../coordinators/test-coordinators.ts';
+import { assignAndLoadPartition } from '../coordinators/test-coordinators.ts';
 import { CONTROLLER_EPOCH, request, runInStep, TOPIC_ID, type TestBroker } from '../test-support.ts';
 import {
   assignment,
@@ -21,7 +21,7 @@ import {
   GROUPS,
   newCoordinator,
   subscription,
-  theGroup,
+  requireGroup,
 } from './test-groups.ts';
 import { onTransactionCompleted } from './txn-offsets.ts';
 
@@ -31,8 +31,8 @@ function newCalls(configs: Readonly<Record<string, string>> = {}): Calls {
 
 /** Moves leadership of `__consumer_offsets-0` to broker 2 and back, which reloads the groups from the log. */
 function loseAndRegain(broker: TestBroker): void {
-  tellCoordinatorPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
-  tellCoordinatorPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 2, replicas: [1] });
+  assignAndLoadPartition(broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
+  assignAndLoadPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 2, replicas: [1] });
 }
 
 describe('committed offsets', () => {
@@ -141,13 +141,13 @@ describe('coordinator failover', () => {
     const memberId = calls.stableMember();
     calls.commit(5, { memberId, generationId: 1 });
     const waiting = calls.joinWithId({ clientId: 'b' }).call;
-    const before = theGroup(calls.broker);
-    tellCoordinatorPartition(calls.broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
+    const before = requireGroup(calls.broker);
+    assignAndLoadPartition(calls.broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
     calls.settle(calls.broker.effects);
     expect(calls.committed()).toBe('NOT_COORDINATOR');
     expect(waiting.id).toBeGreaterThan(0);
-    tellCoordinatorPartition(calls.broker, { topic: GROUPS, leader: 1, leaderEpoch: 2, replicas: [1] });
-    const { subscribedTopics, members, ...rest } = theGroup(calls.broker);
+    assignAndLoadPartition(calls.broker, { topic: GROUPS, leader: 1, leaderEpoch: 2, replicas: [1] });
+    const { subscribedTopics, members, ...rest } = requireGroup(calls.broker);
     expect(rest).toMatchObject({
       state: 'Stable',
       generationId: 1,
@@ -159,7 +159,7 @@ describe('coordinator failover', () => {
     expect(calls.heartbeat(memberId)).toBe('NONE');
     expect(calls.sync(memberId).answer?.assignment).toEqual(assignment([0]));
     calls.advance(10_000);
-    expect(theGroup(calls.broker).state).toBe('Empty');
+    expect(requireGroup(calls.broker).state).toBe('Empty');
   });
 
   it('fails pending joins with NOT_COORDINATOR', () => {
@@ -167,7 +167,7 @@ describe('coordinator failover', () => {
     const { call } = calls.joinWithId();
     const effects = runInStep(calls.broker, (state) => state);
     expect(effects).toEqual([]);
-    tellCoordinatorPartition(calls.broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
+    assignAndLoadPartition(calls.broker, { topic: GROUPS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
     calls.settle(calls.broker.effects);
     expect(errorOf(call)).toBe('NOT_COORDINATOR');
   });

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { groupOfMany, rebalance } from './test-rebalance.ts';
+import { newLargeGroup, rebalance } from './test-rebalance.ts';
 
 const FEW = 150;
 const TIMES = 8;
 const ROUNDS = 5;
 
 /** Returns the CPU time of the fastest of several rebalances. */
-function leastMs(memberCount: number): number {
-  const broker = groupOfMany(memberCount);
+function fastestRebalanceMs(memberCount: number): number {
+  const broker = newLargeGroup(memberCount);
   rebalance(broker);
   let least = Infinity;
   for (let i = 0; i < ROUNDS; i++) {
@@ -20,5 +20,5 @@ function leastMs(memberCount: number): number {
 }
 
 test('rebalance cost grows less than quadratically with the number of members', () => {
-  expect(leastMs(FEW * TIMES) / leastMs(FEW)).toBeLessThan(28);
+  expect(fastestRebalanceMs(FEW * TIMES) / fastestRebalanceMs(FEW)).toBeLessThan(28);
 });

@@ -1,7 +1,7 @@
-import { canStep } from '../../kernel/chart.ts';
+import { canTransition } from '../../kernel/transition-table.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import { GROUP_CHART } from '../groups/charts.ts';
-import { acceptJoin, answerSync, refuseSync } from './group-answers.ts';
+import { GROUP_TRANSITIONS } from '../groups/transitions.ts';
+import { acceptJoin, respondToSync, rejectSync } from './group-responses.ts';
 import {
   findMember,
   hasAllMembersJoined,
@@ -26,7 +26,7 @@ export interface RebalanceCause {
 }
 
 export function maybePrepareRebalance(work: GroupWork, cause: RebalanceCause): void {
-  if (canStep(GROUP_CHART, work.group.state, 'PREPARING_REBALANCE')) prepareRebalance(work, cause);
+  if (canTransition(GROUP_TRANSITIONS, work.group.state, 'PREPARING_REBALANCE')) prepareRebalance(work, cause);
 }
 
 /**
@@ -91,7 +91,7 @@ function completeJoin(work: GroupWork): void {
   const { group, scope } = work;
   cancelGroupTimer(scope, { timer: 'rebalance', groupId: group.groupId });
   group.initialDelay = null;
-  expelMembers(
+  removeExpiredMembers(
     work,
     membersOf(group).filter((member) => member.join === null && member.groupInstanceId === null),
     'joinExpired',
@@ -115,7 +115,7 @@ function completeJoin(work: GroupWork): void {
 }
 
 /** Removes members that missed a deadline. They have no pending requests. */
-export function expelMembers(
+export function removeExpiredMembers(
   work: GroupWork,
   members: readonly GroupMember[],
   reason: 'joinExpired' | 'syncExpired',
@@ -185,7 +185,7 @@ export function onSyncTimer(work: GroupWork): void {
   const { group } = work;
   if ((group.state !== 'CompletingRebalance' && group.state !== 'Stable') || group.pendingSyncCount === 0) return;
   const missing = membersOf(group).filter((member) => member.pendingSync);
-  expelMembers(work, missing, 'syncExpired');
+  removeExpiredMembers(work, missing, 'syncExpired');
   prepareRebalance(work, {
     reason: 'syncExpired',
     memberId: missing[0]?.memberId ?? '',
@@ -201,7 +201,7 @@ function clearPendingSyncs(work: GroupWork): void {
 }
 
 /** Records that the member has sent SyncGroup. */
-export function notePendingSync(work: GroupWork, member: GroupMember): GroupMember {
+export function clearPendingSync(work: GroupWork, member: GroupMember): GroupMember {
   const { group, scope } = work;
   if (!member.pendingSync) return member;
   const synced = { ...member, pendingSync: false };
@@ -218,7 +218,7 @@ export function propagateAssignment(work: GroupWork, assignments: ReadonlyMap<st
     const assignment = assignments.get(memberId) ?? NO_ASSIGNMENT;
     putMember(group, { ...member, assignment, sync: null });
     if (sync === null) continue;
-    answerSync(group, sync, assignment, scope);
+    respondToSync(group, sync, assignment, scope);
     setGroupTimer(scope, { timer: 'session', groupId: group.groupId, memberId }, sessionTimeoutMs);
   }
 }
@@ -230,7 +230,7 @@ export function propagateError(work: GroupWork, error: ErrorName): void {
     const { memberId, sync, sessionTimeoutMs } = member;
     putMember(group, { ...member, assignment: NO_ASSIGNMENT, sync: null });
     if (sync === null) continue;
-    refuseSync(sync, error, scope);
+    rejectSync(sync, error, scope);
     setGroupTimer(scope, { timer: 'session', groupId: group.groupId, memberId }, sessionTimeoutMs);
   }
 }

@@ -1,7 +1,7 @@
-import { stepChart } from '../../kernel/chart.ts';
+import { applyTransition } from '../../kernel/transition-table.ts';
 import { mapGet, type PersistentMap } from '../../kernel/persistent-map.ts';
 import {
-  CONSUMER_MEMBER_CHART,
+  CONSUMER_MEMBER_TRANSITIONS,
   isReconciled,
   type AssignedKeys,
   type ConsumerMember,
@@ -24,10 +24,10 @@ export interface ReconcileTarget {
 export function reconcileMember(member: ConsumerMember, to: ReconcileTarget): ConsumerMember {
   if (isReconciled(member, to.assignmentEpoch)) return member;
   if (member.state !== 'UNREVOKED_PARTITIONS') return nextAssignment(member, member.memberEpoch, to);
-  return stillHas(to.owned, member.revoking) ? member : nextAssignment(member, member.memberEpoch + 1, to);
+  return stillOwns(to.owned, member.revoking) ? member : nextAssignment(member, member.memberEpoch + 1, to);
 }
 
-function stillHas(owned: AssignedKeys | null, revoked: AssignedKeys): boolean {
+function stillOwns(owned: AssignedKeys | null, revoked: AssignedKeys): boolean {
   return owned === null || owned.some((key) => revoked.includes(key));
 }
 
@@ -38,14 +38,14 @@ function nextAssignment(
 ): ConsumerMember {
   const kept = member.assigned.filter((key) => target.includes(key));
   const revoking = member.assigned.filter((key) => !target.includes(key));
-  if (revoking.length > 0 && stillHas(owned, revoking))
-    return moved(member, 'UNREVOKED_PARTITIONS', { memberEpoch, assigned: kept, revoking });
+  if (revoking.length > 0 && stillOwns(owned, revoking))
+    return transitionMember(member, 'UNREVOKED_PARTITIONS', { memberEpoch, assigned: kept, revoking });
   const assigned = target.filter((key) => kept.includes(key) || mapGet(owners, key) === undefined);
   const state = assigned.length === target.length ? 'STABLE' : 'UNRELEASED_PARTITIONS';
-  return moved(member, state, { memberEpoch: assignmentEpoch, assigned, revoking: [] });
+  return transitionMember(member, state, { memberEpoch: assignmentEpoch, assigned, revoking: [] });
 }
 
-function moved(
+function transitionMember(
   member: ConsumerMember,
   state: ConsumerMemberState,
   to: Pick<ConsumerMember, 'memberEpoch' | 'assigned' | 'revoking'>,
@@ -59,7 +59,12 @@ function moved(
     sameKeys(member.revoking, to.revoking);
   return isSame
     ? member
-    : { ...member, ...to, previousMemberEpoch, state: stepChart(CONSUMER_MEMBER_CHART, member.state, state) };
+    : {
+        ...member,
+        ...to,
+        previousMemberEpoch,
+        state: applyTransition(CONSUMER_MEMBER_TRANSITIONS, member.state, state),
+      };
 }
 
 export function sameKeys(a: AssignedKeys, b: AssignedKeys): boolean {

@@ -30,8 +30,10 @@ export function assignOnServer(assignor: ServerAssignor, request: AssignmentRequ
   if (request.members.length === 0) return new Map();
   if (assignor === 'range') return assignRanges(request);
   const first = request.members[0];
-  const alike = request.members.every((member) => sameTopics(member.subscribedTopics, first?.subscribedTopics ?? []));
-  return alike ? assignUniformly(request) : assignToUnlike(request);
+  const isHomogeneous = request.members.every((member) =>
+    sameTopics(member.subscribedTopics, first?.subscribedTopics ?? []),
+  );
+  return isHomogeneous ? assignUniformly(request) : assignHeterogeneous(request);
 }
 
 function sameTopics(some: readonly string[], others: readonly string[]): boolean {
@@ -96,7 +98,7 @@ function assignUniformly({ members, topics }: AssignmentRequest): ServerAssignme
  * while that improves the balance. Kafka's UniformHeterogeneousAssignmentBuilder may choose a different, equally
  * balanced assignment.
  */
-function assignToUnlike({ members, topics }: AssignmentRequest): ServerAssignment {
+function assignHeterogeneous({ members, topics }: AssignmentRequest): ServerAssignment {
   const assignment = new Map<string, string[]>(members.map(({ memberId }) => [memberId, []]));
   const subscribersOf = (topic: string): readonly MemberToAssign[] =>
     members.filter((member) => member.subscribedTopics.includes(topic));

@@ -2,7 +2,7 @@ import { assert } from '../../kernel/assert.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
 import { mapDelete } from '../../kernel/persistent-map.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import { acceptJoin, refuseJoin, refuseParked } from './group-answers.ts';
+import { acceptJoin, rejectJoin, rejectPendingRequests } from './group-responses.ts';
 import { findMember, membersOf, putMember, selectProtocol, type Group, type GroupMember } from '../groups/group.ts';
 import { cancelGroupTimer, setGroupTimer, type GroupWork } from './group-work.ts';
 import type { ReplacedMember } from '../state/group-writes.ts';
@@ -51,9 +51,9 @@ function renameMember(work: GroupWork, { from, to }: { readonly from: string; re
   const { groupId } = group;
   const known = findMember(group, from);
   assert(known !== null, 'the member that a static id stands for');
-  refuseParked(work, known, { memberId: from, error: 'FENCED_INSTANCE_ID' });
+  rejectPendingRequests(work, known, { memberId: from, error: 'FENCED_INSTANCE_ID' });
   const renamed: GroupMember = { ...known, join: null, sync: null, memberId: to };
-  takeOut(group, from);
+  removeKeepingLeader(group, from);
   putMember(group, renamed);
   if (group.leaderId === from) group.leaderId = to;
   cancelGroupTimer(scope, { timer: 'session', groupId, memberId: from });
@@ -62,7 +62,7 @@ function renameMember(work: GroupWork, { from, to }: { readonly from: string; re
 }
 
 /** Removes a member without electing a new leader, so that its replacement can inherit the role. */
-function takeOut(group: Mutable<Group>, memberId: string): void {
+function removeKeepingLeader(group: Mutable<Group>, memberId: string): void {
   const member = findMember(group, memberId);
   if (member === null) return;
   putMember(group, { ...member, protocols: [], pendingSync: false });
@@ -82,7 +82,7 @@ export function onStaticMemberStored(work: GroupWork, replaced: ReplacedMember, 
     const { protocols, rebalanceTimeoutMs, sessionTimeoutMs } = replaced;
     putMember(group, { ...member, protocols, rebalanceTimeoutMs, sessionTimeoutMs, join: null });
     renameMember(work, { from: newMemberId, to: oldMemberId });
-    return refuseJoin(request, '', error, scope);
+    return rejectJoin(request, '', error, scope);
   }
   putMember(group, { ...member, join: null });
   if (request.version >= FIRST_VERSION_WITH_SKIPPING)

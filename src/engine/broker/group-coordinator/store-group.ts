@@ -1,6 +1,6 @@
 import type { ErrorName } from '../../protocol/errors.ts';
 import { buildBatch, type BatchFields, type RecordToWrite } from '../../protocol/record-batch.ts';
-import { toldOfAppend } from '../coordinators/append-error.ts';
+import { translateAppendError } from '../coordinators/append-error.ts';
 import { appendAsCoordinator, appendWithoutAcks } from '../coordinators/coordinator-log.ts';
 import { GROUP_METADATA_TOPIC } from '../metadata/internal-topics.ts';
 import { groupRecord } from './group-records.ts';
@@ -40,7 +40,7 @@ export function appendTombstones(work: GroupWork, keys: readonly Uint8Array[]): 
 
 /** Translates the error of a group metadata write for the client (GroupMetadataManager.storeGroup). */
 export function storeGroupError(error: ErrorName): ErrorName {
-  return toldOfAppend(error, GROUP_ERRORS) ?? error;
+  return translateAppendError(error, GROUP_ERRORS) ?? error;
 }
 
 const GROUP_ERRORS = {
@@ -52,7 +52,7 @@ const GROUP_ERRORS = {
 
 /** Translates the error of an offsets write for the client (GroupMetadataManager.maybeConvertOffsetCommitError). */
 export function storeOffsetsError(error: ErrorName): ErrorName {
-  return toldOfAppend(error, OFFSETS_ERRORS) ?? error;
+  return translateAppendError(error, OFFSETS_ERRORS) ?? error;
 }
 
 const OFFSETS_ERRORS = {

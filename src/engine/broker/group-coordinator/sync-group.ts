@@ -4,7 +4,7 @@ import type { SyncGroupRequest } from '../../protocol/generated/sync-group-reque
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { answerSync, refuseSync } from './group-answers.ts';
+import { respondToSync, rejectSync } from './group-responses.ts';
 import { findMember, membersOf, NO_ASSIGNMENT, putMember, type Group, type ParkedRequest } from '../groups/group.ts';
 import {
   changeGroup,
@@ -17,7 +17,7 @@ import {
 } from './group-work.ts';
 import type { Assignment, GroupWrite } from '../state/group-writes.ts';
 import { generationError } from './member-checks.ts';
-import { maybePrepareRebalance, notePendingSync, propagateAssignment, propagateError } from './rebalance.ts';
+import { maybePrepareRebalance, clearPendingSync, propagateAssignment, propagateError } from './rebalance.ts';
 import { storeGroup, storeGroupError } from './store-group.ts';
 import { assignedPartitions } from './subscriptions.ts';
 
@@ -36,7 +36,7 @@ export function onSyncGroup(
   const group = findGroup(state, body.groupId);
   const error = syncError(state, group, body, version);
   if (error !== null || group === null) {
-    refuseSync(request, error ?? 'UNKNOWN_MEMBER_ID', scope);
+    rejectSync(request, error ?? 'UNKNOWN_MEMBER_ID', scope);
     return state;
   }
   return changeGroup(state, group, scope, (work) => sync(work, request, body));
@@ -67,9 +67,9 @@ function sync(work: GroupWork, request: ParkedRequest, body: SyncGroupRequest): 
   const { memberId } = body;
   const known = findMember(group, memberId);
   assert(known !== null, 'a member that was just found');
-  const member = notePendingSync(work, known);
+  const member = clearPendingSync(work, known);
   if (group.state === 'Stable') {
-    answerSync(group, request, member.assignment, scope);
+    respondToSync(group, request, member.assignment, scope);
     return setGroupTimer(scope, { timer: 'session', groupId, memberId }, member.sessionTimeoutMs);
   }
   putMember(group, { ...member, sync: request });

@@ -11,8 +11,8 @@ import { offsetCommitRequest } from '../../protocol/generated/offset-commit-requ
 import { offsetFetchRequest } from '../../protocol/generated/offset-fetch-request.ts';
 import { syncGroupRequest, type SyncGroupRequest } from '../../protocol/generated/sync-group-request.ts';
 import { encodeStored } from '../coordinators/stored-record.ts';
-import { tellCoordinatorPartition } from '../coordinators/test-coordinators.ts';
-import { advance, newTestBroker, request, responseTo, tellMetadata, type TestBroker } from '../test-support.ts';
+import { assignAndLoadPartition } from '../coordinators/test-coordinators.ts';
+import { advance, newTestBroker, request, responseTo, sendUpdateMetadata, type TestBroker } from '../test-support.ts';
 import type { Group } from '../groups/group.ts';
 import { findGroup } from './group-work.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
@@ -30,12 +30,12 @@ export function newCoordinator(
   features: FeatureSwitches = {},
 ): TestBroker {
   const broker = newTestBroker(1, { 'offsets.topic.num.partitions': '1', ...configs }, { features });
-  tellMetadata(broker, replicas, { leader: 1, leaderEpoch: 0, isr: replicas, replicas });
-  tellCoordinatorPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas });
+  sendUpdateMetadata(broker, replicas, { leader: 1, leaderEpoch: 0, isr: replicas, replicas });
+  assignAndLoadPartition(broker, { topic: GROUPS, leader: 1, leaderEpoch: 0, replicas });
   return broker;
 }
 
-export function theGroup(broker: TestBroker, groupId = BILLING): Group {
+export function requireGroup(broker: TestBroker, groupId = BILLING): Group {
   const group = findGroup(broker.state, groupId);
   if (group === null) throw new Error(`no group ${groupId}`);
   return group;
@@ -114,7 +114,7 @@ export class Calls {
   }
 
   sync(memberId: string, fields: Partial<SyncGroupRequest> = {}): Call<'SyncGroup'> {
-    const { generationId } = theGroup(this.broker);
+    const { generationId } = requireGroup(this.broker);
     return this.send(
       'SyncGroup',
       syncGroupRequest({
@@ -130,7 +130,7 @@ export class Calls {
 
   heartbeat(
     memberId: string,
-    generationId = theGroup(this.broker).generationId,
+    generationId = requireGroup(this.broker).generationId,
     groupInstanceId: string | null = null,
   ): string {
     return errorOf(this.send('Heartbeat', { groupId: BILLING, memberId, generationId, groupInstanceId }));

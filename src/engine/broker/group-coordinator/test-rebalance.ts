@@ -2,13 +2,13 @@ import { joinGroupRequest } from '../../protocol/generated/join-group-request.ts
 import { syncGroupRequest } from '../../protocol/generated/sync-group-request.ts';
 import { advance, request, type TestBroker } from '../test-support.ts';
 import { membersOf } from '../groups/group.ts';
-import { BILLING, newCoordinator, subscription, theGroup } from './test-groups.ts';
+import { BILLING, newCoordinator, subscription, requireGroup } from './test-groups.ts';
 
 /** The last version in which a new member joins with a single request. */
 const JOIN_VERSION = 3;
 
 /** Creates a stable group of the given size for rebalance tests and benchmarks. */
-export function groupOfMany(memberCount: number): TestBroker {
+export function newLargeGroup(memberCount: number): TestBroker {
   const broker = newCoordinator({ 'group.initial.rebalance.delay.ms': '1' });
   for (let i = 0; i < memberCount; i++) join(broker, '', `c${i}`);
   advance(broker, 5);
@@ -18,11 +18,11 @@ export function groupOfMany(memberCount: number): TestBroker {
 
 /** Runs a full rebalance in which all members rejoin and sync. */
 export function rebalance(broker: TestBroker): void {
-  const { leaderId, members } = theGroup(broker);
-  const all = membersOf(theGroup(broker));
+  const { leaderId, members } = requireGroup(broker);
+  const all = membersOf(requireGroup(broker));
   join(broker, leaderId ?? '', 'leader');
   for (const { memberId, clientId } of all) if (memberId !== leaderId) join(broker, memberId, clientId);
-  if (theGroup(broker).state !== 'CompletingRebalance' || members.size !== all.length)
+  if (requireGroup(broker).state !== 'CompletingRebalance' || members.size !== all.length)
     throw new Error('a new generation of all members expected');
   sync(broker);
 }
@@ -41,7 +41,7 @@ function join(broker: TestBroker, memberId: string, clientId: string): void {
 }
 
 function sync(broker: TestBroker): void {
-  const group = theGroup(broker);
+  const group = requireGroup(broker);
   const members = membersOf(group);
   for (const { memberId, clientId } of members) {
     const assignments =
@@ -58,5 +58,6 @@ function sync(broker: TestBroker): void {
     };
     request(broker, 'SyncGroup', syncGroupRequest(body), clientId);
   }
-  if (theGroup(broker).state !== 'Stable') throw new Error(`a stable group expected, got ${theGroup(broker).state}`);
+  if (requireGroup(broker).state !== 'Stable')
+    throw new Error(`a stable group expected, got ${requireGroup(broker).state}`);
 }

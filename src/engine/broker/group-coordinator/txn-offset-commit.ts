@@ -7,7 +7,7 @@ import { newGroup, type CommittedOffset, type Group } from '../groups/group.ts';
 import { changeGroup, findGroup, groupError } from './group-work.ts';
 import { generationError } from './member-checks.ts';
 import { findConsumerGroup } from './consumer-group-work.ts';
-import { answerCommit, epochError, judgePartitions, storeOffsets, type Commit } from './offset-commit.ts';
+import { respondToCommit, epochError, validateCommitPartitions, storeOffsets, type Commit } from './offset-commit.ts';
 
 /**
  * Handles TxnOffsetCommit. The offsets take effect when their transaction commits
@@ -32,7 +32,7 @@ export function onTxnOffsetCommit(
       expireTimestampMs: -1,
     })),
   );
-  const { partitions, answers } = judgePartitions(state, asked);
+  const { partitions, answers } = validateCommitPartitions(state, asked);
   const commit: Commit = {
     api: 'TxnOffsetCommit',
     requestId,
@@ -54,7 +54,7 @@ export function onTxnOffsetCommit(
       : (groupError(state, groupId) ??
         (modern === null ? txnCommitError(group, commit) : txnEpochError(modern, commit)));
   if (error !== null) {
-    answerCommit({ api: commit.api, requestId, answers }, error, scope);
+    respondToCommit({ api: commit.api, requestId, answers }, error, scope);
     return state;
   }
   return changeGroup(state, group, scope, (work) => storeOffsets(work, commit));

@@ -10,7 +10,7 @@ import type { OffsetWrite } from '../state/group-writes.ts';
  * Records the log position of transactional offsets, which stay pending until the marker
  * (GroupMetadata.onTxnOffsetCommitAppend).
  */
-export function noteTxnOffsets({ group }: GroupWork, write: OffsetWrite, appendedBatchOffset: number): void {
+export function onTxnOffsetsAppended({ group }: GroupWork, write: OffsetWrite, appendedBatchOffset: number): void {
   const producer = String(write.producerId);
   let pending = mapGet(group.pendingTxnOffsets, producer);
   if (pending === undefined) return;
@@ -26,7 +26,7 @@ export function noteTxnOffsets({ group }: GroupWork, write: OffsetWrite, appende
  * Discards transactional offsets whose write failed. The client resends them
  * (GroupMetadata.failPendingTxnOffsetCommit).
  */
-export function forgetTxnOffsets({ group }: GroupWork, write: OffsetWrite): void {
+export function discardTxnOffsets({ group }: GroupWork, write: OffsetWrite): void {
   const producer = String(write.producerId);
   let pending = mapGet(group.pendingTxnOffsets, producer);
   if (pending === undefined) return;

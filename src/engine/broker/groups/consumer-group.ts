@@ -1,4 +1,4 @@
-import type { Chart } from '../../kernel/chart.ts';
+import type { TransitionTable } from '../../kernel/transition-table.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
 import { emptyMap, mapDelete, mapGet, mapSet, mapValues, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { PartitionId, Uuid } from '../../kernel/units.ts';
@@ -9,7 +9,7 @@ import type { PartitionId, Uuid } from '../../kernel/units.ts';
  */
 export type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable';
 
-export const CONSUMER_GROUP_CHART: Chart<ConsumerGroupState> = {
+export const CONSUMER_GROUP_TRANSITIONS: TransitionTable<ConsumerGroupState> = {
   initial: 'Empty',
   states: {
     Empty: { on: { RECONCILING: 'Reconciling', STABLE: 'Stable' } },
@@ -25,7 +25,7 @@ export const CONSUMER_GROUP_CHART: Chart<ConsumerGroupState> = {
  */
 export type ConsumerMemberState = 'STABLE' | 'UNREVOKED_PARTITIONS' | 'UNRELEASED_PARTITIONS';
 
-export const CONSUMER_MEMBER_CHART: Chart<ConsumerMemberState> = {
+export const CONSUMER_MEMBER_TRANSITIONS: TransitionTable<ConsumerMemberState> = {
   initial: 'STABLE',
   states: {
     STABLE: {
@@ -104,7 +104,7 @@ export interface ConsumerMember {
   readonly revoking: AssignedKeys;
 }
 
-export const AWAY_EPOCH = -2;
+export const STATIC_LEAVE_EPOCH = -2;
 
 export function newConsumerGroup(groupId: string, partition: PartitionId): ConsumerGroup {
   return {
@@ -130,7 +130,7 @@ export function newConsumerMember(memberId: string): ConsumerMember {
     rebalanceTimeoutMs: -1,
     subscribedTopics: [],
     serverAssignor: null,
-    state: CONSUMER_MEMBER_CHART.initial,
+    state: CONSUMER_MEMBER_TRANSITIONS.initial,
     memberEpoch: 0,
     previousMemberEpoch: -1,
     assigned: [],

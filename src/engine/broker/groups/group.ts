@@ -6,13 +6,13 @@ import {
   mapGet,
   mapHas,
   mapKeys,
-  mapLeast,
+  mapMin,
   mapSet,
   mapValues,
   type PersistentMap,
 } from '../../kernel/persistent-map.ts';
 import type { EpochMs, Offset, PartitionId } from '../../kernel/units.ts';
-import { GROUP_CHART, type GroupState } from './charts.ts';
+import { GROUP_TRANSITIONS, type GroupState } from './transitions.ts';
 
 /** A group with its members and committed offsets (GroupMetadata). */
 export interface Group {
@@ -119,7 +119,7 @@ export function newGroup(groupId: string, partition: PartitionId, nowMs: EpochMs
   return {
     groupId,
     partition,
-    state: GROUP_CHART.initial,
+    state: GROUP_TRANSITIONS.initial,
     stateSinceMs: nowMs,
     generationId: 0,
     protocolType: null,
@@ -223,7 +223,7 @@ export function hasAllMembersJoined(group: Group): boolean {
 
 /** Returns the largest rebalance timeout of any member. */
 export function rebalanceTimeoutMs(group: Group): number {
-  return group.members.size === 0 ? 0 : -mapLeast(group.members, (member) => -member.rebalanceTimeoutMs);
+  return group.members.size === 0 ? 0 : -mapMin(group.members, (member) => -member.rebalanceTimeoutMs);
 }
 
 /** Returns whether a joining member has a protocol in common with all current members. */

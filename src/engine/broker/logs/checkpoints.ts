@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { mapFrom, mapValues } from '../../kernel/persistent-map.ts';
 import { writeOffsetCheckpoint, type PartitionOffset } from '../../log/checkpoint-files.ts';
 import { highWatermarkEntry, logStartEntry, recoveryPointEntry } from '../../log/close.ts';
@@ -28,7 +28,7 @@ export function checkpointHighWatermarks(state: BrokerState, scope: BrokerScope)
     type: 'trace',
     event: { type: 'HighWatermarksCheckpointed', brokerId: state.identity.brokerId },
   });
-  return changed(copyBroker(state), {
+  return assignFields(copyBroker(state), {
     checkpointedHighWatermarks: mapFrom(logs.map((log) => [logName(log), log.highWatermark] as const)),
   });
 }

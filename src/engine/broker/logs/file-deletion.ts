@@ -1,9 +1,9 @@
 import { copyPartition } from '../partition/partition.ts';
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import { US_PER_MS } from '../../kernel/units.ts';
 import { logName, type LogState } from '../../log/log-state.ts';
-import { deleteDueFiles, nextDeletionMs } from '../../log/retire.ts';
+import { deleteDueFiles, nextDeletionMs } from '../../log/delayed-deletion.ts';
 import { copyBroker, getPartition, putPartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { LOG_MANAGER } from '../contract/owners.ts';
@@ -11,7 +11,7 @@ import { LOG_MANAGER } from '../contract/owners.ts';
 const TIMER_PREFIX = 'delete-files:';
 
 /** Sets a timer for the log's next `.deleted` files (`file.delete.delay.ms`). */
-export function armFileDeletion(log: LogState, scope: BrokerScope): void {
+export function scheduleFileDeletion(log: LogState, scope: BrokerScope): void {
   const dueMs = nextDeletionMs(log);
   if (dueMs === null) return;
   const waitUs = Math.max(0, dueMs - scope.context.nowMs) * US_PER_MS;
@@ -33,8 +33,8 @@ export function onDeletionTimer(state: BrokerState, key: string, scope: BrokerSc
   const log = partition?.log ?? mapGet(state.idleLogs, key);
   if (log === undefined) return state;
   const tidied = deleteDueFiles(log, scope);
-  armFileDeletion(tidied, scope);
+  scheduleFileDeletion(tidied, scope);
   return partition === null
-    ? changed(copyBroker(state), { idleLogs: mapSet(state.idleLogs, key, tidied) })
-    : putPartition(state, changed(copyPartition(partition), { log: tidied }));
+    ? assignFields(copyBroker(state), { idleLogs: mapSet(state.idleLogs, key, tidied) })
+    : putPartition(state, assignFields(copyPartition(partition), { log: tidied }));
 }

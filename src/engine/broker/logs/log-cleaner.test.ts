@@ -13,7 +13,7 @@ import {
   newTestBroker,
   request,
   step,
-  thePartition,
+  testPartition,
   TOPIC,
   type TestBroker,
 } from '../test-support.ts';
@@ -22,7 +22,7 @@ import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter
 const CONFIGS = { 'cleanup.policy': 'compact', 'segment.bytes': '200', 'min.cleanable.dirty.ratio': '0.01' };
 
 /** Creates a single leader whose log rolls every few records. */
-function compacting(configs: Readonly<Record<string, string>> = {}): TestBroker {
+function newCompactingBroker(configs: Readonly<Record<string, string>> = {}): TestBroker {
   const broker = newTestBroker(1, { 'log.cleaner.backoff.ms': '1000', 'log.retention.check.interval.ms': '100000' });
   makeLeader(broker, [1], {}, { ...CONFIGS, ...configs });
   return broker;
@@ -39,7 +39,7 @@ function put(broker: TestBroker, key: string, value: string): void {
 }
 
 /** Completes the cleaner's flushes until it requests no more. */
-function flushed(broker: TestBroker, effects: readonly AdapterEffect[]): readonly AdapterEffect[] {
+function completeFlushes(broker: TestBroker, effects: readonly AdapterEffect[]): readonly AdapterEffect[] {
   const all = [...effects];
   for (let i = 0; i < all.length; i++) {
     const effect = all[i];
@@ -67,20 +67,20 @@ describe('the cleaner thread', () => {
     ['the count of headers of its first record', 1],
     ['its value', 3],
   ])('skips a log with a corrupt byte in a batch: %s', (_, fromEnd) => {
-    const broker = compacting();
+    const broker = newCompactingBroker();
     for (let i = 0; i < 12; i++) put(broker, 'a', `value-${i}`);
-    const partition = thePartition(broker);
+    const partition = testPartition(broker);
     const first = segmentList(partition.log)[0];
     const bytes = first === undefined ? undefined : bytesAt(first.batches, 0);
     bytes?.fill(0x7f, bytes.length - fromEnd, bytes.length - fromEnd + 1);
-    flushed(broker, advance(broker, 1000));
-    flushed(broker, advance(broker, 1000));
+    completeFlushes(broker, advance(broker, 1000));
+    completeFlushes(broker, advance(broker, 1000));
     expect([traced(broker, 'LogUncleanable'), traced(broker, 'LogCleaned')]).toEqual([1, 0]);
-    expect(segmentList(thePartition(broker).log).length).toBe(segmentList(partition.log).length);
+    expect(segmentList(testPartition(broker).log).length).toBe(segmentList(partition.log).length);
   });
 
   test('resets a checkpoint that is outside its log', () => {
-    const broker = compacting();
+    const broker = newCompactingBroker();
     put(broker, 'a', 'value');
     broker.state = {
       ...broker.state,
@@ -90,32 +90,32 @@ describe('the cleaner thread', () => {
   });
 
   test('swaps in cleaned segments after they are flushed and updates the checkpoint', () => {
-    const broker = compacting();
+    const broker = newCompactingBroker();
     for (let i = 0; i < 12; i++) put(broker, i % 2 === 0 ? 'a' : 'b', `value-${i}`);
-    const before = logSizeBytes(thePartition(broker).log);
-    expect(segmentList(thePartition(broker).log).length).toBeGreaterThan(3);
+    const before = logSizeBytes(testPartition(broker).log);
+    expect(segmentList(testPartition(broker).log).length).toBeGreaterThan(3);
     const effects = advance(broker, 1000);
     expect([traced(broker, 'LogCleaningStarted'), traced(broker, 'LogCleaned')]).toEqual([1, 0]);
     expect(effects.some((effect) => effect.type === 'append' && effect.path.endsWith('.log.cleaned'))).toBe(true);
     expect(effects.some((effect) => effect.type === 'rename' && effect.to.endsWith('.swap'))).toBe(false);
-    const done = flushed(broker, effects);
-    const active = thePartition(broker).log.active.baseOffset;
+    const done = completeFlushes(broker, effects);
+    const active = testPartition(broker).log.active.baseOffset;
     expect(broker.traces.find((event) => event.type === 'LogCleaned')).toMatchObject({
       endOffset: active,
       records: active,
       kept: 2,
     });
     expect(checkpoint(done)).toBe(`0\n1\norders 0 ${active}\n`);
-    expect(logSizeBytes(thePartition(broker).log)).toBeLessThan(before / 2);
+    expect(logSizeBytes(testPartition(broker).log)).toBeLessThan(before / 2);
     // There are no new dirty records, so the cleaner sleeps.
     advance(broker, 5000);
     expect(traced(broker, 'LogCleaningStarted')).toBe(1);
   });
 
   test('aborts the cleaning, deletes its files and lowers the checkpoint on truncation below the active segment', () => {
-    const broker = compacting();
+    const broker = newCompactingBroker();
     for (let i = 0; i < 12; i++) put(broker, 'a', `value-${i}`);
-    flushed(broker, advance(broker, 1000));
+    completeFlushes(broker, advance(broker, 1000));
     for (let i = 0; i < 12; i++) put(broker, 'a', `value-${i}`);
     advance(broker, 1000);
     expect(broker.state.cleaner.ongoing).not.toBeNull();
@@ -148,10 +148,10 @@ describe('the cleaner thread', () => {
       [null, false],
       ['EIO', true],
     ] as const) {
-      const broker = compacting();
+      const broker = newCompactingBroker();
       for (let i = 0; i < 12; i++) put(broker, 'a', `value-${i}`);
       const effects = advance(broker, 1000);
-      const partition = thePartition(broker);
+      const partition = testPartition(broker);
       const config = { ...partition.log.config, compact };
       broker.state = putPartition(broker.state, { ...partition, log: { ...partition.log, config } });
       for (const effect of effects)
@@ -162,7 +162,7 @@ describe('the cleaner thread', () => {
   });
 
   test('deletes old segments of a compact,delete topic in the cleaner rather than the retention task', () => {
-    const broker = compacting({
+    const broker = newCompactingBroker({
       'cleanup.policy': 'compact,delete',
       'retention.ms': '500',
       'min.cleanable.dirty.ratio': '1',
@@ -204,7 +204,7 @@ describe('DeleteRecords', () => {
   test('advances the log start offset immediately and responds once the follower has too', () => {
     const broker = leader();
     deleteRecords(broker, 3);
-    expect([answers(broker.effects), thePartition(broker).log.logStartOffset]).toEqual([[], 3]);
+    expect([answers(broker.effects), testPartition(broker).log.logStartOffset]).toEqual([[], 3]);
     followerFetch(broker, 2, 4, { logStartOffset: 2 });
     expect(answers(broker.effects)).toEqual([]);
     followerFetch(broker, 2, 4, { logStartOffset: 3 });
@@ -214,7 +214,7 @@ describe('DeleteRecords', () => {
   test('treats -1 as the high watermark and times out with the low watermark if a follower stops fetching', () => {
     const broker = leader();
     deleteRecords(broker, -1, 700);
-    expect(thePartition(broker).log.logStartOffset).toBe(4);
+    expect(testPartition(broker).log.logStartOffset).toBe(4);
     expect(answers(advance(broker, 699))).toEqual([]);
     expect(answers(advance(broker, 1))).toEqual([[7, 0]]);
   });
@@ -226,7 +226,7 @@ describe('DeleteRecords', () => {
   ])('rejects an offset %s and changes nothing', (_, offset, configs, error) => {
     const broker = leader(configs);
     deleteRecords(broker, offset);
-    expect([answers(broker.effects), thePartition(broker).log.logStartOffset]).toEqual([[[error, -1]], 0]);
+    expect([answers(broker.effects), testPartition(broker).log.logStartOffset]).toEqual([[[error, -1]], 0]);
   });
 
   test('returns errors for an unknown topic and for a replica that is not the leader', () => {

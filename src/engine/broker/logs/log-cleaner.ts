@@ -1,5 +1,5 @@
 import type { DiskError } from '../../kernel/system.ts';
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { mapDelete, mapGet, mapSet, mapValues, type PersistentMap } from '../../kernel/persistent-map.ts';
 import { msToUs, type Offset } from '../../kernel/units.ts';
 import type { PartitionOffset } from '../../log/checkpoint-files.ts';
@@ -11,17 +11,17 @@ import {
   planCleaning,
   replaceSegments,
 } from '../../log/cleaner/clean-log.ts';
-import { NO_TRANSACTIONS_UNDER_WAY } from '../../log/cleaner/cleaned-transactions.ts';
+import { NO_ONGOING_TRANSACTIONS } from '../../log/cleaner/cleaned-transactions.ts';
 import { CLEANER_OFFSET_CHECKPOINT } from '../../log/file-names.ts';
 import { logName, type LogState } from '../../log/log-state.ts';
 import { copyBroker, getPartition, putPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { LOG_CLEANER } from '../contract/owners.ts';
-import { onReplica, withLog, type Partition } from '../partition/partition.ts';
+import { replicaTraceFields, withLog, type Partition } from '../partition/partition.ts';
 import { allLogs, writeCheckpoints } from './checkpoints.ts';
 import type { LogCleanerState, OngoingCleaning } from '../state/cleaner-state.ts';
-import { armFileDeletion } from './file-deletion.ts';
-import { retainLog } from './retain-log.ts';
+import { scheduleFileDeletion } from './file-deletion.ts';
+import { applyRetention } from './apply-retention.ts';
 
 /** The name of the only cleaner thread (`Simplified:` log.cleaner.threads is 1). */
 const THREAD = 'kafka-log-cleaner-thread-0';
@@ -50,10 +50,10 @@ export function onCleanerTimer(state: BrokerState, scope: BrokerScope): BrokerSt
   const filthiest = filthiestLog(current, scope);
   if (filthiest !== null) return beginCleaning(current, filthiest, scope);
   wakeAfter(state.config.cleaner.backoffMs, scope);
-  return retainCompactedLogs(current, scope);
+  return applyRetentionToCompactedLogs(current, scope);
 }
 
-interface Filthy {
+interface LogToClean {
   readonly partition: Partition;
   readonly cleanable: Cleanable;
 }
@@ -71,8 +71,8 @@ function resetCheckpoints(state: BrokerState, scope: BrokerScope): BrokerState {
 }
 
 /** Returns the eligible log with the highest dirty ratio (LogCleanerManager.grabFilthiestCompactedLog). */
-function filthiestLog(state: BrokerState, scope: BrokerScope): Filthy | null {
-  let filthiest: Filthy | null = null;
+function filthiestLog(state: BrokerState, scope: BrokerScope): LogToClean | null {
+  let filthiest: LogToClean | null = null;
   for (const partition of mapValues(state.partitions)) {
     const { log } = partition;
     if (!log.config.compact || state.cleaner.uncleanable.includes(partition.key)) continue;
@@ -83,14 +83,14 @@ function filthiestLog(state: BrokerState, scope: BrokerScope): Filthy | null {
   return filthiest;
 }
 
-function beginCleaning(state: BrokerState, { partition, cleanable }: Filthy, scope: BrokerScope): BrokerState {
+function beginCleaning(state: BrokerState, { partition, cleanable }: LogToClean, scope: BrokerScope): BrokerState {
   const { log } = partition;
   const { firstDirtyOffset, firstUncleanableOffset } = cleanable;
   scope.effects.push({
     type: 'trace',
     event: {
       type: 'LogCleaningStarted',
-      ...onReplica(partition, state.identity.brokerId),
+      ...replicaTraceFields(partition, state.identity.brokerId),
       firstDirtyOffset,
       firstUncleanableOffset,
     },
@@ -111,7 +111,7 @@ function beginCleaning(state: BrokerState, { partition, cleanable }: Filthy, sco
     plan,
     groupsDone: 0,
     stats: NO_CLEANING_STATS,
-    transactions: NO_TRANSACTIONS_UNDER_WAY,
+    transactions: NO_ONGOING_TRANSACTIONS,
     written: null,
     flushesLeft: 0,
   };
@@ -141,7 +141,7 @@ function markUncleanable(state: BrokerState, key: string, scope: BrokerScope): B
   const { brokerId } = state.identity;
   scope.effects.push({
     type: 'trace',
-    event: { type: 'LogUncleanable', ...onReplica(requirePartition(state, key), brokerId) },
+    event: { type: 'LogUncleanable', ...replicaTraceFields(requirePartition(state, key), brokerId) },
   });
   if (state.cleaner.ongoing?.key === key) return withCleaner(abortCleaning(state, key, scope), { uncleanable });
   wakeAfter(0, scope);
@@ -163,7 +163,7 @@ export function onCleanerFlushed(
   // Compaction was disabled in the meantime.
   if (!partition.log.config.compact) return abortCleaning(state, ongoing.key, scope);
   const log = replaceSegments(partition.log, ongoing.written, scope);
-  armFileDeletion(log, scope);
+  scheduleFileDeletion(log, scope);
   const { stats, transactions } = ongoing.written;
   return writeNextGroup(
     putPartition(state, withLog(partition, log)),
@@ -180,7 +180,7 @@ function endCleaning(state: BrokerState, ongoing: OngoingCleaning, scope: Broker
     type: 'trace',
     event: {
       type: 'LogCleaned',
-      ...onReplica(partition, state.identity.brokerId),
+      ...replicaTraceFields(partition, state.identity.brokerId),
       endOffset: plan.endOffset,
       records: stats.records,
       kept: stats.kept,
@@ -193,7 +193,10 @@ function endCleaning(state: BrokerState, ongoing: OngoingCleaning, scope: Broker
   });
   wakeAfter(0, scope);
   const checkpoints = mapSet(state.cleaner.checkpoints, ongoing.key, plan.endOffset);
-  return retainCompactedLogs(checkpointCleaner(withCleaner(state, { ongoing: null }), checkpoints, scope), scope);
+  return applyRetentionToCompactedLogs(
+    checkpointCleaner(withCleaner(state, { ongoing: null }), checkpoints, scope),
+    scope,
+  );
 }
 
 /**
@@ -209,7 +212,7 @@ export function abortCleaning(state: BrokerState, key: string, scope: BrokerScop
   if (partition !== null)
     scope.effects.push({
       type: 'trace',
-      event: { type: 'LogCleaningAborted', ...onReplica(partition, state.identity.brokerId) },
+      event: { type: 'LogCleaningAborted', ...replicaTraceFields(partition, state.identity.brokerId) },
     });
   wakeAfter(state.config.cleaner.backoffMs, scope);
   return withCleaner(state, { ongoing: null });
@@ -231,7 +234,7 @@ export function truncateCleanerCheckpoint(
 }
 
 /** Aborts the cleaning of a deleted log and removes it from the checkpoint. */
-export function forgetCleanedLog(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
+export function removeFromCleaner(state: BrokerState, key: string, scope: BrokerScope): BrokerState {
   const next = abortCleaning(state, key, scope);
   return mapGet(next.cleaner.checkpoints, key) === undefined
     ? next
@@ -251,7 +254,11 @@ function checkpointCleaner(state: BrokerState, checkpoints: PersistentMap<Offset
 /**
  * Abandons the cleaning in a failed log dir and drops its logs' checkpoints (LogCleanerManager.handleLogDirFailure).
  */
-export function forgetLogsOfFailedDir(state: BrokerState, keys: readonly string[], scope: BrokerScope): BrokerState {
+export function removeFailedDirFromCleaner(
+  state: BrokerState,
+  keys: readonly string[],
+  scope: BrokerScope,
+): BrokerState {
   let { checkpoints, ongoing } = state.cleaner;
   for (const key of keys) checkpoints = mapDelete(checkpoints, key);
   if (ongoing !== null && keys.includes(ongoing.key)) {
@@ -265,16 +272,16 @@ export function forgetLogsOfFailedDir(state: BrokerState, keys: readonly string[
  * Deletes segments of compacted logs that have expired or are below the log start offset (the second half of
  * LogCleaner.CleanerThread.cleanFilthiestLog).
  */
-function retainCompactedLogs(state: BrokerState, scope: BrokerScope): BrokerState {
+function applyRetentionToCompactedLogs(state: BrokerState, scope: BrokerScope): BrokerState {
   let next = state;
   for (const partition of mapValues(state.partitions)) {
     if (!partition.log.config.compact || next.cleaner.ongoing?.key === partition.key) continue;
-    const log: LogState = retainLog(partition, state.identity.brokerId, scope);
+    const log: LogState = applyRetention(partition, state.identity.brokerId, scope);
     if (log !== partition.log) next = putPartition(next, withLog(partition, log));
   }
   return next;
 }
 
 function withCleaner(state: BrokerState, cleaner: Partial<LogCleanerState>): BrokerState {
-  return changed(copyBroker(state), { cleaner: { ...state.cleaner, ...cleaner } });
+  return assignFields(copyBroker(state), { cleaner: { ...state.cleaner, ...cleaner } });
 }

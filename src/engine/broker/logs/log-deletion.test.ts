@@ -17,7 +17,7 @@ import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter
 const DELAY_MS = 60_000;
 const FOLDER = /^orders-0\.[0-9a-f]{32}-delete$/;
 
-class Site {
+class BrokerWithDisk {
   readonly broker: TestBroker;
   files: FileTree;
 
@@ -51,8 +51,8 @@ class Site {
   }
 }
 
-function siteWithDeletedLog(): Site {
-  const site = new Site();
+function brokerWithDeletedLog(): BrokerWithDisk {
+  const site = new BrokerWithDisk();
   makeLeader(site.broker, [1]);
   site.note(site.broker.effects);
   produce(site.broker, 3);
@@ -63,7 +63,7 @@ function siteWithDeletedLog(): Site {
 
 describe('a deleted log', () => {
   test('is renamed with everything in it, and goes after log.segment.delete.delay.ms', () => {
-    const site = siteWithDeletedLog();
+    const site = brokerWithDeletedLog();
     const [folder] = site.folders();
     expect(site.folders()).toEqual([expect.stringMatching(FOLDER)]);
     expect(listPaths(site.files, `${folder}/`)).toContain(`${folder}/00000000000000000000.log`);
@@ -74,7 +74,7 @@ describe('a deleted log', () => {
   });
 
   test('does not affect a new log with the same name', () => {
-    const site = siteWithDeletedLog();
+    const site = brokerWithDeletedLog();
     makeLeader(site.broker, [1]);
     site.note(site.broker.effects);
     expect(site.folders()).toEqual([expect.stringMatching(FOLDER), 'orders-0']);
@@ -83,7 +83,7 @@ describe('a deleted log', () => {
   });
 
   test('is not loaded after a restart and is removed after the delay', () => {
-    const restarted = new Site(siteWithDeletedLog().files);
+    const restarted = new BrokerWithDisk(brokerWithDeletedLog().files);
     expect(restarted.broker.state.idleLogs.size).toBe(0);
     restarted.note(advance(restarted.broker, DELAY_MS - 1));
     expect(restarted.folders()).toEqual([expect.stringMatching(FOLDER)]);

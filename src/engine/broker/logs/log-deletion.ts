@@ -1,6 +1,6 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { msToUs } from '../../kernel/units.ts';
-import { retireLog } from '../../log/close.ts';
+import { markLogDeleted } from '../../log/close.ts';
 import type { LogState } from '../../log/log-state.ts';
 import { copyBroker, type BrokerState, type LogToDelete } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
@@ -11,7 +11,7 @@ export const DELETE_LOGS = 'kafka-delete-logs';
 
 /** Renames the log's directory now and schedules its removal (LogManager.asyncDelete). */
 export function deleteLogLater(state: BrokerState, log: LogState, scope: BrokerScope): BrokerState {
-  return addLogsToDelete(state, [retireLog(log, scope)], scope);
+  return addLogsToDelete(state, [markLogDeleted(log, scope)], scope);
 }
 
 /**
@@ -22,7 +22,7 @@ export function addLogsToDelete(state: BrokerState, dirs: readonly string[], sco
   if (dirs.length === 0) return state;
   const dueMs = scope.context.nowMs + state.config.logSegmentDeleteDelayMs;
   return waitForNext(
-    changed(copyBroker(state), { logsToDelete: [...state.logsToDelete, ...dirs.map((dir) => ({ dir, dueMs }))] }),
+    assignFields(copyBroker(state), { logsToDelete: [...state.logsToDelete, ...dirs.map((dir) => ({ dir, dueMs }))] }),
     scope,
   );
 }
@@ -32,7 +32,7 @@ export function deleteDueLogs(state: BrokerState, scope: BrokerScope): BrokerSta
   const isDue = ({ dueMs }: LogToDelete): boolean => dueMs <= scope.context.nowMs;
   for (const { dir } of state.logsToDelete.filter(isDue)) scope.effects.push({ type: 'delete', path: dir });
   return waitForNext(
-    changed(copyBroker(state), { logsToDelete: state.logsToDelete.filter((log) => !isDue(log)) }),
+    assignFields(copyBroker(state), { logsToDelete: state.logsToDelete.filter((log) => !isDue(log)) }),
     scope,
   );
 }

@@ -1,5 +1,5 @@
 import { copyPartition } from '../partition/partition.ts';
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import type { DiskError } from '../../kernel/system.ts';
 import { listPaths, type FileTree } from '../../kernel/files.ts';
 import { emptyMap, mapDelete, mapEntries, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
@@ -9,7 +9,7 @@ import {
   CLEANER_OFFSET_CHECKPOINT,
   isDeletedDir,
   logDirName,
-  logDirProblem,
+  validateLogDirName,
   LOG_START_OFFSET_CHECKPOINT,
   META_PROPERTIES,
   parseLogDirName,
@@ -17,12 +17,12 @@ import {
   REPLICATION_OFFSET_CHECKPOINT,
 } from '../../log/file-names.ts';
 import { logIdOfOperation, onFlushDone } from '../../log/flush.ts';
-import { createLog, loadLog, type Recovered } from '../../log/load.ts';
+import { createLog, loadLog, type RecoveryInfo } from '../../log/load.ts';
 import { resolveLogConfig, type ConfigTexts } from '../../log/log-config.ts';
 import type { LogScope } from '../../log/log-scope.ts';
 import { logName, segmentList, updateHighWatermark, type LogState } from '../../log/log-state.ts';
 import type { Segment } from '../../log/segment.ts';
-import { readWhole } from '../../log/start-reads.ts';
+import { readEntireFile } from '../../log/startup-reads.ts';
 import { copyBroker, getPartition, putPartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { topicOverrides, type TopicConfigs } from '../metadata/topic-configs.ts';
@@ -31,7 +31,7 @@ import { nextLogDir, type LogDir, type LogDirs } from '../contract/log-dirs.ts';
 
 export interface LoadedLog {
   readonly log: LogState;
-  readonly recovered: Recovered;
+  readonly recovered: RecoveryInfo;
   /** Whether its log dir had a clean-shutdown marker. */
   readonly cleanShutdown: boolean;
 }
@@ -61,7 +61,7 @@ export type LoadOutcome =
   | { readonly ok: true; readonly loaded: LoadedLogs }
   | { readonly ok: false; readonly message: string; readonly failedDir: LogDir | null };
 
-export interface LoadFacts {
+export interface LoadParams {
   readonly logDirs: LogDirs;
   /** The online log dirs that were shut down cleanly. */
   readonly cleanDirs: readonly LogDir[];
@@ -70,7 +70,7 @@ export interface LoadFacts {
 }
 
 /** Opens every partition directory and recovers it unless the shutdown was clean (LogManager.loadLogs). */
-export function loadLogs(files: FileTree, facts: LoadFacts, scope: LogScope): LoadOutcome {
+export function loadLogs(files: FileTree, params: LoadParams, scope: LogScope): LoadOutcome {
   const loading: Loading = {
     logs: emptyMap(),
     logsById: emptyMap(),
@@ -78,13 +78,13 @@ export function loadLogs(files: FileTree, facts: LoadFacts, scope: LogScope): Lo
     deletedDirs: [],
     checkpointedHighWatermarks: emptyMap(),
     cleanerCheckpoints: emptyMap(),
-    logDirs: facts.logDirs,
+    logDirs: params.logDirs,
     recoveries: [],
     recoveredBytes: 0,
   };
-  for (const dir of facts.logDirs.online) {
-    const problem = loadDir(loading, { dir, files, facts }, scope);
-    if (problem !== null) return problem;
+  for (const dir of params.logDirs.online) {
+    const failure = loadDir(loading, { dir, files, facts: params }, scope);
+    if (failure !== null) return failure;
   }
   return { ok: true, loaded: loading };
 }
@@ -98,36 +98,36 @@ type Loading = { -readonly [Field in keyof LoadedLogs]: LoadedLogs[Field] } & {
 interface DirToLoad {
   readonly dir: LogDir;
   readonly files: FileTree;
-  readonly facts: LoadFacts;
+  readonly facts: LoadParams;
 }
 
 /** Loads one log dir with its checkpoints. Returns the failure, or null on success. */
 function loadDir(
   loading: Loading,
-  { dir, files, facts }: DirToLoad,
+  { dir, files, facts: params }: DirToLoad,
   scope: LogScope,
 ): Extract<LoadOutcome, { ok: false }> | null {
   const { prefix } = dir;
-  const unreadable = OFFSET_CHECKPOINTS.flatMap((name) => checkpointProblem(files, prefix + name) ?? [])[0];
+  const unreadable = OFFSET_CHECKPOINTS.flatMap((name) => checkpointError(files, prefix + name) ?? [])[0];
   if (unreadable !== undefined) return { ok: false, message: unreadable, failedDir: dir };
-  for (const name of [META_PROPERTIES, ...OFFSET_CHECKPOINTS]) readWhole(files, prefix + name, scope);
+  for (const name of [META_PROPERTIES, ...OFFSET_CHECKPOINTS]) readEntireFile(files, prefix + name, scope);
   const recoveryPoints = offsetsOf(files, prefix + RECOVERY_POINT_CHECKPOINT);
   const logStarts = offsetsOf(files, prefix + LOG_START_OFFSET_CHECKPOINT);
-  const cleanShutdown = facts.cleanDirs.includes(dir);
+  const cleanShutdown = params.cleanDirs.includes(dir);
   for (const key of partitionDirs(files, prefix)) {
-    const problem = logDirProblem(key);
-    if (problem !== null) return { ok: false, message: problem, failedDir: null };
+    const failure = validateLogDirName(key);
+    if (failure !== null) return { ok: false, message: failure, failedDir: null };
     if (isDeletedDir(key)) loading.deletedDirs.push(prefix + key);
     const named = parseLogDirName(key);
     if (named === null) continue;
     const twice = mapGet(loading.logs, key);
     if (twice !== undefined)
-      return { ok: false, message: duplicateLogs(key, [twice.dir, prefix + key]), failedDir: null };
+      return { ok: false, message: duplicateLogMessage(key, [twice.dir, prefix + key]), failedDir: null };
     const options = {
       ...named,
       parent: prefix,
       logId: loading.nextLogId,
-      config: resolveLogConfig(facts.brokerConfigs, topicOverrides(facts.topicConfigs, named.topic)),
+      config: resolveLogConfig(params.brokerConfigs, topicOverrides(params.topicConfigs, named.topic)),
       cleanShutdown,
       recoveryPoint: mapGet(recoveryPoints, key) ?? 0,
       logStartOffset: mapGet(logStarts, key) ?? 0,
@@ -135,7 +135,7 @@ function loadDir(
     const result = loadLog(files, options, scope);
     if (!result.ok)
       return { ok: false, message: result.message, failedDir: result.exception === 'IOException' ? dir : null };
-    takeLog(loading, { log: result.log, recovered: result.recovered, cleanShutdown });
+    addLoadedLog(loading, { log: result.log, recovered: result.recovered, cleanShutdown });
   }
   loading.checkpointedHighWatermarks = withAll(
     loading.checkpointedHighWatermarks,
@@ -148,7 +148,7 @@ function loadDir(
   return null;
 }
 
-function takeLog(loading: Loading, loaded: LoadedLog): void {
+function addLoadedLog(loading: Loading, loaded: LoadedLog): void {
   const { log, recovered } = loaded;
   loading.logs = mapSet(loading.logs, logName(log), log);
   loading.logsById = mapSet(loading.logsById, String(log.logId), logName(log));
@@ -158,7 +158,7 @@ function takeLog(loading: Loading, loaded: LoadedLog): void {
 }
 
 /** Returns Kafka's message for a partition found in two log dirs (LogManager.loadLog). */
-function duplicateLogs(key: string, dirs: readonly string[]): string {
+function duplicateLogMessage(key: string, dirs: readonly string[]): string {
   return `Duplicate log directories for ${key} are found in both ${dirs.join(' and ')}. It is likely because log directory failure happened while broker was replacing current replica with future replica.`;
 }
 
@@ -179,7 +179,7 @@ const OFFSET_CHECKPOINTS = [
  * Returns the error of an unreadable checkpoint, which takes its log dir offline
  * (CheckpointFileWithFailureHandler.read).
  */
-function checkpointProblem(files: FileTree, path: string): string | null {
+function checkpointError(files: FileTree, path: string): string | null {
   const read = readOffsetCheckpoint(files, path);
   return read.ok ? null : read.message;
 }
@@ -203,11 +203,11 @@ function partitionDirs(files: FileTree, prefix: string): readonly string[] {
   return dirs;
 }
 
-function recoveredSegments(log: LogState, recovered: Recovered): readonly Segment[] {
+function recoveredSegments(log: LogState, recovered: RecoveryInfo): readonly Segment[] {
   return segmentList(log).filter((segment) => recovered.segments.includes(segment.baseOffset));
 }
 
-function bytesRead(log: LogState, recovered: Recovered): number {
+function bytesRead(log: LogState, recovered: RecoveryInfo): number {
   return recoveredSegments(log, recovered).reduce((sum, segment) => sum + segment.sizeBytes, recovered.discardedBytes);
 }
 
@@ -227,14 +227,14 @@ export function openLog(
   const highWatermark = mapGet(state.checkpointedHighWatermarks, key) ?? 0;
   if (found !== undefined)
     return {
-      state: changed(copyBroker(state), { idleLogs: mapDelete(state.idleLogs, key) }),
+      state: assignFields(copyBroker(state), { idleLogs: mapDelete(state.idleLogs, key) }),
       log: updateHighWatermark(found, highWatermark),
     };
   const dir = nextLogDir(state.logDirs, () => allLogs(state));
   if (dir === undefined || (!named.isNew && state.logDirs.offline.length > 0)) return null;
   const config = resolveLogConfig(state.config.texts, topicOverrides(state.topicConfigs, topic));
   const log = createLog({ topic, partition, parent: dir.prefix, logId: state.nextLogId, config }, scope);
-  const next: BrokerState = changed(copyBroker(state), {
+  const next: BrokerState = assignFields(copyBroker(state), {
     nextLogId: state.nextLogId + 1,
     logsById: mapSet(state.logsById, String(log.logId), key),
   });
@@ -253,12 +253,12 @@ export function onLogFlushed(
   if (partition !== null)
     return putPartition(
       state,
-      changed(copyPartition(partition), { log: onFlushDone(partition.log, done.operation, done.error, scope) }),
+      assignFields(copyPartition(partition), { log: onFlushDone(partition.log, done.operation, done.error, scope) }),
     );
   const idle = mapGet(state.idleLogs, dir);
   return idle === undefined
     ? state
-    : changed(copyBroker(state), {
+    : assignFields(copyBroker(state), {
         idleLogs: mapSet(state.idleLogs, dir, onFlushDone(idle, done.operation, done.error, scope)),
       });
 }

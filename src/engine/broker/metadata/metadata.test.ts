@@ -12,7 +12,7 @@ import {
   request,
   responseTo,
   step,
-  tellMetadata,
+  sendUpdateMetadata,
   TOPIC,
   TOPIC_ID,
   type TestBroker,
@@ -22,7 +22,7 @@ import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter
 
 const NO_TOPIC_ID = '0'.repeat(32);
 
-function ask(broker: TestBroker, topics: readonly string[] | null): ResponseBodies['Metadata'] {
+function fetchMetadata(broker: TestBroker, topics: readonly string[] | null): ResponseBodies['Metadata'] {
   const named = topics === null ? null : topics.map((name) => ({ name, topicId: NO_TOPIC_ID }));
   const id = request(broker, 'Metadata', metadataRequest({ topics: named, allowAutoTopicCreation: false }));
   const body = responseTo(broker.effects, id, 'Metadata');
@@ -33,8 +33,8 @@ function ask(broker: TestBroker, topics: readonly string[] | null): ResponseBodi
 describe('metadata cache', () => {
   test("returns the controller's metadata to clients", () => {
     const broker = newTestBroker(1);
-    tellMetadata(broker, [1, 2], { leader: 2, leaderEpoch: 4, isr: [2], replicas: [1, 2], offlineReplicas: [] });
-    const body = ask(broker, null);
+    sendUpdateMetadata(broker, [1, 2], { leader: 2, leaderEpoch: 4, isr: [2], replicas: [1, 2], offlineReplicas: [] });
+    const body = fetchMetadata(broker, null);
     expect(body).toMatchObject({
       clusterId: 'test',
       controllerId: 1,
@@ -55,8 +55,8 @@ describe('metadata cache', () => {
 
   test('returns LEADER_NOT_AVAILABLE and the leader epoch when the leader is down', () => {
     const broker = newTestBroker(1);
-    tellMetadata(broker, [1], { leader: 2, leaderEpoch: 4, isr: [2], replicas: [1, 2] });
-    expect(ask(broker, [TOPIC]).topics[0]?.partitions[0]).toMatchObject({
+    sendUpdateMetadata(broker, [1], { leader: 2, leaderEpoch: 4, isr: [2], replicas: [1, 2] });
+    expect(fetchMetadata(broker, [TOPIC]).topics[0]?.partitions[0]).toMatchObject({
       errorCode: errorCode('LEADER_NOT_AVAILABLE'),
       leaderId: -1,
       leaderEpoch: 4,
@@ -65,7 +65,7 @@ describe('metadata cache', () => {
 
   test('returns errors for unknown topic names and ids', () => {
     const broker = newTestBroker(1);
-    expect(ask(broker, ['nowhere', 'two words']).topics.map((topic) => topic.errorCode)).toEqual([
+    expect(fetchMetadata(broker, ['nowhere', 'two words']).topics.map((topic) => topic.errorCode)).toEqual([
       errorCode('UNKNOWN_TOPIC_OR_PARTITION'),
       errorCode('INVALID_TOPIC_EXCEPTION'),
     ]);
@@ -79,26 +79,26 @@ describe('metadata cache', () => {
 
   test('keeps partitions on a broker-only update and removes them for leader -2', () => {
     const broker = newTestBroker(1);
-    tellMetadata(broker, [1, 2], { leader: 1, leaderEpoch: 0, isr: [1], replicas: [1] });
-    tellMetadata(broker, [1]);
+    sendUpdateMetadata(broker, [1, 2], { leader: 1, leaderEpoch: 0, isr: [1], replicas: [1] });
+    sendUpdateMetadata(broker, [1]);
     expect(findPartition(broker.state.metadata, TOPIC, 0)).not.toBeNull();
     expect(broker.state.metadata.brokers.map((each) => each.brokerId)).toEqual([1]);
-    tellMetadata(broker, [1], { leader: -2, leaderEpoch: 0, isr: [], replicas: [1] });
+    sendUpdateMetadata(broker, [1], { leader: -2, leaderEpoch: 0, isr: [], replicas: [1] });
     expect(findPartition(broker.state.metadata, TOPIC, 0)).toBeNull();
     expect(topicNameOf(broker.state.metadata, TOPIC_ID)).toBeNull();
-    expect(ask(broker, null).topics).toEqual([]);
+    expect(fetchMetadata(broker, null).topics).toEqual([]);
   });
 
   test('accepts partitions in any order and with gaps', () => {
     const broker = newTestBroker(1);
     for (const partitionIndex of [3, 1])
-      tellMetadata(broker, [1], { partitionIndex, leader: 1, leaderEpoch: 0, isr: [1], replicas: [1] });
-    expect(ask(broker, [TOPIC]).topics[0]?.partitions.map((each) => each.partitionIndex)).toEqual([1, 3]);
+      sendUpdateMetadata(broker, [1], { partitionIndex, leader: 1, leaderEpoch: 0, isr: [1], replicas: [1] });
+    expect(fetchMetadata(broker, [TOPIC]).topics[0]?.partitions.map((each) => each.partitionIndex)).toEqual([1, 3]);
   });
 
   test('rejects an update from an older controller', () => {
     const broker = newTestBroker(1);
-    tellMetadata(broker, [1, 2]);
+    sendUpdateMetadata(broker, [1, 2]);
     const partitionStates = [updateMetadataRequestUpdateMetadataPartitionState({ leader: 1, replicas: [1] })];
     const id = request(
       broker,
@@ -118,7 +118,7 @@ describe('metadata cache', () => {
 describe('automatic topic creation', () => {
   const SETTINGS = { 'num.partitions': '3', 'default.replication.factor': '2' };
 
-  function askFor(broker: TestBroker, ...names: readonly string[]): number {
+  function requestTopics(broker: TestBroker, ...names: readonly string[]): number {
     return request(
       broker,
       'Metadata',
@@ -137,7 +137,7 @@ describe('automatic topic creation', () => {
 
   test('creates a missing topic and responds after the ZooKeeper write', () => {
     const broker = newTestBroker(1, SETTINGS);
-    const id = askFor(broker, 'clicks', 'two words');
+    const id = requestTopics(broker, 'clicks', 'two words');
     expect(errorsIn(broker, id)).toBeUndefined();
     expect(creationsIn(broker)).toMatchObject([
       { topics: [{ name: 'clicks', numPartitions: 3, replicationFactor: 2, configs: [] }] },
@@ -148,20 +148,20 @@ describe('automatic topic creation', () => {
 
   test('returns UNKNOWN_TOPIC_OR_PARTITION while the topic is already being created', () => {
     const broker = newTestBroker(1);
-    const first = askFor(broker, 'clicks');
-    const second = askFor(broker, 'clicks');
+    const first = requestTopics(broker, 'clicks');
+    const second = requestTopics(broker, 'clicks');
     expect(creationsIn(broker)).toEqual([]);
     expect(errorsIn(broker, second)).toEqual({ clicks: 'UNKNOWN_TOPIC_OR_PARTITION' });
     // Another broker created the topic first.
     step(broker, { type: 'topicsCreated', creation: 1, results: [{ topic: 'clicks', error: 'TOPIC_ALREADY_EXISTS' }] });
     expect(errorsIn(broker, first)).toEqual({ clicks: 'LEADER_NOT_AVAILABLE' });
-    askFor(broker, 'clicks');
+    requestTopics(broker, 'clicks');
     expect(creationsIn(broker)).toHaveLength(1);
   });
 
   test('returns the error of a failed creation', () => {
     const broker = newTestBroker(1);
-    const id = askFor(broker, 'clicks');
+    const id = requestTopics(broker, 'clicks');
     step(broker, {
       type: 'topicsCreated',
       creation: 1,
@@ -172,6 +172,6 @@ describe('automatic topic creation', () => {
 
   test('does not create the topic when auto.create.topics.enable is false', () => {
     const broker = newTestBroker(1, { 'auto.create.topics.enable': 'false' });
-    expect(errorsIn(broker, askFor(broker, 'clicks'))).toEqual({ clicks: 'UNKNOWN_TOPIC_OR_PARTITION' });
+    expect(errorsIn(broker, requestTopics(broker, 'clicks'))).toEqual({ clicks: 'UNKNOWN_TOPIC_OR_PARTITION' });
   });
 });

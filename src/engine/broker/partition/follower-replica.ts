@@ -67,7 +67,7 @@ export function lastCaughtUpMs(replica: FollowerReplica, sessions: FetchSessionC
 }
 
 /** Copies the fetch times from the session and detaches from it, before the session changes or closes. */
-export function settleFetchTimes(replica: FollowerReplica, sessions: FetchSessionCache): FollowerReplica {
+export function detachFromSession(replica: FollowerReplica, sessions: FetchSessionCache): FollowerReplica {
   if (replica.fetchSessionId === NO_SESSION) return replica;
   const timeMs = lastCaughtUpMs(replica, sessions);
   const { brokerId, logEndOffset, logStartOffset, lastFetchLeaderLogEndOffset, brokerEpoch } = replica;
@@ -115,13 +115,13 @@ export function updateFetchState(replica: FollowerReplica, fetch: FollowerFetch)
   };
 }
 
-export interface CaughtUpFacts {
+export interface CaughtUpParams {
   readonly leaderEndOffset: Offset;
   readonly nowMs: EpochMs;
   readonly maxLagMs: number;
   readonly sessions: FetchSessionCache;
 }
 
-export function isCaughtUp(replica: FollowerReplica, at: CaughtUpFacts): boolean {
+export function isCaughtUp(replica: FollowerReplica, at: CaughtUpParams): boolean {
   return replica.logEndOffset === at.leaderEndOffset || at.nowMs - lastCaughtUpMs(replica, at.sessions) <= at.maxLagMs;
 }

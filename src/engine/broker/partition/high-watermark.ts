@@ -8,7 +8,7 @@ import { isCaughtUp } from './follower-replica.ts';
 import { isUnderMinIsr, maximalIsr, withLog, type LeaderRole, type Partition } from './partition.ts';
 
 /** The broker state that the replication rules need. */
-export interface ReplicationFacts {
+export interface ReplicationContext {
   readonly brokerId: BrokerId;
   readonly metadata: MetadataCache;
   readonly replicaLagTimeMaxMs: number;
@@ -23,27 +23,30 @@ export interface ReplicationFacts {
  */
 export function maybeIncrementLeaderHighWatermark(
   partition: Partition,
-  facts: ReplicationFacts,
+  replication: ReplicationContext,
   scope: BrokerScope,
 ): Partition {
   const { role, log } = partition;
-  if (role.kind !== 'leader' || (facts.features.holdsBelowMinIsr && isUnderMinIsr(partition, role, facts.features)))
+  if (
+    role.kind !== 'leader' ||
+    (replication.features.holdsBelowMinIsr && isUnderMinIsr(partition, role, replication.features))
+  )
     return partition;
-  const target = leastReplicatedOffset(role, partition.log.logEndOffset, facts, scope);
-  return target <= log.highWatermark ? partition : moveHighWatermark(partition, target, facts.brokerId, scope);
+  const target = minReplicatedOffset(role, partition.log.logEndOffset, replication, scope);
+  return target <= log.highWatermark ? partition : moveHighWatermark(partition, target, replication.brokerId, scope);
 }
 
-function leastReplicatedOffset(
+function minReplicatedOffset(
   role: LeaderRole,
   leaderEndOffset: Offset,
-  facts: ReplicationFacts,
+  replication: ReplicationContext,
   scope: BrokerScope,
 ): Offset {
   const at = {
     leaderEndOffset,
     nowMs: scope.context.nowMs,
-    maxLagMs: facts.replicaLagTimeMaxMs,
-    sessions: facts.sessions,
+    maxLagMs: replication.replicaLagTimeMaxMs,
+    sessions: replication.sessions,
   };
   const isr = maximalIsr(role);
   let least = leaderEndOffset;
@@ -51,7 +54,7 @@ function leastReplicatedOffset(
     if (follower.logEndOffset >= least) continue;
     const counts =
       isr.includes(follower.brokerId) ||
-      (isCaughtUp(follower, at) && hasAliveBroker(facts.metadata, follower.brokerId));
+      (isCaughtUp(follower, at) && hasAliveBroker(replication.metadata, follower.brokerId));
     if (counts) least = follower.logEndOffset;
   }
   return least;

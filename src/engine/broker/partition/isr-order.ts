@@ -5,14 +5,14 @@ import type { BrokerId } from '../../kernel/units.ts';
  * order for more, so six brokers are 0, 5, 1, 2, 3, 4. A hash set keeps hash order when it shrinks.
  */
 export function inSetOrder(replicas: readonly BrokerId[], shrunkFrom = 0): readonly BrokerId[] {
-  if (Math.max(replicas.length, shrunkFrom) <= GREATEST_LISTED) return replicas;
+  if (Math.max(replicas.length, shrunkFrom) <= MAX_INSERTION_ORDER_SIZE) return replicas;
   return orderOfTrie(
     replicas.map((brokerId) => ({ brokerId, hash: improvedHash(brokerId) })),
     0,
   );
 }
 
-const GREATEST_LISTED = 4;
+const MAX_INSERTION_ORDER_SIZE = 4;
 const BITS = 5;
 const MASK = (1 << BITS) - 1;
 

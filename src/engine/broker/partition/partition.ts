@@ -190,7 +190,7 @@ export function topicIdText(partition: Partition): string {
 }
 
 /** Returns the fields that identify this replica in a trace event. */
-export function onReplica(
+export function replicaTraceFields(
   partition: Partition,
   brokerId: BrokerId,
 ): { readonly brokerId: BrokerId; readonly topic: string; readonly partition: PartitionId } {

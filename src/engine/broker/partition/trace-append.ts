@@ -14,7 +14,7 @@ import {
 } from '../../protocol/record-batch.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import type { BatchProducer } from '../contract/trace.ts';
-import { onReplica, type Partition } from './partition.ts';
+import { replicaTraceFields, type Partition } from './partition.ts';
 
 /**
  * Traces one event per batch, because replicas group the same batches into different appends. `sent` is the original
@@ -31,7 +31,7 @@ export function traceAppend(
   if (info.rolledTo !== null)
     scope.effects.push({
       type: 'trace',
-      event: { type: 'SegmentRolled', ...onReplica(partition, brokerId), baseOffset: info.rolledTo },
+      event: { type: 'SegmentRolled', ...replicaTraceFields(partition, brokerId), baseOffset: info.rolledTo },
     });
   for (const batch of info.batches) {
     const batchCrc = storedCrc(batch);

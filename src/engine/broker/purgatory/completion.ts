@@ -12,8 +12,8 @@ import type { FetchedPartition } from '../fetch-sessions/fetch-session.ts';
 import { shouldLeaderThrottle } from '../quotas/throttling.ts';
 import { checkAccess, effectiveMinIsr, maximalIsr } from '../partition/partition.ts';
 import { compareEpochs, upperBound } from '../responses/read-partition.ts';
-import { readAll } from '../responses/fetch-answer.ts';
-import { finishProduce } from '../responses/produce-answer.ts';
+import { readAll } from '../responses/fetch-response-builder.ts';
+import { finishProduce } from '../responses/produce-response.ts';
 import { respondToFetch } from '../responses/respond-to-fetch.ts';
 import { completeDeletions } from './delayed-deletion.ts';
 import {
@@ -67,8 +67,8 @@ function canCompleteFetch(
   changedKey: string,
   scope: BrokerScope,
 ): boolean {
-  const asked = operation.partitions.find((each) => each.key === changedKey);
-  const available = asked === undefined ? 0 : availableInPartition(state, operation, asked, scope);
+  const requested = operation.partitions.find((each) => each.key === changedKey);
+  const available = requested === undefined ? 0 : availableInPartition(state, operation, requested, scope);
   if (available === 0) return false;
   return (
     available >= Math.max(1, operation.params.minBytes) || canComplete(state, operation, operation.partitions, scope)
@@ -83,7 +83,7 @@ export function canComplete(
   scope: BrokerScope,
 ): boolean {
   let sizeBytes = 0;
-  for (const asked of partitions) sizeBytes += availableInPartition(state, operation, asked, scope);
+  for (const requested of partitions) sizeBytes += availableInPartition(state, operation, requested, scope);
   return sizeBytes >= operation.params.minBytes;
 }
 
@@ -91,11 +91,11 @@ export function canComplete(
 function availableInPartition(
   state: BrokerState,
   operation: DelayedFetch,
-  asked: FetchedPartition,
+  requested: FetchedPartition,
   scope: BrokerScope,
 ): number {
-  const { fetch } = asked;
-  const partition = getPartition(state, asked.key);
+  const { fetch } = requested;
+  const partition = getPartition(state, requested.key);
   if (
     partition === null ||
     checkAccess(partition, {

@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import type { Offset } from '../../kernel/units.ts';
 import { errorCode } from '../../protocol/errors.ts';
 import {
@@ -46,7 +46,7 @@ export function completeDeletions(state: BrokerState, key: string, scope: Broker
       partitions: operation.partitions.map((status) => checkLowWatermark(next, status)),
     };
     if (checked.partitions.some((status) => status.pending))
-      next = changed(copyBroker(next), { delayedDelete: replaceOperation(next.delayedDelete, checked) });
+      next = assignFields(copyBroker(next), { delayedDelete: replaceOperation(next.delayedDelete, checked) });
     else next = completeDeletion(next, checked, scope);
   }
   return next;
@@ -54,7 +54,7 @@ export function completeDeletions(state: BrokerState, key: string, scope: Broker
 
 /** Removes a delayed deletion and responds. Partitions that are still pending get REQUEST_TIMED_OUT. */
 export function completeDeletion(state: BrokerState, operation: DelayedDeleteRecords, scope: BrokerScope): BrokerState {
-  const next = changed(copyBroker(state), { delayedDelete: unpark(state.delayedDelete, operation, scope) });
+  const next = assignFields(copyBroker(state), { delayedDelete: unpark(state.delayedDelete, operation, scope) });
   respondToDeletion(operation, scope);
   return next;
 }

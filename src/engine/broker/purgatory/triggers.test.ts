@@ -13,7 +13,7 @@ import {
   produce,
   produceError,
   request,
-  tellLeader,
+  sendLeaderAndIsr,
   TOPIC,
   type TestBroker,
 } from '../test-support.ts';
@@ -32,7 +32,7 @@ function stopReplica(broker: TestBroker, deletePartition: boolean): void {
 }
 
 function stepDown(broker: TestBroker): void {
-  tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+  sendLeaderAndIsr(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
 }
 
 type Trigger = readonly [string, (broker: TestBroker) => void, ErrorName];
@@ -56,7 +56,7 @@ describe('a delayed follower fetch completes immediately', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     const parked = followerFetch(broker, 2, 0);
-    tellLeader(broker, { leader: 1, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    sendLeaderAndIsr(broker, { leader: 1, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
     expect(fetched(broker.effects, parked)).toBeNull();
     expect(fetched(advance(broker, 500), parked)?.error).toBe(errorCode('FENCED_LEADER_EPOCH'));
   });
@@ -69,7 +69,8 @@ describe('a delayed acks=all produce completes immediately', () => {
     ['the replica is stopped and deleted', (broker) => stopReplica(broker, true), 'NOT_LEADER_OR_FOLLOWER'],
     [
       'a new epoch leaves the leader alone in sync',
-      (broker) => tellLeader(broker, { leader: 1, replicas: [1, 2], isr: [1], leaderEpoch: 1, partitionEpoch: 1 }),
+      (broker) =>
+        sendLeaderAndIsr(broker, { leader: 1, replicas: [1, 2], isr: [1], leaderEpoch: 1, partitionEpoch: 1 }),
       'NONE',
     ],
   ];

@@ -18,7 +18,7 @@ import {
   makeLeader,
   newTestBroker,
   produce,
-  thePartition,
+  testPartition,
   type TestBroker,
 } from '../test-support.ts';
 
@@ -116,7 +116,7 @@ describe('a follower with a quota', () => {
     expect(leaderRole(brokerOf(cluster, 1)).committedIsr).toEqual([1, 2]);
     send(cluster, 10);
     run(cluster, 600);
-    expect(thePartition(brokerOf(cluster, 2)).log.highWatermark).toBe(30);
+    expect(testPartition(brokerOf(cluster, 2)).log.highWatermark).toBe(30);
   });
 
   test('is not throttled when it is not in the list', () => {

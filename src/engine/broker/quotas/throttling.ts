@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { MAX_LONG, type BrokerId, type EpochMs } from '../../kernel/units.ts';
 import type { BrokerConfig } from '../contract/broker-config.ts';
 import { copyBroker, type BrokerState } from '../state/broker-state.ts';
@@ -8,7 +8,7 @@ import {
   bytesPerSecond,
   NO_RATE,
   purgeSamples,
-  quietRate,
+  idleRate,
   recordBytes,
   type RateWindows,
   type ReplicationRate,
@@ -83,13 +83,13 @@ export function shouldFollowerThrottle(
 }
 
 /** Resets obsolete samples before the quota is checked. */
-export function measureTransfers(state: BrokerState, side: ThrottledSide, scope: BrokerScope): BrokerState {
+export function purgeObsoleteSamples(state: BrokerState, side: ThrottledSide, scope: BrokerScope): BrokerState {
   if (!hasQuota(state, side)) return state;
   const known = state.replicationRates[side];
   const purged = purgeSamples(known, windowsOf(state, scope.context.nowMs));
   return purged === known
     ? state
-    : changed(copyBroker(state), { replicationRates: withRate(state.replicationRates, side, purged) });
+    : assignFields(copyBroker(state), { replicationRates: withRate(state.replicationRates, side, purged) });
 }
 
 function withRate(rates: ReplicationRates, side: ThrottledSide, rate: ReplicationRate): ReplicationRates {
@@ -107,8 +107,8 @@ export function recordTransfer(
   const at = windowsOf(state, scope.context.nowMs);
   const known = state.replicationRates[side];
   // Kafka's leader records every follower response, so it always has samples.
-  const before = side === 'leader' && isStale(known, at) ? quietRate(at) : known;
-  return changed(copyBroker(state), {
+  const before = side === 'leader' && isStale(known, at) ? idleRate(at) : known;
+  return assignFields(copyBroker(state), {
     replicationRates: withRate(state.replicationRates, side, recordBytes(before, bytes, at)),
   });
 }

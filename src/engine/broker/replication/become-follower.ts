@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import type { BrokerId } from '../../kernel/units.ts';
 import { putPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
@@ -7,7 +7,7 @@ import { truncateReplica } from '../fetcher/truncation.ts';
 import { nodeOf } from '../metadata/metadata-cache.ts';
 import { completeAfterRoleChange } from '../purgatory/completion.ts';
 import { assignmentOf } from './become-leader.ts';
-import { copyPartition, leaderOf, onReplica, topicIdText, type Partition } from '../partition/partition.ts';
+import { copyPartition, leaderOf, replicaTraceFields, topicIdText, type Partition } from '../partition/partition.ts';
 import type { PartitionStateChange } from '../../metadata/metadata-delta.ts';
 
 /**
@@ -18,31 +18,31 @@ import type { PartitionStateChange } from '../../metadata/metadata-delta.ts';
 export function becomeFollower(
   state: BrokerState,
   partition: Partition,
-  told: PartitionStateChange,
+  partitionState: PartitionStateChange,
   scope: BrokerScope,
 ): BrokerState {
-  const source = nodeOf(state.metadata, told.leader);
-  if (source === null || told.partitionEpoch < partition.partitionEpoch) return state;
+  const source = nodeOf(state.metadata, partitionState.leader);
+  if (source === null || partitionState.partitionEpoch < partition.partitionEpoch) return state;
   const { brokerId } = state.identity;
-  const following: Partition = changed(copyPartition(partition), {
-    ...assignmentOf(told),
-    role: { kind: 'follower', leader: told.leader },
+  const following: Partition = assignFields(copyPartition(partition), {
+    ...assignmentOf(partitionState),
+    role: { kind: 'follower', leader: partitionState.leader },
   });
   const { logEndOffset } = partition.log;
   scope.effects.push({
     type: 'trace',
     event: {
       type: 'BecameFollower',
-      ...onReplica(following, brokerId),
+      ...replicaTraceFields(following, brokerId),
       topicId: topicIdText(following),
-      leader: told.leader,
-      leaderEpoch: told.leaderEpoch,
+      leader: partitionState.leader,
+      leaderEpoch: partitionState.leaderEpoch,
       logEndOffset,
     },
   });
   const stopped = removeFromFetchers(putPartition(state, following), partition.key);
   const settled = completeAfterRoleChange(
-    cutForNewLeader(stopped, partition, told.leader, scope),
+    truncateForNewLeader(stopped, partition, partitionState.leader, scope),
     partition.key,
     scope,
   );
@@ -53,7 +53,12 @@ export function becomeFollower(
  * Truncates to the high watermark on a leader change, as before KIP-101. This can drop committed records, because a
  * follower's high watermark lags the leader's by one fetch.
  */
-function cutForNewLeader(state: BrokerState, before: Partition, leader: BrokerId, scope: BrokerScope): BrokerState {
+function truncateForNewLeader(
+  state: BrokerState,
+  before: Partition,
+  leader: BrokerId,
+  scope: BrokerScope,
+): BrokerState {
   if (state.features.truncation !== 'highWatermark' || leaderOf(before, state.identity.brokerId) === leader)
     return state;
   return truncateReplica(state, before.key, { to: before.log.highWatermark, reason: 'highWatermark' }, scope);

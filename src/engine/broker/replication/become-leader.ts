@@ -1,7 +1,7 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import type { BrokerId } from '../../kernel/units.ts';
 import { assignEpoch } from '../../log/log-state.ts';
-import { putPartition, replicationFacts, type BrokerState } from '../state/broker-state.ts';
+import { putPartition, replicationContext, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { removeFromFetchers } from '../fetcher/replica-fetcher.ts';
 import { completeAllOperations } from '../purgatory/completion.ts';
@@ -10,7 +10,7 @@ import { maybeIncrementLeaderHighWatermark } from '../partition/high-watermark.t
 import {
   copyPartition,
   findFollower,
-  onReplica,
+  replicaTraceFields,
   topicIdText,
   type LeaderRole,
   type Partition,
@@ -25,35 +25,35 @@ import type { PartitionStateChange } from '../../metadata/metadata-delta.ts';
 export function becomeLeader(
   state: BrokerState,
   partition: Partition,
-  told: PartitionStateChange,
+  partitionState: PartitionStateChange,
   scope: BrokerScope,
 ): BrokerState {
   const stopped = removeFromFetchers(state, partition.key);
-  if (told.partitionEpoch < partition.partitionEpoch) return stopped;
+  if (partitionState.partitionEpoch < partition.partitionEpoch) return stopped;
   const { brokerId } = state.identity;
-  const log = assignEpoch(partition.log, told.leaderEpoch, partition.log.logEndOffset, scope);
+  const log = assignEpoch(partition.log, partitionState.leaderEpoch, partition.log.logEndOffset, scope);
   const role: LeaderRole = {
     kind: 'leader',
-    committedIsr: told.isr,
+    committedIsr: partitionState.isr,
     pendingIsr: null,
     epochStartOffset: log.logEndOffset,
-    followers: followersOf(partition, told, { brokerId, nowMs: scope.context.nowMs }),
+    followers: followersOf(partition, partitionState, { brokerId, nowMs: scope.context.nowMs }),
   };
-  const led: Partition = changed(copyPartition(partition), { ...assignmentOf(told), log, role });
+  const led: Partition = assignFields(copyPartition(partition), { ...assignmentOf(partitionState), log, role });
   const { logEndOffset, highWatermark } = led.log;
   scope.effects.push({
     type: 'trace',
     event: {
       type: 'BecameLeader',
-      ...onReplica(led, brokerId),
+      ...replicaTraceFields(led, brokerId),
       topicId: topicIdText(led),
-      leaderEpoch: told.leaderEpoch,
-      isr: told.isr,
+      leaderEpoch: partitionState.leaderEpoch,
+      isr: partitionState.isr,
       logEndOffset,
       highWatermark,
     },
   });
-  const advanced = maybeIncrementLeaderHighWatermark(led, replicationFacts(state), scope);
+  const advanced = maybeIncrementLeaderHighWatermark(led, replicationContext(state), scope);
   const next = putPartition(stopped, advanced);
   return advanced === led ? next : completeAllOperations(next, partition.key, scope);
 }
@@ -64,15 +64,15 @@ export function becomeLeader(
  */
 function followersOf(
   partition: Partition,
-  told: PartitionStateChange,
+  partitionState: PartitionStateChange,
   at: { readonly brokerId: BrokerId; readonly nowMs: number },
 ): readonly FollowerReplica[] {
   const before = partition.role.kind === 'leader' ? partition.role : null;
   const leaderEndOffset = partition.log.logEndOffset;
   const followers: FollowerReplica[] = [];
-  for (const replica of told.replicas) {
+  for (const replica of partitionState.replicas) {
     if (replica === at.brokerId) continue;
-    const inSync = told.isr.includes(replica);
+    const inSync = partitionState.isr.includes(replica);
     const known = before === null ? null : findFollower(before, replica);
     const epoch = { nowMs: at.nowMs, inSync, leaderEndOffset };
     if (before !== null) followers.push(resetForNewEpoch(known ?? newFollowerReplica(replica, 0), epoch));
@@ -83,11 +83,11 @@ function followersOf(
 
 /** Extracts the LeaderAndIsr fields that apply to both leaders and followers. */
 export function assignmentOf(
-  told: PartitionStateChange,
+  partitionState: PartitionStateChange,
 ): Pick<
   Partition,
   'replicas' | 'addingReplicas' | 'removingReplicas' | 'leaderEpoch' | 'partitionEpoch' | 'controllerEpoch'
 > {
-  const { replicas, addingReplicas, removingReplicas, leaderEpoch, partitionEpoch, controllerEpoch } = told;
+  const { replicas, addingReplicas, removingReplicas, leaderEpoch, partitionEpoch, controllerEpoch } = partitionState;
   return { replicas, addingReplicas, removingReplicas, leaderEpoch, partitionEpoch, controllerEpoch };
 }

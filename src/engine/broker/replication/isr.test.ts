@@ -11,7 +11,7 @@ import type { RequestFrame, RequestFrameOf } from '../../protocol/wire.ts';
 import {
   acceptConnection,
   advance,
-  answer,
+  respondTo,
   connects,
   followerFetch,
   leaderRole,
@@ -21,9 +21,9 @@ import {
   produce,
   produceError,
   sentRequests,
-  tellLeader,
-  tellMetadata,
-  thePartition,
+  sendLeaderAndIsr,
+  sendUpdateMetadata,
+  testPartition,
   TOPIC_ID,
   type OpenConnection,
   type TestBroker,
@@ -35,7 +35,7 @@ function openToController(broker: TestBroker): { to: OpenConnection; sent: Reque
   if (to === undefined) throw new Error('a connection to the controller expected');
   const [versions] = sentRequests(acceptConnection(broker, to));
   if (versions === undefined) throw new Error('ApiVersions expected');
-  return { to, sent: alterPartitionIn(answer(broker, to, versions.frame, 'ApiVersions', apiVersionsResponse())) };
+  return { to, sent: alterPartitionIn(respondTo(broker, to, versions.frame, 'ApiVersions', apiVersionsResponse())) };
 }
 
 function alterPartitionIn(effects: Parameters<typeof sentRequests>[0]): RequestFrameOf<'AlterPartition'> {
@@ -51,7 +51,7 @@ function confirm(
   fields: Partial<AlterPartitionResponsePartitionData>,
 ): void {
   const partition = alterPartitionResponsePartitionData({ leaderId: 1, ...fields });
-  answer(
+  respondTo(
     broker,
     to,
     sent,
@@ -62,16 +62,16 @@ function confirm(
   );
 }
 
-function refuse(broker: TestBroker, to: OpenConnection, sent: RequestFrame, error: ErrorName): void {
+function reject(broker: TestBroker, to: OpenConnection, sent: RequestFrame, error: ErrorName): void {
   confirm(broker, to, sent, { errorCode: errorCode(error) });
 }
 
-function isrAsked(sent: RequestFrameOf<'AlterPartition'>): readonly number[] {
+function requestedIsr(sent: RequestFrameOf<'AlterPartition'>): readonly number[] {
   return sent.body.topics[0]?.partitions[0]?.newIsrWithEpochs.map((each) => each.brokerId) ?? [];
 }
 
 /** Creates a leader whose follower 2 caught up and then stopped fetching while more records arrived. */
-function leaderWithSilentFollower(configs: Readonly<Record<string, string>> = {}): TestBroker {
+function leaderWithStalledFollower(configs: Readonly<Record<string, string>> = {}): TestBroker {
   const leader = newTestBroker(1, { 'replica.lag.time.max.ms': '10000', ...configs });
   makeLeader(leader, [1, 2]);
   followerFetch(leader, 2, 0);
@@ -81,7 +81,7 @@ function leaderWithSilentFollower(configs: Readonly<Record<string, string>> = {}
 
 describe('ISR shrink', () => {
   test('removes a lagging follower after 1 to 1.5 times replica.lag.time.max.ms', () => {
-    const leader = leaderWithSilentFollower();
+    const leader = leaderWithStalledFollower();
     advance(leader, 10_000);
     expect(leaderRole(leader).pendingIsr).toBeNull();
     advance(leader, 5_000);
@@ -125,11 +125,11 @@ describe('ISR shrink', () => {
   });
 
   test('advances the high watermark and completes acks=all only after the shrink is confirmed', () => {
-    const leader = leaderWithSilentFollower();
+    const leader = leaderWithStalledFollower();
     const parked = produce(leader, -1);
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
-    expect(isrAsked(sent)).toEqual([1]);
+    expect(requestedIsr(sent)).toEqual([1]);
     expect(offsets(leader)).toEqual({ leo: 2, hw: 0 });
     confirm(leader, to, sent, { isr: [1], leaderEpoch: 0, partitionEpoch: 1 });
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1], pendingIsr: null });
@@ -170,11 +170,11 @@ describe('ISR expansion', () => {
     const leader = leaderAlone();
     followerFetch(leader, 3, 1);
     const { to, sent } = openToController(leader);
-    expect(isrAsked(sent)).toEqual([1, 3]);
+    expect(requestedIsr(sent)).toEqual([1, 3]);
     confirm(leader, to, sent, { isr: [1, 3], leaderEpoch: 0, partitionEpoch: 1 });
     followerFetch(leader, 2, 1);
     const next = alterPartitionIn(leader.effects);
-    expect(isrAsked(next)).toEqual([1, 3, 2]);
+    expect(requestedIsr(next)).toEqual([1, 3, 2]);
   });
 
   test("uses Scala's set order from five members on, even after shrinking", () => {
@@ -183,12 +183,12 @@ describe('ISR expansion', () => {
     makeLeader(leader, replicas, { isr: [0, 1, 2, 3, 4] });
     followerFetch(leader, 5, 0);
     const { to, sent } = openToController(leader);
-    expect(isrAsked(sent)).toEqual([0, 5, 1, 2, 3, 4]);
-    confirm(leader, to, sent, { isr: isrAsked(sent), leaderEpoch: 0, partitionEpoch: 1 });
+    expect(requestedIsr(sent)).toEqual([0, 5, 1, 2, 3, 4]);
+    confirm(leader, to, sent, { isr: requestedIsr(sent), leaderEpoch: 0, partitionEpoch: 1 });
     for (const follower of [1, 3, 4]) followerFetch(leader, follower, 0, {}, 0);
     produce(leader, 1);
     for (const follower of [1, 3, 4]) followerFetch(leader, follower, 1, {}, 0);
-    expect(isrAsked(alterPartitionIn(advance(leader, 15_000)))).toEqual([0, 1, 3, 4]);
+    expect(requestedIsr(alterPartitionIn(advance(leader, 15_000)))).toEqual([0, 1, 3, 4]);
   });
 
   test('does not add a replica below the high watermark', () => {
@@ -203,7 +203,7 @@ describe('ISR expansion', () => {
     produce(leader, 1);
     produce(leader, 1);
     // The broker is re-elected in epoch 1, which starts at offset 2 while the high watermark is still 0.
-    tellLeader(leader, { leader: 1, replicas: [1, 2, 3], isr: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    sendLeaderAndIsr(leader, { leader: 1, replicas: [1, 2, 3], isr: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
     followerFetch(leader, 3, 1);
     expect(leaderRole(leader)).toMatchObject({ epochStartOffset: 2, pendingIsr: null });
     followerFetch(leader, 3, 2);
@@ -215,14 +215,14 @@ describe('ISR expansion', () => {
     makeLeader(leader, [1, 2, 3], { isr: [1, 2] });
     produce(leader, 1);
     produce(leader, 1);
-    tellLeader(leader, { leader: 1, replicas: [1, 2, 3], isr: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    sendLeaderAndIsr(leader, { leader: 1, replicas: [1, 2, 3], isr: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
     followerFetch(leader, 3, 1);
     expect(leaderRole(leader).pendingIsr).toMatchObject({ change: 'expand', replicas: [3] });
   });
 
   test('does not add a replica whose broker is not alive', () => {
     const leader = leaderAlone();
-    tellMetadata(leader, [1, 3]);
+    sendUpdateMetadata(leader, [1, 3]);
     followerFetch(leader, 2, 1);
     expect(leaderRole(leader).pendingIsr).toBeNull();
   });
@@ -248,33 +248,39 @@ describe('AlterPartition', () => {
     confirm(leader, to, sent, { isr: [1, 2], leaderEpoch: 0, partitionEpoch: 1 });
     // The next fetch of the third replica triggers its expansion again.
     followerFetch(leader, 3, 1);
-    expect(isrAsked(alterPartitionIn(leader.effects))).toEqual([1, 2, 3]);
+    expect(requestedIsr(alterPartitionIn(leader.effects))).toEqual([1, 2, 3]);
   });
 
   test('retries a top-level error after 50 ms', () => {
-    const leader = leaderWithSilentFollower();
+    const leader = leaderWithStalledFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
-    answer(leader, to, sent, 'AlterPartition', alterPartitionResponse({ errorCode: errorCode('STALE_BROKER_EPOCH') }));
+    respondTo(
+      leader,
+      to,
+      sent,
+      'AlterPartition',
+      alterPartitionResponse({ errorCode: errorCode('STALE_BROKER_EPOCH') }),
+    );
     expect(sentRequests(advance(leader, 49))).toEqual([]);
-    expect(isrAsked(alterPartitionIn(advance(leader, 1)))).toEqual([1]);
+    expect(requestedIsr(alterPartitionIn(advance(leader, 1)))).toEqual([1]);
   });
 
   test('resends the request to the current controller after NOT_CONTROLLER or a lost connection', () => {
-    const leader = leaderWithSilentFollower();
+    const leader = leaderWithStalledFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
-    answer(leader, to, sent, 'AlterPartition', alterPartitionResponse({ errorCode: errorCode('NOT_CONTROLLER') }));
+    respondTo(leader, to, sent, 'AlterPartition', alterPartitionResponse({ errorCode: errorCode('NOT_CONTROLLER') }));
     const again = advance(leader, 100);
     expect(connects(again)).toMatchObject([{ owner: 'alter-partition', host: 'b1' }]);
     expect(leaderRole(leader).pendingIsr).not.toBeNull();
   });
 
   test("treats a partition's NOT_CONTROLLER as an error of the entire request", () => {
-    const leader = leaderWithSilentFollower();
+    const leader = leaderWithStalledFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
-    refuse(leader, to, sent, 'NOT_CONTROLLER');
+    reject(leader, to, sent, 'NOT_CONTROLLER');
     expect(
       leader.effects.filter((effect) => effect.type === 'trace' && effect.event.type === 'IsrChangeRefused'),
     ).toEqual([]);
@@ -286,7 +292,7 @@ describe('AlterPartition', () => {
     makeLeader(leader, [1, 2], { isr: [1] });
     followerFetch(leader, 2, 0);
     const { to, sent } = openToController(leader);
-    refuse(leader, to, sent, 'INELIGIBLE_REPLICA');
+    reject(leader, to, sent, 'INELIGIBLE_REPLICA');
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1], pendingIsr: null });
     expect(leader.traces.find((event) => event.type === 'IsrChangeRefused')).toMatchObject({
       error: 'INELIGIBLE_REPLICA',
@@ -299,32 +305,32 @@ describe('AlterPartition', () => {
     'INVALID_REQUEST',
     'UNKNOWN_TOPIC_OR_PARTITION',
   ])('keeps the change pending on %s until the next LeaderAndIsr', (error) => {
-    const leader = leaderWithSilentFollower();
+    const leader = leaderWithStalledFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
-    refuse(leader, to, sent, error);
+    reject(leader, to, sent, error);
     expect(leaderRole(leader).pendingIsr).not.toBeNull();
     expect(sentRequests(leader.effects)).toEqual([]);
-    tellLeader(leader, { leader: 1, replicas: [1, 2], isr: [1], leaderEpoch: 1, partitionEpoch: 3 });
+    sendLeaderAndIsr(leader, { leader: 1, replicas: [1, 2], isr: [1], leaderEpoch: 1, partitionEpoch: 3 });
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1], pendingIsr: null });
   });
 
   test('retries any other partition error', () => {
-    const leader = leaderWithSilentFollower();
+    const leader = leaderWithStalledFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
-    refuse(leader, to, sent, 'UNKNOWN_SERVER_ERROR');
-    expect(isrAsked(alterPartitionIn(leader.effects))).toEqual([1]);
+    reject(leader, to, sent, 'UNKNOWN_SERVER_ERROR');
+    expect(requestedIsr(alterPartitionIn(leader.effects))).toEqual([1]);
   });
 
   test('ignores a response for an earlier epoch', () => {
-    const leader = leaderWithSilentFollower();
+    const leader = leaderWithStalledFollower();
     advance(leader, 15_000);
     const { to, sent } = openToController(leader);
-    tellLeader(leader, { leader: 1, replicas: [1, 2], isr: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    sendLeaderAndIsr(leader, { leader: 1, replicas: [1, 2], isr: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
     confirm(leader, to, sent, { isr: [1], leaderEpoch: 0, partitionEpoch: 1 });
     expect(leaderRole(leader).committedIsr).toEqual([1, 2]);
-    expect(thePartition(leader)).toMatchObject({ leaderEpoch: 1, partitionEpoch: 1 });
+    expect(testPartition(leader)).toMatchObject({ leaderEpoch: 1, partitionEpoch: 1 });
   });
 
   test('checks the metadata cache every 100 ms while no controller is known', () => {

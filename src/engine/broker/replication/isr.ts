@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import type { SystemInput } from '../../kernel/system.ts';
 import type { BrokerId } from '../../kernel/units.ts';
 import { mapValues } from '../../kernel/persistent-map.ts';
@@ -6,20 +6,26 @@ import { ZERO_UUID } from '../../protocol/codec.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { AlterPartitionResponsePartitionData } from '../../protocol/generated/alter-partition-response.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
-import { copyBroker, getPartition, putPartition, replicationFacts, type BrokerState } from '../state/broker-state.ts';
-import type { BrokerScope, AlterPartitionAnswer, AlterPartitionItem } from '../contract/contract.ts';
+import { copyBroker, getPartition, putPartition, replicationContext, type BrokerState } from '../state/broker-state.ts';
+import type { BrokerScope, AlterPartitionResult, AlterPartitionItem } from '../contract/contract.ts';
 import { hasAliveBroker, nodeOf } from '../metadata/metadata-cache.ts';
 import { completeAllOperations } from '../purgatory/completion.ts';
 import {
   onAlterPartitionInput,
-  settleAlterPartition,
+  completeAlterPartition,
   submitAlterPartition,
-  type ControllerFacts,
+  type AlterPartitionContext,
 } from '../controller-client/alter-partition-manager.ts';
 import { isCaughtUp, type FollowerReplica } from '../partition/follower-replica.ts';
 import { maybeIncrementLeaderHighWatermark } from '../partition/high-watermark.ts';
 import { inSetOrder } from '../partition/isr-order.ts';
-import { copyPartition, onReplica, type LeaderRole, type Partition, type PendingIsr } from '../partition/partition.ts';
+import {
+  copyPartition,
+  replicaTraceFields,
+  type LeaderRole,
+  type Partition,
+  type PendingIsr,
+} from '../partition/partition.ts';
 
 /** Requests an ISR expansion if the follower qualifies and no change is pending (Partition.maybeExpandIsr). */
 export function maybeExpandIsr(
@@ -95,10 +101,15 @@ function requestIsrChange(
   const pendingIsr: PendingIsr = { ...change, leaderEpoch, partitionEpoch };
   scope.effects.push({
     type: 'trace',
-    event: { type: 'IsrChangeRequested', ...onReplica(partition, state.identity.brokerId), leaderEpoch, ...change },
+    event: {
+      type: 'IsrChangeRequested',
+      ...replicaTraceFields(partition, state.identity.brokerId),
+      leaderEpoch,
+      ...change,
+    },
   });
   return submit(
-    putPartition(state, changed(copyPartition(partition), { role: { ...role, pendingIsr } })),
+    putPartition(state, assignFields(copyPartition(partition), { role: { ...role, pendingIsr } })),
     partition.key,
     scope,
   );
@@ -119,10 +130,12 @@ function submit(state: BrokerState, key: string, scope: BrokerScope): BrokerStat
     partitionEpoch,
   };
   const { next, accepted } =
-    state.features.isrWriter === 'leader' ? write(state, partition, item, scope) : askController(state, item, scope);
+    state.features.isrWriter === 'leader'
+      ? write(state, partition, item, scope)
+      : submitToController(state, item, scope);
   return accepted
     ? next
-    : putPartition(next, changed(copyPartition(partition), { role: { ...partition.role, pendingIsr: null } }));
+    : putPartition(next, assignFields(copyPartition(partition), { role: { ...partition.role, pendingIsr: null } }));
 }
 
 interface Submitted {
@@ -130,9 +143,9 @@ interface Submitted {
   readonly accepted: boolean;
 }
 
-function askController(state: BrokerState, item: AlterPartitionItem, scope: BrokerScope): Submitted {
-  const { manager, accepted } = submitAlterPartition(state.alterPartition, item, controllerFacts(state), scope);
-  return { next: changed(copyBroker(state), { alterPartition: manager }), accepted };
+function submitToController(state: BrokerState, item: AlterPartitionItem, scope: BrokerScope): Submitted {
+  const { manager, accepted } = submitAlterPartition(state.alterPartition, item, alterPartitionContext(state), scope);
+  return { next: assignFields(copyBroker(state), { alterPartition: manager }), accepted };
 }
 
 /** Asks the control plane to store the ISR directly. Only one write per partition can be in flight. */
@@ -145,18 +158,18 @@ function write(
   if (state.isrWritesInFlight.includes(item.key)) return { next: state, accepted: false };
   scope.effects.push({ type: 'writeIsr', item, controllerEpoch });
   return {
-    next: changed(copyBroker(state), { isrWritesInFlight: [...state.isrWritesInFlight, item.key] }),
+    next: assignFields(copyBroker(state), { isrWritesInFlight: [...state.isrWritesInFlight, item.key] }),
     accepted: true,
   };
 }
 
 /** Handles the result of a direct ISR write. */
-export function onIsrWritten(state: BrokerState, answer: AlterPartitionAnswer, scope: BrokerScope): BrokerState {
+export function onIsrWritten(state: BrokerState, answer: AlterPartitionResult, scope: BrokerScope): BrokerState {
   const isrWritesInFlight = state.isrWritesInFlight.filter((key) => key !== answer.item.key);
-  return onAnswer(changed(copyBroker(state), { isrWritesInFlight }), answer, scope);
+  return onIsrResult(assignFields(copyBroker(state), { isrWritesInFlight }), answer, scope);
 }
 
-export function controllerFacts(state: BrokerState): ControllerFacts {
+export function alterPartitionContext(state: BrokerState): AlterPartitionContext {
   const { metadata, identity, brokerEpoch } = state;
   return { brokerId: identity.brokerId, brokerEpoch, controller: nodeOf(metadata, metadata.controllerId) };
 }
@@ -167,19 +180,19 @@ export function onAlterPartition(
   input: SystemInput<WireMessage, never>,
   scope: BrokerScope,
 ): BrokerState {
-  const { manager, answers } = onAlterPartitionInput(state.alterPartition, input, controllerFacts(state), scope);
-  let next: BrokerState = changed(copyBroker(state), { alterPartition: manager });
+  const { manager, answers } = onAlterPartitionInput(state.alterPartition, input, alterPartitionContext(state), scope);
+  let next: BrokerState = assignFields(copyBroker(state), { alterPartition: manager });
   if (answers === null) return next;
-  for (const answer of answers) next = onAnswer(next, answer, scope);
-  return changed(copyBroker(next), {
-    alterPartition: settleAlterPartition(next.alterPartition, controllerFacts(next), scope),
+  for (const answer of answers) next = onIsrResult(next, answer, scope);
+  return assignFields(copyBroker(next), {
+    alterPartition: completeAlterPartition(next.alterPartition, alterPartitionContext(next), scope),
   });
 }
 
 /**
  * Applies a result only if it matches the pending change, because the epoch or role may have changed since the request.
  */
-function onAnswer(state: BrokerState, answer: AlterPartitionAnswer, scope: BrokerScope): BrokerState {
+function onIsrResult(state: BrokerState, answer: AlterPartitionResult, scope: BrokerScope): BrokerState {
   const { item } = answer;
   const partition = getPartition(state, item.key);
   if (partition === null || partition.role.kind !== 'leader') return state;
@@ -190,12 +203,12 @@ function onAnswer(state: BrokerState, answer: AlterPartitionAnswer, scope: Broke
     pendingIsr.partitionEpoch !== item.partitionEpoch
   )
     return state;
-  if (answer.error !== null) return onRefused(state, partition, partition.role, answer.error, scope);
+  if (answer.error !== null) return onRejected(state, partition, partition.role, answer.error, scope);
   return onConfirmed(state, partition, { role: partition.role, pendingIsr, confirmed: answer.state }, scope);
 }
 
 /** Handles a rejected ISR change (Partition.handleAlterPartitionError). */
-function onRefused(
+function onRejected(
   state: BrokerState,
   partition: Partition,
   role: LeaderRole,
@@ -204,10 +217,10 @@ function onRefused(
 ): BrokerState {
   scope.effects.push({
     type: 'trace',
-    event: { type: 'IsrChangeRefused', ...onReplica(partition, state.identity.brokerId), error },
+    event: { type: 'IsrChangeRefused', ...replicaTraceFields(partition, state.identity.brokerId), error },
   });
   const giveUp = (): BrokerState =>
-    putPartition(state, changed(copyPartition(partition), { role: { ...role, pendingIsr: null } }));
+    putPartition(state, assignFields(copyPartition(partition), { role: { ...role, pendingIsr: null } }));
   // A leader that writes its own ISR keeps the cached one and retries indefinitely ("skip updating ISR").
   if (state.features.isrWriter === 'leader') return giveUp();
   switch (error) {
@@ -246,19 +259,24 @@ function onConfirmed(
   if (confirmed.leaderEpoch !== partition.leaderEpoch || confirmed.partitionEpoch < partition.partitionEpoch)
     return state;
   const { leaderEpoch, partitionEpoch } = confirmed;
-  const facts = { ...onReplica(partition, state.identity.brokerId), isr: confirmed.isr, leaderEpoch, partitionEpoch };
+  const fields = {
+    ...replicaTraceFields(partition, state.identity.brokerId),
+    isr: confirmed.isr,
+    leaderEpoch,
+    partitionEpoch,
+  };
   scope.effects.push({
     type: 'trace',
     event:
       pendingIsr.change === 'shrink'
-        ? { type: 'IsrShrunk', ...facts, removed: pendingIsr.replicas }
-        : { type: 'IsrExpanded', ...facts, added: pendingIsr.replicas },
+        ? { type: 'IsrShrunk', ...fields, removed: pendingIsr.replicas }
+        : { type: 'IsrExpanded', ...fields, added: pendingIsr.replicas },
   });
-  const committed: Partition = changed(copyPartition(partition), {
+  const committed: Partition = assignFields(copyPartition(partition), {
     partitionEpoch,
     role: { ...role, committedIsr: confirmed.isr, pendingIsr: null },
   });
-  const advanced = maybeIncrementLeaderHighWatermark(committed, replicationFacts(state), scope);
+  const advanced = maybeIncrementLeaderHighWatermark(committed, replicationContext(state), scope);
   const next = putPartition(state, advanced);
   return advanced === committed ? next : completeAllOperations(next, partition.key, scope);
 }

@@ -1,11 +1,11 @@
-import { compareTexts } from '../../kernel/order.ts';
-import { changed } from '../../kernel/mutable.ts';
+import { compareStrings } from '../../kernel/order.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { mapDelete, mapValues } from '../../kernel/persistent-map.ts';
 import { logName, type LogState } from '../../log/log-state.ts';
 import { copyBroker, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { removeFromFetchers } from '../fetcher/replica-fetcher.ts';
-import { forgetLogsOfFailedDir } from '../logs/log-cleaner.ts';
+import { removeFailedDirFromCleaner } from '../logs/log-cleaner.ts';
 import { prefixOfLog, withoutDir, type LogDir } from '../contract/log-dirs.ts';
 
 /** Returns the keys of the hosted replicas in a log dir, and of its logs that no LeaderAndIsr request has named yet. */
@@ -34,9 +34,9 @@ export function takeLogDirOffline(state: BrokerState, dir: LogDir, scope: Broker
     if (prefixOfLog(log) === dir.prefix) logsById = mapDelete(logsById, String(log.logId));
   for (const key of hosted) partitions = mapDelete(partitions, key);
   for (const key of idle) idleLogs = mapDelete(idleLogs, key);
-  const offlinePartitions = [...state.offlinePartitions, ...hosted].sort(compareTexts);
+  const offlinePartitions = [...state.offlinePartitions, ...hosted].sort(compareStrings);
   const logsToDelete = state.logsToDelete.filter((log) => !log.dir.startsWith(dir.prefix));
-  next = changed(copyBroker(next), {
+  next = assignFields(copyBroker(next), {
     partitions,
     idleLogs,
     logsById,
@@ -44,12 +44,12 @@ export function takeLogDirOffline(state: BrokerState, dir: LogDir, scope: Broker
     offlinePartitions,
     logDirs: withoutDir(state.logDirs, dir),
   });
-  next = forgetLogsOfFailedDir(next, [...hosted, ...idle], scope);
+  next = removeFailedDirFromCleaner(next, [...hosted, ...idle], scope);
   scope.effects.push({ type: 'logDirFailed' });
   return next;
 }
 
 /** Marks a replica offline because its log may be in a failed log dir (ReplicaManager.markPartitionOffline). */
 export function markOffline(state: BrokerState, key: string): BrokerState {
-  return changed(copyBroker(state), { offlinePartitions: [...state.offlinePartitions, key].sort(compareTexts) });
+  return assignFields(copyBroker(state), { offlinePartitions: [...state.offlinePartitions, key].sort(compareStrings) });
 }

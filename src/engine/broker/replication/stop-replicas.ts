@@ -1,18 +1,18 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { mapDelete, mapGet } from '../../kernel/persistent-map.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import {
   copyBroker,
   getPartition,
   isOffline,
-  noteForCoordinators,
+  enqueueCoordinatorEvent,
   partitionKey,
   type BrokerState,
 } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { isCoordinatorTopic } from '../metadata/internal-topics.ts';
 import { removeFromFetchers } from '../fetcher/replica-fetcher.ts';
-import { forgetCleanedLog } from '../logs/log-cleaner.ts';
+import { removeFromCleaner } from '../logs/log-cleaner.ts';
 import { deleteLogLater } from '../logs/log-deletion.ts';
 import { checkpointHighWatermarks, writeLogStartOffsets, writeRecoveryPoints } from '../logs/checkpoints.ts';
 import { completeAfterRoleChange } from '../purgatory/completion.ts';
@@ -32,7 +32,7 @@ export function stopReplicas(
     next = stopPartition(next, replica, scope);
     const { topic, partition, leaderEpoch, deleted } = replica;
     if (deleted && isCoordinatorTopic(topic))
-      next = noteForCoordinators(next, { type: 'resigned', topic, partition, leaderEpoch });
+      next = enqueueCoordinatorEvent(next, { type: 'resigned', topic, partition, leaderEpoch });
     anyDeleted ||= deleted;
     return 'NONE';
   });
@@ -56,16 +56,16 @@ function stopPartition(state: BrokerState, stop: StoppedReplica, scope: BrokerSc
       type: 'trace',
       event: { type: 'ReplicaStopped', brokerId: state.identity.brokerId, topic, partition, deleted },
     });
-  let next = removeFromFetchers(deleted ? forgetCleanedLog(state, key, scope) : state, key);
+  let next = removeFromFetchers(deleted ? removeFromCleaner(state, key, scope) : state, key);
   if (deleted)
-    next = changed(copyBroker(next), {
+    next = assignFields(copyBroker(next), {
       partitions: mapDelete(next.partitions, key),
       idleLogs: mapDelete(next.idleLogs, key),
     });
   next = completeAfterRoleChange(next, key, scope);
   if (!deleted || log === undefined) return next;
   next = deleteLogLater(next, log, scope);
-  return changed(copyBroker(next), { logsById: mapDelete(next.logsById, String(log.logId)) });
+  return assignFields(copyBroker(next), { logsById: mapDelete(next.logsById, String(log.logId)) });
 }
 
 /** Rewrites the checkpoint files so that they omit the deleted logs. */

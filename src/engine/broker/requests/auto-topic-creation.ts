@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import {
   createTopicsRequestCreatableTopic,
@@ -8,8 +8,13 @@ import type { BrokerConfig } from '../contract/broker-config.ts';
 import { copyBroker, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerEffect, BrokerScope } from '../contract/contract.ts';
 import { internalTopic, isCoordinatorTopic } from '../metadata/internal-topics.ts';
-import { topicNameProblem } from '../metadata/topic-name.ts';
-import type { AutoTopicCreation, TopicErrors, CreationAsker, TopicCreation } from '../state/topic-creation-state.ts';
+import { validateTopicName } from '../metadata/topic-name.ts';
+import type {
+  AutoTopicCreation,
+  TopicErrors,
+  CreationRequester,
+  TopicCreation,
+} from '../state/topic-creation-state.ts';
 
 export const NO_TOPIC_CREATION: AutoTopicCreation = { creations: [], nextNumber: 1 };
 
@@ -30,10 +35,10 @@ export function creatableTopic(name: string, config: BrokerConfig): CreateTopics
  * Returns an error for each topic whose name is invalid or whose creation is already in progress
  * (filterCreatableTopics).
  */
-export function uncreatable(state: BrokerState, names: readonly string[]): TopicErrors {
+export function uncreatableTopicErrors(state: BrokerState, names: readonly string[]): TopicErrors {
   const errors: Record<string, ErrorName> = {};
   for (const name of names) {
-    if (topicNameProblem(name) !== null) errors[name] = 'INVALID_TOPIC_EXCEPTION';
+    if (validateTopicName(name) !== null) errors[name] = 'INVALID_TOPIC_EXCEPTION';
     else if (isBeingCreated(state, name)) errors[name] = 'UNKNOWN_TOPIC_OR_PARTITION';
   }
   return errors;
@@ -50,13 +55,13 @@ function isBeingCreated(state: BrokerState, name: string): boolean {
 export function createTopics(
   state: BrokerState,
   topics: readonly CreateTopicsRequestCreatableTopic[],
-  asker: CreationAsker,
+  requester: CreationRequester,
   scope: BrokerScope,
 ): BrokerState {
   const { creations, nextNumber } = state.autoTopicCreation;
-  const creation: TopicCreation = { number: nextNumber, topics: topics.map((topic) => topic.name), asker };
+  const creation: TopicCreation = { number: nextNumber, topics: topics.map((topic) => topic.name), requester };
   scope.effects.push({ type: 'createTopics', creation: nextNumber, topics });
-  return changed(copyBroker(state), {
+  return assignFields(copyBroker(state), {
     autoTopicCreation: { creations: [...creations, creation], nextNumber: nextNumber + 1 },
   });
 }
@@ -85,7 +90,7 @@ export function endCreation(
   const ended = creations.find((creation) => creation.number === number) ?? null;
   if (ended === null) return { state, ended };
   const others = creations.filter((creation) => creation !== ended);
-  return { state: changed(copyBroker(state), { autoTopicCreation: { creations: others, nextNumber } }), ended };
+  return { state: assignFields(copyBroker(state), { autoTopicCreation: { creations: others, nextNumber } }), ended };
 }
 
 /**

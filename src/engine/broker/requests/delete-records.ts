@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import type { Offset, PartitionId } from '../../kernel/units.ts';
 import { incrementLogStartOffset } from '../../log/retention.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
@@ -16,7 +16,7 @@ import { findPartition } from '../metadata/metadata-cache.ts';
 import type { DelayedDeleteRecords, DeleteRecordsStatus } from '../state/delayed-operations.ts';
 import { checkLowWatermark, respondToDeletion } from '../purgatory/delayed-deletion.ts';
 import { expiryUs, park } from '../state/purgatory.ts';
-import { onReplica, withLog, type Partition } from '../partition/partition.ts';
+import { replicaTraceFields, withLog, type Partition } from '../partition/partition.ts';
 import { INTERNAL_TOPICS } from './internal-topics.ts';
 
 const INVALID_LOW_WATERMARK = -1;
@@ -56,12 +56,12 @@ export function onDeleteRecords(
     partitions,
   };
   if (pending.length > 0)
-    return changed(copyBroker(next), { delayedDelete: park(next.delayedDelete, operation, scope) });
+    return assignFields(copyBroker(next), { delayedDelete: park(next.delayedDelete, operation, scope) });
   respondToDeletion(operation, scope);
   return next;
 }
 
-interface Wanted {
+interface DeletionTarget {
   readonly topic: string;
   readonly partition: PartitionId;
   readonly offset: Offset;
@@ -69,15 +69,15 @@ interface Wanted {
 
 function deleteFromPartition(
   state: BrokerState,
-  wanted: Wanted,
+  target: DeletionTarget,
   asked: { readonly from: string; readonly scope: BrokerScope },
 ): { readonly state: BrokerState; readonly status: DeleteRecordsStatus } {
-  const { topic, partition } = wanted;
+  const { topic, partition } = target;
   const { from, scope } = asked;
   const { brokerId } = state.identity;
   const key = partitionKey(topic, partition);
   const hosted = getPartition(state, key);
-  const refused = (error: ErrorName): ReturnType<typeof deleteFromPartition> => {
+  const reject = (error: ErrorName): ReturnType<typeof deleteFromPartition> => {
     scope.effects.push({
       type: 'trace',
       event: { type: 'RequestRefused', brokerId, topic, partition, api: 'DeleteRecords', error, from },
@@ -95,18 +95,18 @@ function deleteFromPartition(
       },
     };
   };
-  const error = refusal(state, wanted, hosted);
-  if (error !== null || hosted === null) return refused(error ?? 'NOT_LEADER_OR_FOLLOWER');
-  const requestedOffset = wanted.offset === HIGH_WATERMARK ? hosted.log.highWatermark : wanted.offset;
-  if (requestedOffset < 0) return refused('OFFSET_OUT_OF_RANGE');
+  const error = validateDeletion(state, target, hosted);
+  if (error !== null || hosted === null) return reject(error ?? 'NOT_LEADER_OR_FOLLOWER');
+  const requestedOffset = target.offset === HIGH_WATERMARK ? hosted.log.highWatermark : target.offset;
+  if (requestedOffset < 0) return reject('OFFSET_OUT_OF_RANGE');
   const raised = incrementLogStartOffset(hosted.log, requestedOffset, scope);
-  if (raised.error !== null) return refused(raised.error);
+  if (raised.error !== null) return reject(raised.error);
   if (raised.changed)
     scope.effects.push({
       type: 'trace',
       event: {
         type: 'LogStartOffsetIncremented',
-        ...onReplica(hosted, brokerId),
+        ...replicaTraceFields(hosted, brokerId),
         logStartOffset: requestedOffset,
         reason: 'clientRecordDeletion',
       },
@@ -124,7 +124,11 @@ function deleteFromPartition(
 }
 
 /** Validates a deletion in Kafka's order (KafkaApis.handleDeleteRecordsRequest, Partition.deleteRecordsOnLeader). */
-function refusal(state: BrokerState, { topic, partition }: Wanted, hosted: Partition | null): ErrorName | null {
+function validateDeletion(
+  state: BrokerState,
+  { topic, partition }: DeletionTarget,
+  hosted: Partition | null,
+): ErrorName | null {
   if (findPartition(state.metadata, topic, partition) === null) return 'UNKNOWN_TOPIC_OR_PARTITION';
   if (INTERNAL_TOPICS.includes(topic)) return 'INVALID_TOPIC_EXCEPTION';
   if (hosted === null) return notHostedError(state, topic, partition);

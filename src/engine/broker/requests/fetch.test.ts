@@ -13,9 +13,9 @@ import {
   produce,
   request,
   responseTo,
-  tellLeader,
-  tellMetadata,
-  thePartition,
+  sendLeaderAndIsr,
+  sendUpdateMetadata,
+  testPartition,
   TOPIC,
   TOPIC_ID,
 } from '../test-support.ts';
@@ -67,7 +67,7 @@ describe('delayed fetches', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const id = followerFetch(leader, 2, 0);
-    tellLeader(leader, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    sendLeaderAndIsr(leader, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
     expect(fetched(leader.effects, id)).toMatchObject({ error: errorCode('FENCED_LEADER_EPOCH') });
   });
 
@@ -147,10 +147,10 @@ describe('diverging epochs', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
-    tellLeader(leader, { leader: 1, replicas: [1, 2], leaderEpoch: 2, partitionEpoch: 1 });
+    sendLeaderAndIsr(leader, { leader: 1, replicas: [1, 2], leaderEpoch: 2, partitionEpoch: 1 });
     const id = followerFetch(leader, 2, 3, { lastFetchedEpoch: 1 });
     expect(fetched(leader.effects, id)).toMatchObject({ error: 0, records: 0, diverging: { epoch: 0, endOffset: 1 } });
-    const { role } = thePartition(leader);
+    const { role } = testPartition(leader);
     expect(role.kind === 'leader' ? role.followers[0]?.logEndOffset : null).toBe(-1);
   });
 
@@ -183,7 +183,7 @@ describe('limits', () => {
   test("returns one partition's records despite an error in another", () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
-    tellMetadata(leader, [1], { partitionIndex: 1, leader: 2, leaderEpoch: 0, isr: [2], replicas: [2] });
+    sendUpdateMetadata(leader, [1], { partitionIndex: 1, leader: 2, leaderEpoch: 0, isr: [2], replicas: [2] });
     produce(leader, 1);
     const partitions = [0, 1].map((partition) => fetchRequestFetchPartition({ partition, partitionMaxBytes: 1000 }));
     const id = request(

@@ -5,7 +5,7 @@ import type { RequestFrameOf } from '../../protocol/wire.ts';
 import {
   getPartition,
   putPartition,
-  replicationFacts,
+  replicationContext,
   withDelayedFetch,
   type BrokerState,
 } from '../state/broker-state.ts';
@@ -19,11 +19,11 @@ import {
   type DelayedFetch,
   type FetchIsolation,
   type FetchParams,
-  type RefusedPartition,
+  type RejectedPartition,
 } from '../state/delayed-operations.ts';
 import { completeDeletions } from '../purgatory/delayed-deletion.ts';
 import { expiryUs, park } from '../state/purgatory.ts';
-import { settleFetchTimes, updateFetchState } from '../partition/follower-replica.ts';
+import { detachFromSession, updateFetchState } from '../partition/follower-replica.ts';
 import { maybeIncrementLeaderHighWatermark } from '../partition/high-watermark.ts';
 import { maybeExpandIsr } from '../replication/isr.ts';
 import { findFollower, withFollower, withRole, type Partition } from '../partition/partition.ts';
@@ -32,14 +32,14 @@ import {
   readNext,
   sessionErrorResponse,
   startReading,
-  type FetchReading,
-} from '../responses/fetch-answer.ts';
-import { hasNoNews, type PartitionRead } from '../responses/read-partition.ts';
+  type FetchReadState,
+} from '../responses/fetch-response-builder.ts';
+import { isUnchanged, type PartitionRead } from '../responses/read-partition.ts';
 import { respondToFetch } from '../responses/respond-to-fetch.ts';
 
 const FIRST_VERSION_WITH_REPLICA_STATE = 15;
 const FIRST_VERSION_WITH_RACK = 11;
-const NOBODY_REFUSED: readonly RefusedPartition[] = [];
+const NONE_REJECTED: readonly RejectedPartition[] = [];
 
 /**
  * Handles a follower or consumer fetch (KafkaApis.handleFetchRequest, ReplicaManager.fetchMessages). A follower's fetch
@@ -62,19 +62,19 @@ export function onFetch(
     params,
     sessionId: opened.context.kind === 'incremental' ? opened.context.session.sessionId : 0,
   };
-  const refused = refusedPartitions(opened.state, opened.partitions);
+  const refused = unknownPartitions(opened.state, opened.partitions);
   const partitions =
     refused.length === 0
       ? opened.partitions
       : opened.partitions.filter((asked) => !refused.some((each) => each.asked === asked));
   const reading = startReading(params);
   let next = opened.state;
-  for (const each of refused) next = refuse(next, each, from, scope);
+  for (const each of refused) next = rejectPartition(next, each, from, scope);
   for (const asked of partitions) next = fetchPartition(next, asked, { from, reading }, scope);
   let { context } = opened;
   if (context.kind === 'incremental') ({ state: next, context } = touchSession(next, context.session, scope));
   const answersNow =
-    reading.mustAnswer || params.maxWaitMs <= 0 || partitions.length === 0 || bytesRead(reading) >= params.minBytes;
+    reading.mustRespond || params.maxWaitMs <= 0 || partitions.length === 0 || bytesRead(reading) >= params.minBytes;
   if (!answersNow) {
     const { nowUs } = scope.context;
     const keys = partitions.map((asked) => asked.key);
@@ -89,8 +89,8 @@ export function onFetch(
       refused,
     };
     // Unchanged partitions have no data.
-    const withNews = reading.found.map((each) => each.asked);
-    if (!canComplete(next, operation, withNews, scope))
+    const changedPartitions = reading.found.map((each) => each.asked);
+    if (!canComplete(next, operation, changedPartitions, scope))
       return withDelayedFetch(next, park(next.delayedFetch, operation, scope));
   }
   return respondToFetch(next, { requestId, params, context, refused }, reading, scope);
@@ -121,8 +121,8 @@ function isolationOf(body: FetchRequest): FetchIsolation {
 }
 
 /** Returns the partitions that are not in the metadata cache. */
-function refusedPartitions(state: BrokerState, partitions: readonly FetchedPartition[]): readonly RefusedPartition[] {
-  let refused: RefusedPartition[] | null = null;
+function unknownPartitions(state: BrokerState, partitions: readonly FetchedPartition[]): readonly RejectedPartition[] {
+  let refused: RejectedPartition[] | null = null;
   let topic: TopicMetadata | null = null;
   for (const asked of partitions) {
     if (topic === null || topic.topic !== asked.topic) topic = findTopic(state.metadata, asked.topic);
@@ -131,7 +131,7 @@ function refusedPartitions(state: BrokerState, partitions: readonly FetchedParti
     refused ??= [];
     refused.push({ asked, error: asked.key === '' ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION' });
   }
-  return refused ?? NOBODY_REFUSED;
+  return refused ?? NONE_REJECTED;
 }
 
 interface Fetcher {
@@ -140,13 +140,13 @@ interface Fetcher {
   readonly sessionId: number;
 }
 
-function refuse(
+function rejectPartition(
   state: BrokerState,
-  { asked, error }: RefusedPartition,
+  { asked, error }: RejectedPartition,
   from: Fetcher,
   scope: BrokerScope,
 ): BrokerState {
-  traceRefusal(state, { asked, params: from.params, error }, scope);
+  traceRejection(state, { asked, params: from.params, error }, scope);
   return from.sessionId === 0 ? state : leaveSession(state, from.sessionId, asked.key);
 }
 
@@ -154,19 +154,19 @@ function refuse(
 function fetchPartition(
   state: BrokerState,
   asked: FetchedPartition,
-  fetch: { readonly from: Fetcher; readonly reading: FetchReading },
+  fetch: { readonly from: Fetcher; readonly reading: FetchReadState },
   scope: BrokerScope,
 ): BrokerState {
   const { from, reading } = fetch;
   const partition = getPartition(state, asked.key);
   if (
     partition !== null &&
-    hasNoNews(partition, asked, from.params) &&
-    (!isFromFollower(from.params) || isNoted(partition, asked, from))
+    isUnchanged(partition, asked, from.params) &&
+    (!isFromFollower(from.params) || isTrackedBySession(partition, asked, from))
   )
     return state;
   const read = readNext(state, asked, reading, scope);
-  if (read.error !== null) traceRefusal(state, { asked, params: from.params, error: read.error }, scope);
+  if (read.error !== null) traceRejection(state, { asked, params: from.params, error: read.error }, scope);
   if (!isFromFollower(from.params)) return state;
   if (read.error === null && read.divergingEpoch === null)
     return recordFollowerFetch(state, asked, { read, from }, scope);
@@ -174,7 +174,7 @@ function fetchPartition(
 }
 
 /** Returns whether the follower is in sync, has not moved and is already tracked by this session. */
-function isNoted({ role }: Partition, { fetch }: FetchedPartition, { params, sessionId }: Fetcher): boolean {
+function isTrackedBySession({ role }: Partition, { fetch }: FetchedPartition, { params, sessionId }: Fetcher): boolean {
   if (role.kind !== 'leader' || sessionId === 0) return false;
   const follower = findFollower(role, params.replicaId);
   return (
@@ -203,7 +203,7 @@ function recordFollowerFetch(
   const before = findFollower(partition.role, params.replicaId);
   if (before === null) return state;
   const { fetchOffset, logStartOffset } = asked.fetch;
-  const follower = updateFetchState(settleFetchTimes(before, state.fetchSessions), {
+  const follower = updateFetchState(detachFromSession(before, state.fetchSessions), {
     fetchOffset,
     logStartOffset,
     timeMs: scope.context.nowMs,
@@ -216,18 +216,18 @@ function recordFollowerFetch(
   if (before.logEndOffset === follower.logEndOffset)
     return before.logStartOffset < follower.logStartOffset ? completeDeletions(next, asked.key, scope) : next;
   const current = getPartition(next, asked.key) ?? updated;
-  const advanced = maybeIncrementLeaderHighWatermark(current, replicationFacts(next), scope);
+  const advanced = maybeIncrementLeaderHighWatermark(current, replicationContext(next), scope);
   if (advanced === current && before.logStartOffset < follower.logStartOffset)
     return completeDeletions(next, asked.key, scope);
   return advanced === current ? next : completeAllOperations(putPartition(next, advanced), asked.key, scope);
 }
 
-function traceRefusal(
+function traceRejection(
   state: BrokerState,
-  refusal: { readonly asked: FetchedPartition; readonly params: FetchParams; readonly error: ErrorName },
+  rejection: { readonly asked: FetchedPartition; readonly params: FetchParams; readonly error: ErrorName },
   scope: BrokerScope,
 ): void {
-  const { asked, params, error } = refusal;
+  const { asked, params, error } = rejection;
   const { brokerId } = state.identity;
   const { topic, fetch } = asked;
   scope.effects.push({

@@ -22,7 +22,7 @@ const READ_COMMITTED = 1;
 type Bound = 'logEnd' | 'highWatermark' | 'txnCommitted';
 type Lookup = { readonly error: ErrorName } | { readonly error: null; readonly found: TimestampAndOffset | null };
 
-interface Asker {
+interface Requester {
   readonly bound: Bound;
   readonly onlyLeader: boolean;
   readonly from: string;
@@ -36,19 +36,19 @@ export function onListOffsets(
   frame: RequestFrameOf<'ListOffsets'>,
   scope: BrokerScope,
 ): BrokerState {
-  const asker = askerOf(frame, scope.context.codecs);
+  const requester = requesterOf(frame, scope.context.codecs);
   const topics = frame.body.topics.map((topic) => ({
     name: topic.name,
-    partitions: topic.partitions.map((asked) => {
-      const result = lookUp(state, topic.name, asked, asker);
+    partitions: topic.partitions.map((requested) => {
+      const result = lookUp(state, topic.name, requested, requester);
       if (result.error !== null) {
-        const at = { brokerId: state.identity.brokerId, topic: topic.name, partition: asked.partitionIndex };
+        const at = { brokerId: state.identity.brokerId, topic: topic.name, partition: requested.partitionIndex };
         scope.effects.push({
           type: 'trace',
-          event: { type: 'RequestRefused', ...at, api: 'ListOffsets', error: result.error, from: asker.from },
+          event: { type: 'RequestRefused', ...at, api: 'ListOffsets', error: result.error, from: requester.from },
         });
       }
-      return answer(asked.partitionIndex, result);
+      return partitionResponse(requested.partitionIndex, result);
     }),
   }));
   scope.effects.push({ type: 'respond', requestId, api: 'ListOffsets', body: { throttleTimeMs: 0, topics } });
@@ -56,7 +56,7 @@ export function onListOffsets(
 }
 
 /** Determines the requester's visibility: committed offsets for a consumer and the log end for a follower. */
-function askerOf(frame: RequestFrameOf<'ListOffsets'>, codecs: Codecs): Asker {
+function requesterOf(frame: RequestFrameOf<'ListOffsets'>, codecs: Codecs): Requester {
   const { replicaId, isolationLevel } = frame.body;
   const onlyLeader = replicaId !== DEBUGGING_REPLICA_ID;
   if (replicaId !== CONSUMER_REPLICA_ID)
@@ -72,20 +72,23 @@ function askerOf(frame: RequestFrameOf<'ListOffsets'>, codecs: Codecs): Asker {
 function lookUp(
   state: BrokerState,
   topic: string,
-  asked: ListOffsetsRequestListOffsetsPartition,
-  asker: Asker,
+  requested: ListOffsetsRequestListOffsetsPartition,
+  requester: Requester,
 ): Lookup {
-  const partition = getPartition(state, partitionKey(topic, asked.partitionIndex));
-  if (partition === null) return { error: notHostedError(state, topic, asked.partitionIndex) };
-  const error = checkAccess(partition, { currentLeaderEpoch: asked.currentLeaderEpoch, onlyLeader: asker.onlyLeader });
-  return error === null ? fetchOffset(partition, asked.timestamp, asker) : { error };
+  const partition = getPartition(state, partitionKey(topic, requested.partitionIndex));
+  if (partition === null) return { error: notHostedError(state, topic, requested.partitionIndex) };
+  const error = checkAccess(partition, {
+    currentLeaderEpoch: requested.currentLeaderEpoch,
+    onlyLeader: requester.onlyLeader,
+  });
+  return error === null ? fetchOffset(partition, requested.timestamp, requester) : { error };
 }
 
 /**
  * Looks up an offset by timestamp (Partition.fetchOffsetForTimestamp). A new leader withholds the latest offset from
  * clients until its high watermark reaches the epoch start, because committed records may still lie above it.
  */
-function fetchOffset(partition: Partition, timestampMs: number, { bound, codecs }: Asker): Lookup {
+function fetchOffset(partition: Partition, timestampMs: number, { bound, codecs }: Requester): Lookup {
   const { log, role } = partition;
   const end = lastFetchable(partition, bound);
   const lagging = bound !== 'logEnd' && role.kind === 'leader' && role.epochStartOffset > log.highWatermark;
@@ -115,7 +118,7 @@ function lastFetchable(partition: Partition, bound: Bound): number {
   }
 }
 
-function answer(partitionIndex: number, result: Lookup): ListOffsetsResponseListOffsetsPartitionResponse {
+function partitionResponse(partitionIndex: number, result: Lookup): ListOffsetsResponseListOffsetsPartitionResponse {
   const found = result.error === null ? result.found : null;
   return {
     partitionIndex,

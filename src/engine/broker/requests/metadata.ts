@@ -14,8 +14,14 @@ import {
   type MetadataResponseMetadataResponseTopic,
 } from '../../protocol/generated/metadata-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { creatableTopic, createTopics, endCreation, errorAfterCreation, uncreatable } from './auto-topic-creation.ts';
-import { topicNameProblem } from '../metadata/topic-name.ts';
+import {
+  creatableTopic,
+  createTopics,
+  endCreation,
+  errorAfterCreation,
+  uncreatableTopicErrors,
+} from './auto-topic-creation.ts';
+import { validateTopicName } from '../metadata/topic-name.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope, TopicsCreated } from '../contract/contract.ts';
 import {
@@ -44,12 +50,12 @@ export function onMetadata(
   scope: BrokerScope,
 ): BrokerState {
   const missing = missingTopics(state, frame.body);
-  if (missing.length === 0) return answer(state, requestId, { frame, errors: NO_ERRORS }, scope);
-  const refused = uncreatable(state, missing);
+  if (missing.length === 0) return respond(state, requestId, { frame, errors: NO_ERRORS }, scope);
+  const refused = uncreatableTopicErrors(state, missing);
   const topics = missing
     .filter((name) => refused[name] === undefined)
     .map((name) => creatableTopic(name, state.config));
-  if (topics.length === 0) return answer(state, requestId, { frame, errors: refused }, scope);
+  if (topics.length === 0) return respond(state, requestId, { frame, errors: refused }, scope);
   return createTopics(state, topics, { type: 'metadata', requestId, frame, refused }, scope);
 }
 
@@ -77,42 +83,42 @@ export function onTopicsCreated(
 ): BrokerState {
   const { state: next, ended } = endCreation(state, creation);
   if (ended === null) return state;
-  const { asker } = ended;
-  if (asker.type === 'answer') scope.effects.push(asker.answer);
-  if (asker.type !== 'metadata') return next;
+  const { requester } = ended;
+  if (requester.type === 'answer') scope.effects.push(requester.answer);
+  if (requester.type !== 'metadata') return next;
   const errors = {
-    ...asker.refused,
+    ...requester.refused,
     ...Object.fromEntries(results.map(({ topic, error }) => [topic, errorAfterCreation(error)])),
   };
-  return answer(next, asker.requestId, { frame: asker.frame, errors }, scope);
+  return respond(next, requester.requestId, { frame: requester.frame, errors }, scope);
 }
 
 /** Sends the Metadata response. `errors` holds the results of auto-creation. */
-function answer(
+function respond(
   state: BrokerState,
   requestId: number,
-  asked: { readonly frame: RequestFrameOf<'Metadata'>; readonly errors: TopicErrors },
+  requested: { readonly frame: RequestFrameOf<'Metadata'>; readonly errors: TopicErrors },
   scope: BrokerScope,
 ): BrokerState {
   scope.effects.push({
     type: 'respond',
     requestId,
     api: 'Metadata',
-    body: metadataBody(state, asked.frame.body.topics, asked.errors),
+    body: metadataBody(state, requested.frame.body.topics, requested.errors),
   });
   return state;
 }
 
 function metadataBody(
   state: BrokerState,
-  asked: readonly MetadataRequestMetadataRequestTopic[] | null,
+  requested: readonly MetadataRequestMetadataRequestTopic[] | null,
   errors: TopicErrors,
 ): MetadataResponse {
   const { metadata } = state;
   const topics =
-    asked === null
+    requested === null
       ? mapKeys(metadata.topics).map((name) => topicByName(metadata, name))
-      : asked.map((topic) => topicAsked(metadata, topic, errors));
+      : requested.map((topic) => requestedTopic(metadata, topic, errors));
   return metadataResponse({
     brokers: metadata.brokers.map((broker) => ({
       nodeId: broker.brokerId,
@@ -131,7 +137,7 @@ function withoutEpochs(topic: MetadataResponseMetadataResponseTopic): MetadataRe
   return { ...topic, partitions: topic.partitions.map((partition) => ({ ...partition, leaderEpoch: NO_EPOCH })) };
 }
 
-function topicAsked(
+function requestedTopic(
   metadata: MetadataCache,
   topic: MetadataRequestMetadataRequestTopic,
   errors: TopicErrors,
@@ -153,13 +159,13 @@ function topicByName(metadata: MetadataCache, name: string): MetadataResponseMet
   if (topic === null)
     return topicWithError(
       name,
-      topicNameProblem(name) === null ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION',
+      validateTopicName(name) === null ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION',
     );
   return metadataResponseMetadataResponseTopic({
     name,
     topicId: topic.topicId,
     isInternal: INTERNAL_TOPICS.includes(name),
-    partitions: partitionAnswers(metadata, topic),
+    partitions: partitionResponses(metadata, topic),
   });
 }
 
@@ -171,12 +177,15 @@ function topicWithError(name: string, error: ErrorName): MetadataResponseMetadat
   });
 }
 
-function partitionAnswers(metadata: MetadataCache, topic: TopicMetadata): MetadataResponseMetadataResponsePartition[] {
-  return partitionsOf(topic).map((partition) => partitionAnswer(metadata, partition));
+function partitionResponses(
+  metadata: MetadataCache,
+  topic: TopicMetadata,
+): MetadataResponseMetadataResponsePartition[] {
+  return partitionsOf(topic).map((partition) => partitionResponse(metadata, partition));
 }
 
 /** Builds one partition's metadata. A leader that is not alive is reported as no leader. */
-function partitionAnswer(
+function partitionResponse(
   metadata: MetadataCache,
   partition: PartitionMetadata,
 ): MetadataResponseMetadataResponsePartition {

@@ -21,32 +21,36 @@ export function onOffsetForLeaderEpoch(
   const from = replicaId >= 0 ? `broker-${replicaId}` : frame.clientId;
   const topics = frame.body.topics.map((topic) => ({
     topic: topic.topic,
-    partitions: topic.partitions.map((asked) => {
-      const error = accessError(state, topic.topic, asked);
-      if (error === null) return found(state, topic.topic, asked);
-      const at = { brokerId: state.identity.brokerId, topic: topic.topic, partition: asked.partition };
+    partitions: topic.partitions.map((requested) => {
+      const error = accessError(state, topic.topic, requested);
+      if (error === null) return epochEndResponse(state, topic.topic, requested);
+      const at = { brokerId: state.identity.brokerId, topic: topic.topic, partition: requested.partition };
       scope.effects.push({
         type: 'trace',
         event: { type: 'RequestRefused', ...at, api: 'OffsetForLeaderEpoch', error, from },
       });
-      return { errorCode: errorCode(error), partition: asked.partition, leaderEpoch: -1, endOffset: -1 };
+      return { errorCode: errorCode(error), partition: requested.partition, leaderEpoch: -1, endOffset: -1 };
     }),
   }));
   scope.effects.push({ type: 'respond', requestId, api: 'OffsetForLeaderEpoch', body: { throttleTimeMs: 0, topics } });
   return state;
 }
 
-type Asked = OffsetForLeaderEpochRequestOffsetForLeaderPartition;
+type RequestedPartition = OffsetForLeaderEpochRequestOffsetForLeaderPartition;
 
-function accessError(state: BrokerState, topic: string, asked: Asked): ErrorName | null {
-  const partition = getPartition(state, partitionKey(topic, asked.partition));
-  if (partition === null) return notHostedError(state, topic, asked.partition);
-  return checkAccess(partition, { currentLeaderEpoch: asked.currentLeaderEpoch, onlyLeader: true });
+function accessError(state: BrokerState, topic: string, requested: RequestedPartition): ErrorName | null {
+  const partition = getPartition(state, partitionKey(topic, requested.partition));
+  if (partition === null) return notHostedError(state, topic, requested.partition);
+  return checkAccess(partition, { currentLeaderEpoch: requested.currentLeaderEpoch, onlyLeader: true });
 }
 
-function found(state: BrokerState, topic: string, asked: Asked): OffsetForLeaderEpochResponseEpochEndOffset {
-  const partition = getPartition(state, partitionKey(topic, asked.partition));
+function epochEndResponse(
+  state: BrokerState,
+  topic: string,
+  requested: RequestedPartition,
+): OffsetForLeaderEpochResponseEpochEndOffset {
+  const partition = getPartition(state, partitionKey(topic, requested.partition));
   const end =
-    partition === null ? { leaderEpoch: -1, endOffset: -1 } : endOffsetForEpoch(partition.log, asked.leaderEpoch);
-  return { errorCode: 0, partition: asked.partition, leaderEpoch: end.leaderEpoch, endOffset: end.endOffset };
+    partition === null ? { leaderEpoch: -1, endOffset: -1 } : endOffsetForEpoch(partition.log, requested.leaderEpoch);
+  return { errorCode: 0, partition: requested.partition, leaderEpoch: end.leaderEpoch, endOffset: end.endOffset };
 }

@@ -14,7 +14,7 @@ import {
   produce,
   request,
   responseTo,
-  tellLeader,
+  sendLeaderAndIsr,
   TOPIC,
   type TestBroker,
 } from '../test-support.ts';
@@ -61,7 +61,7 @@ describe('ListOffsets', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     produce(leader, 1);
-    tellLeader(leader, { leader: 1, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    sendLeaderAndIsr(leader, { leader: 1, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
     expect(listOffset(leader, -1).error).toBe(errorCode('OFFSET_NOT_AVAILABLE'));
     expect(listOffset(leader, 1).error).toBe(errorCode('OFFSET_NOT_AVAILABLE'));
     expect(listOffset(leader, -1, { replicaId: 2 })).toEqual({ error: 0, offset: 1, epoch: 1 });
@@ -95,7 +95,7 @@ describe('OffsetForLeaderEpoch', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1]);
     produce(leader, 1);
-    tellLeader(leader, { leader: 1, replicas: [1], leaderEpoch: 4, partitionEpoch: 1 });
+    sendLeaderAndIsr(leader, { leader: 1, replicas: [1], leaderEpoch: 4, partitionEpoch: 1 });
     produce(leader, 1);
     expect(endOfEpoch(leader, 0)).toEqual({ error: 0, epoch: 0, end: 1 });
     expect(endOfEpoch(leader, 2)).toEqual({ error: 0, epoch: 0, end: 1 });

@@ -13,8 +13,8 @@ import {
   produceNow,
   request,
   responseTo,
-  tellLeader,
-  tellMetadata,
+  sendLeaderAndIsr,
+  sendUpdateMetadata,
   testBatch,
   TOPIC,
 } from '../test-support.ts';
@@ -37,9 +37,9 @@ describe('Produce', () => {
     makeLeader(leader, [1]);
     const fine = produce(leader, 0);
     expect(leader.effects).toContainEqual({ type: 'finish', requestId: fine });
-    tellLeader(leader, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
-    tellMetadata(leader, [1, 2]);
-    tellLeader(leader, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    sendLeaderAndIsr(leader, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    sendUpdateMetadata(leader, [1, 2]);
+    sendLeaderAndIsr(leader, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
     const refused = produce(leader, 0);
     expect(leader.effects).toContainEqual({ type: 'closeRequest', requestId: refused });
     expect(leader.effects.some((effect) => effect.type === 'respond')).toBe(false);
@@ -122,7 +122,7 @@ describe('Produce', () => {
     const leader = newTestBroker(1);
     makeLeader(leader, [1, 2]);
     const id = produce(leader, -1);
-    tellLeader(leader, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    sendLeaderAndIsr(leader, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
     expect(produceError(leader.effects, id)).toBe(errorCode('NOT_LEADER_OR_FOLLOWER'));
   });
 

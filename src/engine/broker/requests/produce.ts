@@ -11,7 +11,7 @@ import {
   notHostedError,
   partitionKey,
   putPartition,
-  replicationFacts,
+  replicationContext,
   withDelayedProduce,
   type BrokerState,
 } from '../state/broker-state.ts';
@@ -24,7 +24,7 @@ import { maybeIncrementLeaderHighWatermark } from '../partition/high-watermark.t
 import { isUnderMinIsr, withLog, type Partition } from '../partition/partition.ts';
 import { traceAppend } from '../partition/trace-append.ts';
 import { INTERNAL_TOPICS } from './internal-topics.ts';
-import { finishProduce, produceResult } from '../responses/produce-answer.ts';
+import { finishProduce, produceResult } from '../responses/produce-response.ts';
 
 const ADMIN_CLIENT_ID = '__admin_client';
 /** The batch-level errors for which Kafka does not report the log start offset (ReplicaManager.appendToLocalLog). */
@@ -58,10 +58,10 @@ export interface RecordsToAppend {
   readonly timeoutMs: number;
   readonly topicData: readonly ProduceRequestTopicProduceData[];
   /** The partitions that are rejected regardless of their records. */
-  readonly refused?: readonly RefusedRecords[];
+  readonly refused?: readonly RejectedRecords[];
 }
 
-export interface RefusedRecords {
+export interface RejectedRecords {
   readonly topic: string;
   readonly partition: number;
   readonly error: ErrorName;
@@ -82,8 +82,8 @@ export function appendRecords(state: BrokerState, records: RecordsToAppend, scop
       const produce = { topic: topic.name, data, acks, requester };
       const refused = records.refused?.find((each) => each.topic === topic.name && each.partition === data.index);
       if (refused !== undefined) {
-        const refusal = { error: refused.error, logStartOffset: -1, errorMessage: refused.message };
-        statuses.push(refusedStatus(produce, partitionKey(topic.name, data.index), refusal));
+        const rejection = { error: refused.error, logStartOffset: -1, errorMessage: refused.message };
+        statuses.push(errorStatus(produce, partitionKey(topic.name, data.index), rejection));
         continue;
       }
       const outcome = producePartition(next, produce, scope);
@@ -92,13 +92,13 @@ export function appendRecords(state: BrokerState, records: RecordsToAppend, scop
       if (outcome.appended !== null) appended.push(outcome.appended);
     }
   }
-  next = answerOrPark(next, records, statuses, scope);
+  next = respondOrDelay(next, records, statuses, scope);
   for (const { key, highWatermarkMoved } of appended)
     next = highWatermarkMoved ? completeAllOperations(next, key, scope) : completeFetches(next, key, scope);
   return next;
 }
 
-function answerOrPark(
+function respondOrDelay(
   state: BrokerState,
   { requester, acks, timeoutMs }: RecordsToAppend,
   appended: readonly ProduceStatus[],
@@ -148,9 +148,9 @@ function producePartition(state: BrokerState, produce: PartitionProduce, scope: 
   if (error !== null || partition === null)
     return {
       state,
-      status: refusedStatus(produce, key, {
+      status: errorStatus(produce, key, {
         error: error ?? 'NOT_LEADER_OR_FOLLOWER',
-        logStartOffset: startAfter(error, partition),
+        logStartOffset: logStartOffsetForError(error, partition),
       }),
       appended: null,
     };
@@ -164,16 +164,16 @@ function producePartition(state: BrokerState, produce: PartitionProduce, scope: 
   const written = withLog(partition, result.log);
   if (result.error !== null) {
     // An error message is included only with record-level errors.
-    const refusal = {
+    const rejection = {
       error: wireError(result.error),
       logStartOffset: BATCH_ERRORS.includes(result.error) ? -1 : result.log.logStartOffset,
       errorMessage: result.recordErrors.length > 0 ? result.message : null,
       recordErrors: result.recordErrors,
     };
-    return { state: putPartition(state, written), status: refusedStatus(produce, key, refusal), appended: null };
+    return { state: putPartition(state, written), status: errorStatus(produce, key, rejection), appended: null };
   }
   traceAppend(written, result.info, state.identity.brokerId, scope, data.records?.[0]);
-  const advanced = maybeIncrementLeaderHighWatermark(written, replicationFacts(state), scope);
+  const advanced = maybeIncrementLeaderHighWatermark(written, replicationContext(state), scope);
   const status = appendedStatus(produce, key, result.info, acks);
   return { state: putPartition(state, advanced), status, appended: { key, highWatermarkMoved: advanced !== written } };
 }
@@ -195,7 +195,7 @@ function mayWriteInternalTopics(requester: ProduceRequester): boolean {
 }
 
 /** Returns the log start offset for an error response. Kafka reports it only if the request reached the log. */
-function startAfter(error: ErrorName | null, partition: Partition | null): number {
+function logStartOffsetForError(error: ErrorName | null, partition: Partition | null): number {
   return error === 'NOT_ENOUGH_REPLICAS' && partition !== null ? partition.log.logStartOffset : -1;
 }
 
@@ -204,22 +204,22 @@ function wireError(error: AppendError): ErrorName {
   return error === 'UNEXPECTED_APPEND_OFFSET' || error === 'OFFSETS_OUT_OF_ORDER' ? 'UNKNOWN_SERVER_ERROR' : error;
 }
 
-interface Refusal {
+interface Rejection {
   readonly error: ErrorName;
   readonly logStartOffset: number;
   readonly errorMessage?: string | null;
   readonly recordErrors?: readonly { readonly batchIndex: number; readonly message: string }[];
 }
 
-function refusedStatus(produce: PartitionProduce, key: string, refusal: Refusal): ProduceStatus {
-  const recordErrors = (refusal.recordErrors ?? []).map((each) => ({
+function errorStatus(produce: PartitionProduce, key: string, rejection: Rejection): ProduceStatus {
+  const recordErrors = (rejection.recordErrors ?? []).map((each) => ({
     batchIndex: each.batchIndex,
     batchIndexErrorMessage: each.message,
   }));
   const response = produceResult(produce.data.index, {
-    errorCode: errorCode(refusal.error),
-    logStartOffset: refusal.logStartOffset,
-    errorMessage: refusal.errorMessage ?? null,
+    errorCode: errorCode(rejection.error),
+    logStartOffset: rejection.logStartOffset,
+    errorMessage: rejection.errorMessage ?? null,
     recordErrors,
   });
   return { key, topic: produce.topic, partition: produce.data.index, requiredOffset: -1, acksPending: false, response };

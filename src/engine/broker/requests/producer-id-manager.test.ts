@@ -6,13 +6,13 @@ import { initProducerIdRequest } from '../../protocol/generated/init-producer-id
 import type { ResponseBodies } from '../../protocol/generated/apis.ts';
 import {
   acceptConnection,
-  answer,
+  respondTo,
   connects,
   newTestBroker,
   request,
   responseTo,
   sentRequests,
-  tellMetadata,
+  sendUpdateMetadata,
   type TestBroker,
 } from '../test-support.ts';
 
@@ -26,21 +26,21 @@ function initProducerId(broker: TestBroker): ResponseBodies['InitProducerId'] {
 describe('producer ids', () => {
   test('makes the first producer retry while it fetches a block, then issues ids in sequence', () => {
     const broker = newTestBroker(2);
-    tellMetadata(broker, [1, 2]);
+    sendUpdateMetadata(broker, [1, 2]);
     expect(initProducerId(broker).errorCode).toBe(errorCode('COORDINATOR_LOAD_IN_PROGRESS'));
     const to = connects(broker.effects)[0];
     if (to === undefined) throw new Error('a connection to the controller expected');
     expect(to).toMatchObject({ owner: 'producer-ids', host: 'b1' });
     const [versions] = sentRequests(acceptConnection(broker, to));
     if (versions === undefined) throw new Error('ApiVersions expected');
-    const [allocate] = sentRequests(answer(broker, to, versions.frame, 'ApiVersions', apiVersionsResponse()));
+    const [allocate] = sentRequests(respondTo(broker, to, versions.frame, 'ApiVersions', apiVersionsResponse()));
     if (allocate === undefined) throw new Error('AllocateProducerIds expected');
     expect(allocate.frame).toMatchObject({
       api: 'AllocateProducerIds',
       clientId: '2',
       body: { brokerId: 2, brokerEpoch: 102 },
     });
-    answer(
+    respondTo(
       broker,
       to,
       allocate.frame,

@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { copyBroker } from '../state/broker-state.ts';
 import type { SystemInput } from '../../kernel/system.ts';
 import type { BrokerId } from '../../kernel/units.ts';
@@ -31,7 +31,7 @@ export function generateProducerId(
   const { manager, producerId } = claimId(state.producerIds);
   const wantsMore = producerId === null || isPrefetchTarget(manager.current, producerId);
   const producerIds = wantsMore ? requestBlock(manager, state, scope) : manager;
-  return { state: changed(copyBroker(state), { producerIds }), producerId };
+  return { state: assignFields(copyBroker(state), { producerIds }), producerId };
 }
 
 function claimId(manager: ProducerIdManager): {
@@ -84,13 +84,13 @@ export function onProducerIdInput(
   );
   const manager: ProducerIdManager = { ...state.producerIds, channel };
   if (response === null || response.api !== 'AllocateProducerIds')
-    return changed(copyBroker(state), { producerIds: manager });
+    return assignFields(copyBroker(state), { producerIds: manager });
   const { body } = response;
   if (errorName(body.errorCode) !== 'NONE')
-    return changed(copyBroker(state), {
+    return assignFields(copyBroker(state), {
       producerIds: { ...manager, retryAtMs: scope.context.nowMs + RETRY_BACKOFF_MS },
     });
-  return changed(copyBroker(state), {
+  return assignFields(copyBroker(state), {
     producerIds: { ...manager, next: { firstId: body.producerIdStart, size: body.producerIdLen, claimed: 0 } },
   });
 }

@@ -9,18 +9,18 @@ export interface LeaderIdAndEpoch {
   readonly leaderEpoch: LeaderEpoch;
 }
 
-const NOBODY: LeaderIdAndEpoch = { leaderId: NO_LEADER, leaderEpoch: NO_EPOCH };
+const UNKNOWN_LEADER: LeaderIdAndEpoch = { leaderId: NO_LEADER, leaderEpoch: NO_EPOCH };
 
 /**
  * Returns the leader according to the hosted replica, or else the metadata cache (KafkaApis.getCurrentLeader). Without
  * leader epoch fencing, no leader is reported.
  */
 export function currentLeader(state: BrokerState, topic: string, partition: PartitionId): LeaderIdAndEpoch {
-  if (!state.features.fencesLeaderEpochs) return NOBODY;
+  if (!state.features.fencesLeaderEpochs) return UNKNOWN_LEADER;
   const hosted = getPartition(state, partitionKey(topic, partition));
   if (hosted !== null) return { leaderId: leaderOf(hosted, state.identity.brokerId), leaderEpoch: hosted.leaderEpoch };
   const known = findPartition(state.metadata, topic, partition);
-  return known === null ? NOBODY : { leaderId: known.leader, leaderEpoch: known.leaderEpoch };
+  return known === null ? UNKNOWN_LEADER : { leaderId: known.leader, leaderEpoch: known.leaderEpoch };
 }
 
 export interface NodeEndpoint {

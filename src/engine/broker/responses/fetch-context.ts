@@ -1,12 +1,12 @@
 import type { FetchRequest } from '../../protocol/generated/fetch-request.ts';
 import { FINAL_SESSION_EPOCH, isFullFetch, nextSessionEpoch, NO_SESSION } from '../../protocol/fetch-metadata.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { copyBroker, getPartition, partitionKey, putPartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { topicNameOf } from '../metadata/metadata-cache.ts';
 import type { FetchContext } from '../state/delayed-operations.ts';
-import { settleFetchTimes } from '../partition/follower-replica.ts';
+import { detachFromSession } from '../partition/follower-replica.ts';
 import { withFollower, withRole } from '../partition/partition.ts';
 import {
   copySession,
@@ -14,14 +14,14 @@ import {
   updatePartitions,
   type FetchedPartition,
   type FetchSession,
-  type NamePartition,
+  type PartitionNameResolver,
 } from '../fetch-sessions/fetch-session.ts';
 import {
   addSession,
   countEviction,
   findSession,
-  inNextShard,
-  makeRoom,
+  advanceShard,
+  chooseEviction,
   putSession,
   removeSession,
   type NewSession,
@@ -60,7 +60,7 @@ export function openFetch(state: BrokerState, frame: RequestFrameOf<'Fetch'>): O
   if (session.epoch !== body.sessionEpoch) return { error: 'INVALID_FETCH_SESSION_EPOCH' };
   if (session.usesTopicIds !== usesTopicIds) return { error: 'FETCH_SESSION_TOPIC_ID_ERROR' };
   const partitions = resolveNames(updatePartitions(session, body, name), name);
-  const settled = body.forgottenTopicsData.length === 0 ? state : leaveForgotten(state, session, partitions);
+  const settled = body.forgottenTopicsData.length === 0 ? state : detachForgottenPartitions(state, session, partitions);
   if (partitions.length === 0)
     return { error: null, state: closeSession(settled, session), context: SESSIONLESS, partitions };
   return {
@@ -78,7 +78,7 @@ function closeNamedSession(state: BrokerState, body: FetchRequest): BrokerState 
 }
 
 function withPartitions(session: FetchSession, partitions: readonly FetchedPartition[]): FetchSession {
-  return partitions === session.partitions ? session : changed(copySession(session), { partitions });
+  return partitions === session.partitions ? session : assignFields(copySession(session), { partitions });
 }
 
 /** Updates the session's last-used time and advances its expected epoch. */
@@ -87,7 +87,7 @@ export function touchSession(
   session: FetchSession,
   scope: BrokerScope,
 ): { readonly state: BrokerState; readonly context: FetchContext } {
-  const used = changed(copySession(session), {
+  const used = assignFields(copySession(session), {
     lastUsedMs: scope.context.nowMs,
     epoch: nextSessionEpoch(session.epoch),
   });
@@ -96,7 +96,7 @@ export function touchSession(
   return { state: next, context: { kind: 'incremental', session: used } };
 }
 
-function nameById(state: BrokerState): NamePartition {
+function nameById(state: BrokerState): PartitionNameResolver {
   return ({ topicId }, partition) => {
     const topic = topicNameOf(state.metadata, topicId);
     return topic === null ? UNKNOWN_TOPIC : { topic, key: partitionKey(topic, partition) };
@@ -116,14 +116,21 @@ function nameByTopic(
  * Resolves topic ids that have reached the metadata cache since the last fetch
  * (CachedPartition.maybeResolveUnknownName).
  */
-function resolveNames(partitions: readonly FetchedPartition[], name: NamePartition): readonly FetchedPartition[] {
+function resolveNames(
+  partitions: readonly FetchedPartition[],
+  name: PartitionNameResolver,
+): readonly FetchedPartition[] {
   if (!partitions.some((partition) => partition.key === '')) return partitions;
   return partitions.map((partition) =>
     partition.key === '' ? { ...partition, ...name(partition, partition.fetch.partition) } : partition,
   );
 }
 
-function leaveForgotten(state: BrokerState, session: FetchSession, left: readonly FetchedPartition[]): BrokerState {
+function detachForgottenPartitions(
+  state: BrokerState,
+  session: FetchSession,
+  left: readonly FetchedPartition[],
+): BrokerState {
   if (!session.privileged) return state;
   const keys = new Set(left.map((partition) => partition.key));
   let next = state;
@@ -140,14 +147,14 @@ export function leaveSession(state: BrokerState, sessionId: number, key: string)
   const follower = role.followers.find((each) => each.fetchSessionId === sessionId);
   return follower === undefined
     ? state
-    : putPartition(state, withRole(partition, withFollower(role, settleFetchTimes(follower, state.fetchSessions))));
+    : putPartition(state, withRole(partition, withFollower(role, detachFromSession(follower, state.fetchSessions))));
 }
 
 export function closeSession(state: BrokerState, session: FetchSession): BrokerState {
   let next = state;
   if (session.privileged)
     for (const partition of session.partitions) next = leaveSession(next, session.sessionId, partition.key);
-  return changed(copyBroker(next), { fetchSessions: removeSession(next.fetchSessions, session.sessionId) });
+  return assignFields(copyBroker(next), { fetchSessions: removeSession(next.fetchSessions, session.sessionId) });
 }
 
 /**
@@ -159,18 +166,18 @@ export function createSession(
   wanted: NewSession,
   scope: BrokerScope,
 ): { readonly state: BrokerState; readonly sessionId: number } {
-  const facts = { nowMs: scope.context.nowMs, slots: state.config.maxIncrementalFetchSessionCacheSlots };
-  const room = makeRoom(state.fetchSessions, wanted, facts);
-  if (room === 'refused')
+  const params = { nowMs: scope.context.nowMs, slots: state.config.maxIncrementalFetchSessionCacheSlots };
+  const eviction = chooseEviction(state.fetchSessions, wanted, params);
+  if (eviction === 'refused')
     return {
-      state: changed(copyBroker(state), { fetchSessions: inNextShard(state.fetchSessions) }),
+      state: assignFields(copyBroker(state), { fetchSessions: advanceShard(state.fetchSessions) }),
       sessionId: NO_SESSION,
     };
-  const cleared = room === 'free' ? state : closeSession(state, room);
+  const cleared = eviction === 'free' ? state : closeSession(state, eviction);
   const { cache, sessionId } = addSession(
-    room === 'free' ? cleared.fetchSessions : countEviction(cleared.fetchSessions),
+    eviction === 'free' ? cleared.fetchSessions : countEviction(cleared.fetchSessions),
     wanted,
     scope,
   );
-  return { state: changed(copyBroker(cleared), { fetchSessions: cache }), sessionId };
+  return { state: assignFields(copyBroker(cleared), { fetchSessions: cache }), sessionId };
 }

@@ -47,7 +47,7 @@ export interface ReadLimits {
 const NO_RECORDS: readonly Uint8Array[] = [];
 
 type FoundRecords = Pick<ReadData, 'batches' | 'sizeBytes' | 'path' | 'position'>;
-const NOTHING: FoundRecords = { batches: NO_RECORDS, sizeBytes: 0, path: '', position: 0 };
+const EMPTY_READ: FoundRecords = { batches: NO_RECORDS, sizeBytes: 0, path: '', position: 0 };
 
 /**
  * Validates one partition in Kafka's order and reads complete batches without changing state
@@ -55,15 +55,15 @@ const NOTHING: FoundRecords = { batches: NO_RECORDS, sizeBytes: 0, path: '', pos
  */
 export function readPartition(
   state: BrokerState,
-  asked: FetchedPartition,
+  requested: FetchedPartition,
   params: FetchParams,
   limits: ReadLimits,
 ): PartitionRead {
-  const { fetch } = asked;
-  const partition = getPartition(state, asked.key);
-  if (partition === null) return refusedRead(notHostedError(state, asked.topic, fetch.partition));
-  const error = fetchError(partition, asked, params);
-  if (error !== null) return refusedRead(error);
+  const { fetch } = requested;
+  const partition = getPartition(state, requested.key);
+  if (partition === null) return failedRead(notHostedError(state, requested.topic, fetch.partition));
+  const error = fetchError(partition, requested, params);
+  if (error !== null) return failedRead(error);
   const { log } = partition;
   const preferred = findPreferredReadReplica(state, partition, {
     rackId: params.rackId,
@@ -72,7 +72,7 @@ export function readPartition(
   if (preferred !== NO_PREFERRED_REPLICA) return readResult(log, { preferredReadReplica: preferred });
   if (fetch.lastFetchedEpoch !== NO_FETCHED_EPOCH) {
     const divergence = compareEpochs(log, fetch);
-    if (divergence === 'unknown') return refusedRead('OFFSET_OUT_OF_RANGE');
+    if (divergence === 'unknown') return failedRead('OFFSET_OUT_OF_RANGE');
     if (divergence !== null) return readResult(log, { divergingEpoch: divergence });
   }
   const maxBytes = Math.min(fetch.partitionMaxBytes, limits.maxBytes);
@@ -82,7 +82,7 @@ export function readPartition(
     upperBound: upperBound(log, params.isolation),
     minOneMessage: limits.minOneMessage,
   });
-  if (read.error !== null) return refusedRead(read.error);
+  if (read.error !== null) return failedRead(read.error);
   if (read.sizeBytes > 0 && shouldLeaderThrottle(state, partition, params.replicaId, limits.nowMs))
     return readResult(log, {});
   return readResult(log, {
@@ -95,25 +95,25 @@ export function readPartition(
  * Returns whether a session partition has no new records or offsets to report. This is the fast path for most
  * partitions of most fetches.
  */
-export function hasNoNews(partition: Partition, asked: FetchedPartition, params: FetchParams): boolean {
+export function isUnchanged(partition: Partition, requested: FetchedPartition, params: FetchParams): boolean {
   const { log } = partition;
-  const { fetchOffset, lastFetchedEpoch } = asked.fetch;
+  const { fetchOffset, lastFetchedEpoch } = requested.fetch;
   return (
-    asked.highWatermark === log.highWatermark &&
-    asked.logStartOffset === log.logStartOffset &&
+    requested.highWatermark === log.highWatermark &&
+    requested.logStartOffset === log.logStartOffset &&
     fetchOffset === upperBound(log, params.isolation) &&
     (lastFetchedEpoch === NO_FETCHED_EPOCH || lastFetchedEpoch === latestLeaderEpoch(log)) &&
     // A leader checks for a closer replica on every fetch.
     (params.rackId === '' || partition.role.kind !== 'leader') &&
-    fetchError(partition, asked, params) === null
+    fetchError(partition, requested, params) === null
   );
 }
 
-function fetchError(partition: Partition, asked: FetchedPartition, params: FetchParams): ErrorName | null {
-  const { fetch } = asked;
+function fetchError(partition: Partition, requested: FetchedPartition, params: FetchParams): ErrorName | null {
+  const { fetch } = requested;
   // The topic may have been deleted and recreated.
   const logTopicId = partition.log.topicId;
-  if (logTopicId !== null && asked.topicId !== ZERO_UUID && asked.topicId !== logTopicId)
+  if (logTopicId !== null && requested.topicId !== ZERO_UUID && requested.topicId !== logTopicId)
     return 'INCONSISTENT_TOPIC_ID';
   const error = checkAccess(partition, { currentLeaderEpoch: fetch.currentLeaderEpoch, onlyLeader: params.onlyLeader });
   if (error !== null || !isFromFollower(params) || partition.role.kind !== 'leader') return error;
@@ -165,7 +165,7 @@ interface Found {
 
 function readResult(
   log: LogState,
-  { read = NOTHING, divergingEpoch, preferredReadReplica, abortedTransactions: aborted }: Found,
+  { read = EMPTY_READ, divergingEpoch, preferredReadReplica, abortedTransactions: aborted }: Found,
 ): PartitionRead {
   const { sizeBytes } = read;
   return {
@@ -184,7 +184,7 @@ function readResult(
   };
 }
 
-export function refusedRead(error: ErrorName): PartitionRead {
+export function failedRead(error: ErrorName): PartitionRead {
   return {
     error,
     highWatermark: -1,

@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { fetchResponseCodec, type FetchResponsePartitionData } from '../../protocol/generated/fetch-response.ts';
 import { copyBroker, getPartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
@@ -9,19 +9,19 @@ import {
   isFromFollower,
   type DelayedFetch,
   type FetchParams,
-  type RefusedPartition,
+  type RejectedPartition,
 } from '../state/delayed-operations.ts';
 import { hasQuota, isThrottled, recordTransfer } from '../quotas/throttling.ts';
 import { NO_PREFERRED_REPLICA } from './preferred-read-replica.ts';
 import {
-  answeredPartitions,
+  buildPartitionResponses,
   fetchResponseOf,
   sendFiles,
   sessionErrorResponse,
-  type AnsweredPartition,
-  type FetchReading,
+  type PartitionResponse,
+  type FetchReadState,
   type FoundPartition,
-} from './fetch-answer.ts';
+} from './fetch-response-builder.ts';
 
 const FIRST_VERSION_WITH_TOPIC_IDS = 13;
 const LENGTH_PREFIX_BYTES = 4;
@@ -30,13 +30,13 @@ const LENGTH_PREFIX_BYTES = 4;
 export function respondToFetch(
   state: BrokerState,
   fetch: Pick<DelayedFetch, 'requestId' | 'params' | 'context' | 'refused'>,
-  reading: FetchReading,
+  reading: FetchReadState,
   scope: BrokerScope,
 ): BrokerState {
   const { requestId, context, params } = fetch;
   if (context.kind === 'incremental')
     return respondInSession(state, requestId, { session: context.session, refused: fetch.refused, reading }, scope);
-  const answers = answeredPartitions(state, reading.found, fetch);
+  const entries = buildPartitionResponses(state, reading.found, fetch);
   let next = state;
   let sessionId = 0;
   if (context.kind === 'full') {
@@ -44,13 +44,13 @@ export function respondToFetch(
     const wanted = {
       privileged: isFromFollower(params),
       usesTopicIds,
-      partitions: answers.map(({ asked, data }) => toldOf(asked, data)),
+      partitions: entries.map(({ asked, data }) => withSentOffsets(asked, data)),
     };
     ({ state: next, sessionId } = createSession(state, wanted, scope));
   }
   sendFiles(reading, scope);
-  scope.effects.push({ type: 'respond', requestId, api: 'Fetch', body: fetchResponseOf(next, sessionId, answers) });
-  return countThrottled(next, answers, params, scope);
+  scope.effects.push({ type: 'respond', requestId, api: 'Fetch', body: fetchResponseOf(next, sessionId, entries) });
+  return countThrottled(next, entries, params, scope);
 }
 
 /**
@@ -59,12 +59,12 @@ export function respondToFetch(
  */
 function countThrottled(
   state: BrokerState,
-  answers: readonly AnsweredPartition[],
+  entries: readonly PartitionResponse[],
   params: FetchParams,
   scope: BrokerScope,
 ): BrokerState {
   if (!isFromFollower(params) || !hasQuota(state, 'leader')) return state;
-  const throttled = answers.filter(({ asked }) => {
+  const throttled = entries.filter(({ asked }) => {
     const partition = getPartition(state, asked.key);
     return partition !== null && isThrottled(partition, 'leader', state.identity.brokerId);
   });
@@ -76,10 +76,10 @@ function countThrottled(
   );
 }
 
-interface SessionAnswer {
+interface SessionResult {
   readonly session: FetchSession;
-  readonly refused: readonly RefusedPartition[];
-  readonly reading: FetchReading;
+  readonly refused: readonly RejectedPartition[];
+  readonly reading: FetchReadState;
 }
 
 /**
@@ -89,34 +89,36 @@ interface SessionAnswer {
 function respondInSession(
   state: BrokerState,
   requestId: number,
-  answer: SessionAnswer,
+  result: SessionResult,
   scope: BrokerScope,
 ): BrokerState {
-  const { session, refused, reading } = answer;
+  const { session, refused, reading } = result;
   const cached = findSession(state.fetchSessions, session.sessionId);
   if (cached !== null && cached.epoch !== session.epoch) {
     const body = { ...sessionErrorResponse('INVALID_FETCH_SESSION_EPOCH'), sessionId: session.sessionId };
     scope.effects.push({ type: 'respond', requestId, api: 'Fetch', body });
     return state;
   }
-  const news = answeredPartitions(state, reading.found.filter(isNews), { refused, params: reading.params });
+  const updates = buildPartitionResponses(state, reading.found.filter(hasChanges), { refused, params: reading.params });
   sendFiles(reading, scope);
   scope.effects.push({
     type: 'respond',
     requestId,
     api: 'Fetch',
-    body: fetchResponseOf(state, session.sessionId, news),
+    body: fetchResponseOf(state, session.sessionId, updates),
   });
-  const counted = countThrottled(state, news, reading.params, scope);
-  if (cached === null || news.length === 0) return counted;
-  const told = changed(copySession(session), { partitions: withNews(session.partitions, news, refused) });
+  const counted = countThrottled(state, updates, reading.params, scope);
+  if (cached === null || updates.length === 0) return counted;
+  const unserved = assignFields(copySession(session), {
+    partitions: applySentOffsets(session.partitions, updates, refused),
+  });
   const next = copyBroker(counted);
-  next.fetchSessions = putSession(counted.fetchSessions, told);
+  next.fetchSessions = putSession(counted.fetchSessions, unserved);
   return next;
 }
 
 /** Returns whether a partition belongs in an incremental response (CachedPartition.maybeUpdateResponseData). */
-function isNews({ asked, read }: FoundPartition): boolean {
+function hasChanges({ asked, read }: FoundPartition): boolean {
   return (
     read.sizeBytes > 0 ||
     read.highWatermark !== asked.highWatermark ||
@@ -127,7 +129,10 @@ function isNews({ asked, read }: FoundPartition): boolean {
   );
 }
 
-function toldOf({ key, topic, topicId, fetch }: FetchedPartition, data: FetchResponsePartitionData): FetchedPartition {
+function withSentOffsets(
+  { key, topic, topicId, fetch }: FetchedPartition,
+  data: FetchResponsePartitionData,
+): FetchedPartition {
   return {
     key,
     topic,
@@ -142,26 +147,26 @@ function toldOf({ key, topic, topicId, fetch }: FetchedPartition, data: FetchRes
  * Updates a session's partitions and moves those that returned records to the end. The updates are in session order,
  * except for rejected partitions.
  */
-function withNews(
+function applySentOffsets(
   partitions: readonly FetchedPartition[],
-  news: readonly AnsweredPartition[],
-  refused: readonly RefusedPartition[],
+  updates: readonly PartitionResponse[],
+  refused: readonly RejectedPartition[],
 ): readonly FetchedPartition[] {
-  const told: FetchedPartition[] = [];
+  const unserved: FetchedPartition[] = [];
   const served: FetchedPartition[] = [];
   let at = 0;
   for (const partition of partitions) {
-    const next = news[at];
+    const next = updates[at];
     if (next === undefined || next.asked !== partition) {
-      told.push(refused.some(({ asked }) => asked === partition) ? withoutOffsets(partition) : partition);
+      unserved.push(refused.some(({ asked }) => asked === partition) ? withoutOffsets(partition) : partition);
       continue;
     }
     at += 1;
     const isServed = next.data.records !== null && next.data.records.length > 0;
-    (isServed ? served : told).push(toldOf(partition, next.data));
+    (isServed ? served : unserved).push(withSentOffsets(partition, next.data));
   }
-  for (const partition of served) told.push(partition);
-  return told;
+  for (const partition of served) unserved.push(partition);
+  return unserved;
 }
 
 /** Clears the cached offsets after an error, so that the next response includes them. */

@@ -8,7 +8,7 @@ import type { ErrorName } from '../../protocol/errors.ts';
 import type { Features } from '../../protocol/features.ts';
 import type { BrokerConfig } from '../contract/broker-config.ts';
 import type { BrokerIdentity } from '../contract/contract.ts';
-import type { CoordinatorNews, CoordinatorPartition } from './inbox.ts';
+import type { CoordinatorEvent, CoordinatorPartition } from './inbox.ts';
 import type { FetchSessionCache } from '../fetch-sessions/session-cache.ts';
 import type { GroupCoordinatorState } from '../groups/group-state.ts';
 import type { LogCleanerState } from './cleaner-state.ts';
@@ -18,7 +18,7 @@ import type { TopicConfigs } from '../metadata/topic-configs.ts';
 import type { DelayedDeleteRecords, DelayedFetch, DelayedProduce } from './delayed-operations.ts';
 import type { Purgatory } from './purgatory.ts';
 import type { AlterPartitionManager } from '../controller-client/alter-partition-manager.ts';
-import type { ReplicationFacts } from '../partition/high-watermark.ts';
+import type { ReplicationContext } from '../partition/high-watermark.ts';
 import type { Partition } from '../partition/partition.ts';
 import type { AutoTopicCreation } from './topic-creation-state.ts';
 import type { ReplicaFetcher } from './replica-fetcher-state.ts';
@@ -77,7 +77,7 @@ export interface BrokerState {
   readonly autoTopicCreation: AutoTopicCreation;
   readonly cleaner: LogCleanerState;
   /** The events queued for the coordinators. The queue is empty between steps. */
-  readonly coordinatorInbox: readonly CoordinatorNews[];
+  readonly coordinatorInbox: readonly CoordinatorEvent[];
   /** The coordinator topic partitions that this broker leads or has led, keyed by `topic-partition`. */
   readonly coordinatorPartitions: PersistentMap<CoordinatorPartition>;
   readonly groupCoordinator: GroupCoordinatorState;
@@ -155,9 +155,9 @@ export function withDelayedProduce(state: BrokerState, delayedProduce: BrokerSta
 }
 
 /** Queues an event for the coordinators, which handle it at the end of this step. */
-export function noteForCoordinators(state: BrokerState, news: CoordinatorNews): BrokerState {
+export function enqueueCoordinatorEvent(state: BrokerState, event: CoordinatorEvent): BrokerState {
   const next = copyBroker(state);
-  next.coordinatorInbox = [...state.coordinatorInbox, news];
+  next.coordinatorInbox = [...state.coordinatorInbox, event];
   return next;
 }
 
@@ -174,7 +174,7 @@ export function notHostedError(state: BrokerState, topic: string, partition: Par
     : 'NOT_LEADER_OR_FOLLOWER';
 }
 
-export function replicationFacts(state: BrokerState): ReplicationFacts {
+export function replicationContext(state: BrokerState): ReplicationContext {
   const { identity, metadata, config, fetchSessions, features } = state;
   return {
     brokerId: identity.brokerId,

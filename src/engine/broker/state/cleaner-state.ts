@@ -1,7 +1,7 @@
 import { emptyMap, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { Offset } from '../../kernel/units.ts';
 import type { Cleanable } from '../../log/cleaner/cleanable.ts';
-import type { TransactionsUnderWay } from '../../log/cleaner/cleaned-transactions.ts';
+import type { OngoingTransactions } from '../../log/cleaner/cleaned-transactions.ts';
 import type { CleanedGroup, CleaningPlan, CleaningStats } from '../../log/cleaner/clean-log.ts';
 
 /** The state of LogCleaner and LogCleanerManager, with a single cleaner thread. */
@@ -27,7 +27,7 @@ export interface OngoingCleaning {
   readonly groupsDone: number;
   readonly stats: CleaningStats;
   /** The transaction state after the completed groups. */
-  readonly transactions: TransactionsUnderWay;
+  readonly transactions: OngoingTransactions;
   /** The group that has been written as `.cleaned` files and is being flushed. */
   readonly written: CleanedGroup | null;
   /** The number of its files that are not flushed yet. */

@@ -56,7 +56,7 @@ export interface DelayedFetch extends DelayedOperation {
   readonly context: FetchContext;
   /** The partitions in read order. For a session fetch, this is the session's own list. */
   readonly partitions: readonly FetchedPartition[];
-  readonly refused: readonly RefusedPartition[];
+  readonly refused: readonly RejectedPartition[];
 }
 
 /** Determines how the response is built (FetchContext, KIP-227). */
@@ -68,7 +68,7 @@ export type FetchContext =
   | { readonly kind: 'incremental'; readonly session: FetchSession };
 
 /** A partition that was rejected before reading. These come last in the response. */
-export interface RefusedPartition {
+export interface RejectedPartition {
   readonly asked: FetchedPartition;
   readonly error: 'UNKNOWN_TOPIC_ID' | 'UNKNOWN_TOPIC_OR_PARTITION';
 }

@@ -47,10 +47,10 @@ export interface OffsetWrite {
   readonly producerId: number;
   readonly offsets: readonly CommittedOffset[];
   /** The results in request order. The error code is null where it depends on the write. */
-  readonly answers: readonly PartitionAnswer[];
+  readonly answers: readonly PartitionCommitResult[];
 }
 
-export interface PartitionAnswer {
+export interface PartitionCommitResult {
   readonly topic: string;
   readonly partition: number;
   readonly errorCode: number | null;

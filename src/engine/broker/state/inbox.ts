@@ -8,7 +8,7 @@ import type { CoordinatorTopic } from '../metadata/internal-topics.ts';
  * An event queued in `BrokerState.coordinatorInbox`. Code that changes a log or a role queues one, and `stepBroker`
  * delivers them at the end of the step, so lower layers never call a coordinator.
  */
-export type CoordinatorNews =
+export type CoordinatorEvent =
   /** A coordinator's append was committed or has failed. */
   | {
       readonly type: 'appended';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { bytesPerSecond, NO_RATE, purgeSamples, quietRate, recordBytes } from './replication-quota.ts';
+import { bytesPerSecond, NO_RATE, purgeSamples, idleRate, recordBytes } from './replication-quota.ts';
 
 const KAFKA_DEFAULTS = { sampleCount: 11, windowMs: 1000 };
 
@@ -75,7 +75,7 @@ describe('throttled replication rate', () => {
 
   test("averages a leader's first bytes over all windows", () => {
     const at = { ...KAFKA_DEFAULTS, nowMs: 1_700_000_000_000 };
-    expect(bytesPerSecond(purgeSamples(recordBytes(quietRate(at), 11_000, at), at), at)).toBe(1000);
+    expect(bytesPerSecond(purgeSamples(recordBytes(idleRate(at), 11_000, at), at), at)).toBe(1000);
     expect(bytesPerSecond(purgeSamples(recordBytes(NO_RATE, 11_000, at), at), at)).toBe(11_000);
   });
 });

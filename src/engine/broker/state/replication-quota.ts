@@ -76,7 +76,7 @@ export function bytesPerSecond(rate: ReplicationRate, at: RateWindows & { readon
  * Returns a full ring of zero-byte samples. Kafka's leader has these because it records every follower response.
  * Creating them when throttling starts lets unthrottled brokers skip the accounting.
  */
-export function quietRate(at: RateWindows & { readonly nowMs: EpochMs }): ReplicationRate {
+export function idleRate(at: RateWindows & { readonly nowMs: EpochMs }): ReplicationRate {
   const { nowMs, windowMs, sampleCount } = at;
   const samples: RateSample[] = [];
   for (let i = sampleCount; i >= 0; i--)

@@ -16,14 +16,14 @@ export interface AutoTopicCreation {
 export interface TopicCreation {
   readonly number: number;
   readonly topics: readonly string[];
-  readonly asker: CreationAsker;
+  readonly requester: CreationRequester;
 }
 
 /**
  * Identifies the request waiting for a creation. A Metadata response depends on the outcome; any other response is
  * prepared in advance.
  */
-export type CreationAsker =
+export type CreationRequester =
   | {
       readonly type: 'metadata';
       readonly requestId: number;

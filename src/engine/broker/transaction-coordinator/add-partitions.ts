@@ -16,13 +16,13 @@ import type { AddedPartitions } from '../transactions/transaction-writes.ts';
 import {
   hasPartition,
   prepareAddPartitions,
-  producerProblem,
+  validateProducer,
   type TopicPartition,
   type Transaction,
 } from '../transactions/transaction.ts';
 
 /** From this version on, the request is sent by brokers to verify the partitions of several transactions. */
-const FIRST_VERSION_OF_BROKERS = 4;
+const FIRST_BROKER_VERSION = 4;
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 2;
 
 type Topics = NonNullable<AddedPartitions['topics']>;
@@ -40,10 +40,10 @@ export function onAddPartitionsToTxn(
   scope: BrokerScope,
 ): BrokerState {
   const { version, body } = frame;
-  if (version >= FIRST_VERSION_OF_BROKERS) {
-    const resultsByTransaction = body.transactions.map((asked) => ({
-      transactionalId: asked.transactionalId,
-      topicResults: verify(state, asked),
+  if (version >= FIRST_BROKER_VERSION) {
+    const resultsByTransaction = body.transactions.map((requested) => ({
+      transactionalId: requested.transactionalId,
+      topicResults: verify(state, requested),
     }));
     scope.effects.push({
       type: 'respond',
@@ -107,7 +107,7 @@ function addPartitions(
   scope: BrokerScope,
 ): BrokerState {
   const owned = transactionalId === '' ? 'INVALID_REQUEST' : ownedTransaction(state, transactionalId);
-  const error = typeof owned === 'string' ? owned : whyNot(owned.transaction, producer, partitions);
+  const error = typeof owned === 'string' ? owned : validateAddition(owned.transaction, producer, partitions);
   if (error !== null || typeof owned === 'string' || owned.transaction === null) {
     onPartitionsAdded(added, error ?? 'INVALID_PRODUCER_ID_MAPPING', scope);
     return state;
@@ -117,14 +117,14 @@ function addPartitions(
 }
 
 /** Returns null if the partitions can be added, NONE if they are already included, or an error. */
-function whyNot(
+function validateAddition(
   transaction: Transaction | null,
   producer: Addition['producer'],
   partitions: readonly TopicPartition[],
 ): ErrorName | null {
   if (transaction === null) return 'INVALID_PRODUCER_ID_MAPPING';
-  const problem = producerProblem(transaction, producer);
-  if (problem !== null) return problem;
+  const invalid = validateProducer(transaction, producer);
+  if (invalid !== null) return invalid;
   if (
     transaction.pendingState !== null ||
     transaction.state === 'PrepareCommit' ||
@@ -136,18 +136,18 @@ function whyNot(
 
 export function onPartitionsAdded(added: AddedPartitions, error: ErrorName, scope: BrokerScope): void {
   const { requestId, version, topics } = added;
-  const told =
+  const clientError =
     error === 'PRODUCER_FENCED' && version < FIRST_VERSION_WITH_PRODUCER_FENCED ? 'INVALID_PRODUCER_EPOCH' : error;
   if (topics === null) {
     scope.effects.push({
       type: 'respond',
       requestId,
       api: 'AddOffsetsToTxn',
-      body: addOffsetsToTxnResponse({ errorCode: errorCode(told) }),
+      body: addOffsetsToTxnResponse({ errorCode: errorCode(clientError) }),
     });
     return;
   }
-  const body = addPartitionsToTxnResponse({ resultsByTopicV3AndBelow: resultsOf(topics, () => told) });
+  const body = addPartitionsToTxnResponse({ resultsByTopicV3AndBelow: resultsOf(topics, () => clientError) });
   scope.effects.push({ type: 'respond', requestId, api: 'AddPartitionsToTxn', body });
 }
 
@@ -155,14 +155,14 @@ export function onPartitionsAdded(added: AddedPartitions, error: ErrorName, scop
  * Checks that the partitions belong to the transaction (TransactionCoordinator.handleVerifyPartitionsInTransaction,
  * KIP-890).
  */
-function verify(state: BrokerState, asked: AddPartitionsToTxnRequestAddPartitionsToTxnTransaction): Results {
-  const { transactionalId, topics } = asked;
+function verify(state: BrokerState, requested: AddPartitionsToTxnRequestAddPartitionsToTxnTransaction): Results {
+  const { transactionalId, topics } = requested;
   const owned = transactionalId === '' ? 'INVALID_REQUEST' : ownedTransaction(state, transactionalId);
   if (typeof owned === 'string') return resultsOf(topics, () => owned);
   const { transaction } = owned;
-  const problem = transaction === null ? 'INVALID_PRODUCER_ID_MAPPING' : producerProblem(transaction, asked);
-  if (transaction === null || problem !== null)
-    return resultsOf(topics, () => problem ?? 'INVALID_PRODUCER_ID_MAPPING');
+  const invalid = transaction === null ? 'INVALID_PRODUCER_ID_MAPPING' : validateProducer(transaction, requested);
+  if (transaction === null || invalid !== null)
+    return resultsOf(topics, () => invalid ?? 'INVALID_PRODUCER_ID_MAPPING');
   const isEnding = transaction.state === 'PrepareCommit' || transaction.state === 'PrepareAbort';
   return resultsOf(topics, (part) =>
     isEnding ? 'CONCURRENT_TRANSACTIONS' : hasPartition(transaction, part) ? 'NONE' : 'TRANSACTION_ABORTABLE',

@@ -47,7 +47,7 @@ export function removeTransaction(state: BrokerState, transactionalId: string): 
 }
 
 /** The partition that stores a transactional id, and this broker's coordinator epoch for it. */
-export interface Owned {
+export interface OwnedTransaction {
   readonly partition: PartitionId;
   readonly coordinatorEpoch: LeaderEpoch;
   /** This is null if the id is unused. */
@@ -58,7 +58,7 @@ export interface Owned {
  * Looks up a transactional id, or returns an error if this broker is not its coordinator
  * (TransactionStateManager.getTransactionState).
  */
-export function ownedTransaction(state: BrokerState, transactionalId: string): Owned | ErrorName {
+export function ownedTransaction(state: BrokerState, transactionalId: string): OwnedTransaction | ErrorName {
   const partition = partitionFor(transactionalId, TRANSACTION_STATE_TOPIC, state);
   const error = coordinatorError(state, TRANSACTION_STATE_TOPIC, partition);
   if (error !== null) return error;

@@ -6,7 +6,7 @@ import { initProducerIdResponse } from '../../protocol/generated/init-producer-i
 import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { ownedTransaction, putTransaction, type Owned } from './coordinator-state.ts';
+import { ownedTransaction, putTransaction, type OwnedTransaction } from './coordinator-state.ts';
 import { sendMarkers } from './markers.ts';
 import { storeTransaction } from './store-transaction.ts';
 import type { EndReply, StoredEnd, TransitWrite } from '../transactions/transaction-writes.ts';
@@ -45,7 +45,7 @@ export interface End {
 export function endTransaction(state: BrokerState, end: End, scope: BrokerScope): BrokerState {
   const { transactionalId, result, reply } = end;
   const owned = transactionalId === '' ? 'INVALID_REQUEST' : ownedTransaction(state, transactionalId);
-  const error = typeof owned === 'string' ? owned : whyNot(owned.transaction, end);
+  const error = typeof owned === 'string' ? owned : validateEnd(owned.transaction, end);
   if (error !== null || typeof owned === 'string' || owned.transaction === null) {
     replyTo(reply, error ?? 'INVALID_PRODUCER_ID_MAPPING', scope);
     return state;
@@ -71,7 +71,7 @@ export function endTransaction(state: BrokerState, end: End, scope: BrokerScope)
 }
 
 /** Returns null if the transaction can end now, NONE if it already ended with this result, or an error. */
-function whyNot(transaction: Transaction | null, end: End): ErrorName | null {
+function validateEnd(transaction: Transaction | null, end: End): ErrorName | null {
   if (transaction === null || transaction.producerId !== end.producerId) return 'INVALID_PRODUCER_ID_MAPPING';
   const isStale = end.producerEpoch < transaction.producerEpoch;
   if (isStale || (end.reply.to === 'EndTxn' && end.producerEpoch !== transaction.producerEpoch))
@@ -105,7 +105,7 @@ export function onEndStored(
   const owned = ownedTransaction(state, write.transactionalId);
   if (error !== 'NONE') {
     replyTo(end.reply, error, scope);
-    return end.isEpochFence && typeof owned !== 'string' ? noteFailedFence(state, owned, write) : state;
+    return end.isEpochFence && typeof owned !== 'string' ? recordFailedFence(state, owned, write) : state;
   }
   assert(typeof owned !== 'string' && owned.transaction !== null, 'a transaction that was just stored');
   replyTo(end.reply, 'NONE', scope);
@@ -117,9 +117,9 @@ export function onEndStored(
   );
 }
 
-function noteFailedFence(
+function recordFailedFence(
   state: BrokerState,
-  { transaction, coordinatorEpoch }: Owned,
+  { transaction, coordinatorEpoch }: OwnedTransaction,
   write: TransitWrite,
 ): BrokerState {
   return transaction === null || coordinatorEpoch !== write.coordinatorEpoch
@@ -131,19 +131,19 @@ function replyTo(reply: EndReply, error: ErrorName, scope: BrokerScope): void {
   if (reply.to === 'nobody') return;
   const { requestId, version } = reply;
   const isOld = version < FIRST_VERSION_WITH_PRODUCER_FENCED[reply.to];
-  const told = error === 'PRODUCER_FENCED' && isOld ? 'INVALID_PRODUCER_EPOCH' : error;
+  const clientError = error === 'PRODUCER_FENCED' && isOld ? 'INVALID_PRODUCER_EPOCH' : error;
   if (reply.to === 'EndTxn') {
     scope.effects.push({
       type: 'respond',
       requestId,
       api: 'EndTxn',
-      body: endTxnResponse({ errorCode: errorCode(told) }),
+      body: endTxnResponse({ errorCode: errorCode(clientError) }),
     });
     return;
   }
   // The open transaction is being aborted, so the new producer must retry.
   const body = initProducerIdResponse({
-    errorCode: errorCode(told === 'NONE' ? 'CONCURRENT_TRANSACTIONS' : told),
+    errorCode: errorCode(clientError === 'NONE' ? 'CONCURRENT_TRANSACTIONS' : clientError),
     producerId: -1,
     producerEpoch: -1,
   });

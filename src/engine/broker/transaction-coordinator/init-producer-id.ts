@@ -7,7 +7,7 @@ import type { RequestFrameOf } from '../../protocol/wire.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { generateProducerId } from '../requests/producer-id-manager.ts';
-import { ownedTransaction, putTransaction, type Owned } from './coordinator-state.ts';
+import { ownedTransaction, putTransaction, type OwnedTransaction } from './coordinator-state.ts';
 import { endTransaction } from './end-txn.ts';
 import { storeTransaction } from './store-transaction.ts';
 import type { TransitWrite } from '../transactions/transaction-writes.ts';
@@ -37,24 +37,24 @@ export function onInitProducerId(
   scope: BrokerScope,
 ): BrokerState {
   const { version, body } = frame;
-  const respond = (answer: InitProducerIdResponse): void =>
-    void scope.effects.push({ type: 'respond', requestId, api: 'InitProducerId', body: answer });
+  const respond = (response: InitProducerIdResponse): void =>
+    void scope.effects.push({ type: 'respond', requestId, api: 'InitProducerId', body: response });
   if ((body.producerId === NO_ID) !== (body.producerEpoch === NO_EPOCH)) {
-    respond(refusal('INVALID_REQUEST', version));
+    respond(errorResponse('INVALID_REQUEST', version));
     return state;
   }
   if (body.transactionalId === null) {
     const generated = generateProducerId(state, scope);
     respond(
       generated.producerId === null
-        ? refusal('COORDINATOR_LOAD_IN_PROGRESS', version)
+        ? errorResponse('COORDINATOR_LOAD_IN_PROGRESS', version)
         : initProducerIdResponse({ producerId: generated.producerId, producerEpoch: 0 }),
     );
     return generated.state;
   }
   const begun = prepareInit(state, body.transactionalId, body, scope);
   if ('error' in begun) {
-    respond(refusal(begun.error, version));
+    respond(errorResponse(begun.error, version));
     return begun.state;
   }
   const { owned, prepared } = begun;
@@ -75,25 +75,28 @@ export function onInitProducerId(
   );
 }
 
-type Begun = { readonly state: BrokerState } & (
-  { readonly error: ErrorName } | { readonly owned: Owned; readonly prepared: Prepared }
+type InitOutcome = { readonly state: BrokerState } & (
+  { readonly error: ErrorName } | { readonly owned: OwnedTransaction; readonly prepared: Prepared }
 );
-type Asked = Pick<RequestFrameOf<'InitProducerId'>['body'], 'producerId' | 'producerEpoch' | 'transactionTimeoutMs'>;
+type InitParams = Pick<
+  RequestFrameOf<'InitProducerId'>['body'],
+  'producerId' | 'producerEpoch' | 'transactionTimeoutMs'
+>;
 
-function prepareInit(state: BrokerState, transactionalId: string, asked: Asked, scope: BrokerScope): Begun {
-  const timeoutMs = asked.transactionTimeoutMs;
+function prepareInit(state: BrokerState, transactionalId: string, params: InitParams, scope: BrokerScope): InitOutcome {
+  const timeoutMs = params.transactionTimeoutMs;
   if (transactionalId === '') return { state, error: 'INVALID_REQUEST' };
   if (timeoutMs <= 0 || timeoutMs > state.config.transactions.maxTimeoutMs)
     return { state, error: 'INVALID_TRANSACTION_TIMEOUT' };
   const owned = ownedTransaction(state, transactionalId);
   if (typeof owned === 'string') return { state, error: owned };
   const { nowMs } = scope.context;
-  const expectedEpoch = asked.producerId === NO_ID ? null : asked.producerEpoch;
+  const expectedEpoch = params.producerId === NO_ID ? null : params.producerEpoch;
   const how = { timeoutMs, expectedEpoch, nowMs };
   if (owned.transaction === null) {
     const generated = generateProducerId(state, scope);
     if (generated.producerId === null) return { state: generated.state, error: 'COORDINATOR_LOAD_IN_PROGRESS' };
-    return begin(
+    return toInitOutcome(
       generated.state,
       owned,
       prepareNextEpoch(newTransaction(transactionalId, generated.producerId, { timeoutMs, nowMs }), how),
@@ -101,46 +104,47 @@ function prepareInit(state: BrokerState, transactionalId: string, asked: Asked, 
   }
   const { transaction } = owned;
   if (transaction.pendingState !== null) return { state, error: 'CONCURRENT_TRANSACTIONS' };
-  if (expectedEpoch !== null && !isKnownProducer(transaction, asked)) return { state, error: 'PRODUCER_FENCED' };
+  if (expectedEpoch !== null && !isKnownProducer(transaction, params)) return { state, error: 'PRODUCER_FENCED' };
   if (transaction.state === 'PrepareCommit' || transaction.state === 'PrepareAbort')
     return { state, error: 'CONCURRENT_TRANSACTIONS' };
-  if (transaction.state === 'Ongoing') return begin(state, owned, prepareFence(transaction));
+  if (transaction.state === 'Ongoing') return toInitOutcome(state, owned, prepareFence(transaction));
   if (
     !isEpochExhausted(transaction.producerEpoch) ||
     (expectedEpoch !== null && expectedEpoch !== transaction.producerEpoch)
   )
-    return begin(state, owned, prepareNextEpoch(transaction, how));
+    return toInitOutcome(state, owned, prepareNextEpoch(transaction, how));
   const generated = generateProducerId(state, scope);
   if (generated.producerId === null) return { state: generated.state, error: 'COORDINATOR_LOAD_IN_PROGRESS' };
-  return begin(generated.state, owned, prepareIdRotation(transaction, generated.producerId, how));
+  return toInitOutcome(generated.state, owned, prepareIdRotation(transaction, generated.producerId, how));
 }
 
-function begin(state: BrokerState, owned: Owned, result: Prepared | 'PRODUCER_FENCED'): Begun {
+function toInitOutcome(state: BrokerState, owned: OwnedTransaction, result: Prepared | 'PRODUCER_FENCED'): InitOutcome {
   return result === 'PRODUCER_FENCED' ? { state, error: result } : { state, owned, prepared: result };
 }
 
 /** Returns whether a recovering producer has the current id, or the previous id whose epochs were exhausted. */
-function isKnownProducer(transaction: Transaction, asked: Asked): boolean {
+function isKnownProducer(transaction: Transaction, params: InitParams): boolean {
   return (
     transaction.producerEpoch === NO_EPOCH ||
-    asked.producerId === transaction.producerId ||
-    (asked.producerId === transaction.lastProducerId && isEpochExhausted(asked.producerEpoch))
+    params.producerId === transaction.producerId ||
+    (params.producerId === transaction.lastProducerId && isEpochExhausted(params.producerEpoch))
   );
 }
 
 export function onIdStored(
   write: TransitWrite,
-  asked: { readonly requestId: number; readonly version: number },
+  params: { readonly requestId: number; readonly version: number },
   error: ErrorName,
   scope: BrokerScope,
 ): void {
   const { producerId, producerEpoch } = write.transit;
-  const body = error === 'NONE' ? initProducerIdResponse({ producerId, producerEpoch }) : refusal(error, asked.version);
-  scope.effects.push({ type: 'respond', requestId: asked.requestId, api: 'InitProducerId', body });
+  const body =
+    error === 'NONE' ? initProducerIdResponse({ producerId, producerEpoch }) : errorResponse(error, params.version);
+  scope.effects.push({ type: 'respond', requestId: params.requestId, api: 'InitProducerId', body });
 }
 
-function refusal(error: ErrorName, version: number): InitProducerIdResponse {
-  const told =
+function errorResponse(error: ErrorName, version: number): InitProducerIdResponse {
+  const clientError =
     error === 'PRODUCER_FENCED' && version < FIRST_VERSION_WITH_PRODUCER_FENCED ? 'INVALID_PRODUCER_EPOCH' : error;
-  return initProducerIdResponse({ errorCode: errorCode(told), producerId: NO_ID, producerEpoch: NO_EPOCH });
+  return initProducerIdResponse({ errorCode: errorCode(clientError), producerId: NO_ID, producerEpoch: NO_EPOCH });
 }

@@ -29,10 +29,10 @@ import type { MarkerQueue, Marker, PendingCompletion } from '../state/transactio
 
 const EMPTY_QUEUE: MarkerQueue = { waiting: [], sent: [] };
 const NO_LEADER = -1;
-const LOOK_AGAIN = 'unknown-leaders';
-const APPEND_AGAIN = 'append ';
+const LEADER_RETRY = 'unknown-leaders';
+const APPEND_RETRY = 'append ';
 /** `Simplified:` Kafka rechecks whenever its sender thread wakes up for another reason. */
-const LOOK_AGAIN_MS = 100;
+const LEADER_RETRY_MS = 100;
 const RECONNECT_BACKOFF_MS = 50;
 const CONNECTION_SETUP_TIMEOUT_MS = 10_000;
 
@@ -96,8 +96,8 @@ function enqueue(state: BrokerState, marker: Marker, scope: BrokerScope): Broker
     scope.effects.push({
       type: 'setTimer',
       owner: TRANSACTION_MARKERS,
-      name: LOOK_AGAIN,
-      atUs: scope.context.nowUs + msToUs(LOOK_AGAIN_MS),
+      name: LEADER_RETRY,
+      atUs: scope.context.nowUs + msToUs(LEADER_RETRY_MS),
     });
   return next;
 }
@@ -150,7 +150,7 @@ function flush(state: BrokerState, scope: BrokerScope): BrokerState {
       tag: String(node.brokerId),
       expectsResponse: true,
     } as const;
-    next = takeNetwork(next, queueRequest(network, request, networkScope(scope)), scope);
+    next = applyNetworkResult(next, queueRequest(network, request, networkScope(scope)), scope);
   }
   return next;
 }
@@ -183,13 +183,13 @@ export function onMarkerInput(
   input: SystemInput<WireMessage, never>,
   scope: BrokerScope,
 ): BrokerState {
-  if (input.type === 'timer' && input.name === LOOK_AGAIN) return lookForLeaders(state, scope);
-  if (input.type === 'timer' && input.name.startsWith(APPEND_AGAIN))
-    return maybeComplete(state, input.name.slice(APPEND_AGAIN.length), scope);
+  if (input.type === 'timer' && input.name === LEADER_RETRY) return lookForLeaders(state, scope);
+  if (input.type === 'timer' && input.name.startsWith(APPEND_RETRY))
+    return maybeComplete(state, input.name.slice(APPEND_RETRY.length), scope);
   const { network } = state.transactionCoordinator.markers;
   return network === null
     ? state
-    : flush(takeNetwork(state, onNetworkInput(network, input, networkScope(scope)), scope), scope);
+    : flush(applyNetworkResult(state, onNetworkInput(network, input, networkScope(scope)), scope), scope);
 }
 
 function lookForLeaders(state: BrokerState, scope: BrokerScope): BrokerState {
@@ -199,7 +199,7 @@ function lookForLeaders(state: BrokerState, scope: BrokerScope): BrokerState {
   return flush(next, scope);
 }
 
-function takeNetwork(state: BrokerState, result: NetworkResult, scope: BrokerScope): BrokerState {
+function applyNetworkResult(state: BrokerState, result: NetworkResult, scope: BrokerScope): BrokerState {
   let next = withTransactions(
     state,
     (coordinator) => (coordinator.markers = { ...coordinator.markers, network: result.client }),
@@ -236,7 +236,7 @@ function onMarkersLost(state: BrokerState, brokerId: BrokerId, scope: BrokerScop
 }
 
 /** These errors mean that the producer or coordinator was fenced, and its successor completes the transaction. */
-const GIVES_UP: readonly ErrorName[] = ['INVALID_PRODUCER_EPOCH', 'TRANSACTION_COORDINATOR_FENCED'];
+const FENCED_ERRORS: readonly ErrorName[] = ['INVALID_PRODUCER_EPOCH', 'TRANSACTION_COORDINATOR_FENCED'];
 
 /** Handles a WriteTxnMarkers response (TransactionMarkerRequestCompletionHandler). */
 function onMarkersWritten(
@@ -256,8 +256,8 @@ function onMarkersWritten(
     if (!isCurrent(next, marker)) continue;
     const errorOf = (part: TopicPartition): ErrorName =>
       errors.get(`${marker.producerId} ${partitionKey(part.topic, part.partition)}`) ?? 'UNKNOWN_SERVER_ERROR';
-    if (marker.partitions.some((part) => GIVES_UP.includes(errorOf(part)))) {
-      next = forgetCompletion(next, marker.transactionalId);
+    if (marker.partitions.some((part) => FENCED_ERRORS.includes(errorOf(part)))) {
+      next = removeCompletion(next, marker.transactionalId);
       continue;
     }
     for (const part of marker.partitions)
@@ -269,7 +269,7 @@ function onMarkersWritten(
   return next;
 }
 
-function forgetCompletion(state: BrokerState, transactionalId: string): BrokerState {
+function removeCompletion(state: BrokerState, transactionalId: string): BrokerState {
   return withTransactions(state, (coordinator) => {
     coordinator.markers = { ...coordinator.markers, pending: mapDelete(coordinator.markers.pending, transactionalId) };
   });
@@ -286,9 +286,9 @@ function maybeComplete(state: BrokerState, transactionalId: string, scope: Broke
     owned.transaction.partitions.length > 0
   )
     return state;
-  const forgotten = forgetCompletion(state, transactionalId);
-  if (owned.coordinatorEpoch !== completion.coordinatorEpoch) return forgotten;
-  return storeCompletion(forgotten, owned.transaction, completion, scope);
+  const removed = removeCompletion(state, transactionalId);
+  if (owned.coordinatorEpoch !== completion.coordinatorEpoch) return removed;
+  return storeCompletion(removed, owned.transaction, completion, scope);
 }
 
 function storeCompletion(
@@ -322,8 +322,8 @@ export function onCompletionStored(
   scope.effects.push({
     type: 'setTimer',
     owner: TRANSACTION_MARKERS,
-    name: `${APPEND_AGAIN}${transactionalId}`,
-    atUs: scope.context.nowUs + msToUs(LOOK_AGAIN_MS),
+    name: `${APPEND_RETRY}${transactionalId}`,
+    atUs: scope.context.nowUs + msToUs(LEADER_RETRY_MS),
   });
   return retried;
 }

@@ -14,7 +14,7 @@ import type { RequestFrame, WireMessage } from '../../protocol/wire.ts';
 import { utf8Encode } from '../../kernel/bytes.ts';
 import { readControlRecord } from '../../protocol/control-batch.ts';
 import { valuesOf } from '../test-cluster.ts';
-import { tellCoordinatorPartition } from '../coordinators/test-coordinators.ts';
+import { assignAndLoadPartition } from '../coordinators/test-coordinators.ts';
 import { batchesBetween } from '../../log/read.ts';
 import {
   advance,
@@ -23,7 +23,7 @@ import {
   newTestBroker,
   request,
   step,
-  thePartition,
+  testPartition,
   TOPIC,
   type TestBroker,
 } from '../test-support.ts';
@@ -62,7 +62,7 @@ export class Transactions {
     if (broker !== undefined) return;
     makeLeader(this.broker, [1]);
     this.route(this.broker.effects);
-    tellCoordinatorPartition(this.broker, { topic: TRANSACTIONS, leader: 1, leaderEpoch: 0, replicas: [1] });
+    assignAndLoadPartition(this.broker, { topic: TRANSACTIONS, leader: 1, leaderEpoch: 0, replicas: [1] });
     this.route(this.broker.effects);
   }
 
@@ -74,10 +74,10 @@ export class Transactions {
   ): ResponseBodies[Api] | null {
     const id = request(this.broker, api, body, 'client', version);
     this.route(this.broker.effects);
-    return this.answerTo(id);
+    return this.responseFor(id);
   }
 
-  answerTo<Api extends ApiName>(id: number): ResponseBodies[Api] | null {
+  responseFor<Api extends ApiName>(id: number): ResponseBodies[Api] | null {
     return (this.answers.get(id) as ResponseBodies[Api] | undefined) ?? null;
   }
 
@@ -144,7 +144,7 @@ export class Transactions {
 
   /** Returns the values in `orders-0`, with markers shown as `COMMIT` or `ABORT`. */
   log(): readonly string[] {
-    const { log } = thePartition(this.broker);
+    const { log } = testPartition(this.broker);
     const values = valuesOf(log).map((value) => value.slice(0, value.indexOf('/')));
     return batchesBetween(log, log.logStartOffset, log.logEndOffset).map((batch, i) => {
       const marker = isControlBatch(batch) ? readControlRecord(batch) : null;

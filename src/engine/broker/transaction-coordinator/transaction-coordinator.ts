@@ -4,7 +4,7 @@ import type { PartitionId } from '../../kernel/units.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { toldOfAppend } from '../coordinators/append-error.ts';
+import { translateAppendError } from '../coordinators/append-error.ts';
 import type { CoordinatorAppendResult, CoordinatorPartition } from '../state/inbox.ts';
 import { partitionFor, TRANSACTION_STATE_TOPIC } from '../metadata/internal-topics.ts';
 import { storedBatches } from '../coordinators/partition-loading.ts';
@@ -48,22 +48,27 @@ function onTransitWritten(
 ): BrokerState {
   const error = storedError(result.error);
   const owned = ownedTransaction(state, write.transactionalId);
-  if (typeof owned === 'string') return goOn(state, write, error === 'NONE' ? owned : error, scope);
+  if (typeof owned === 'string') return runContinuation(state, write, error === 'NONE' ? owned : error, scope);
   const { transaction } = owned;
   if (transaction === null || owned.coordinatorEpoch !== write.coordinatorEpoch)
-    return goOn(state, write, error === 'NONE' ? 'NOT_COORDINATOR' : error, scope);
+    return runContinuation(state, write, error === 'NONE' ? 'NOT_COORDINATOR' : error, scope);
   if (error === 'NONE') {
     const completed = completeTransit(transaction, write.transit);
     traceTransaction(state, completed, scope);
-    return goOn(putTransaction(state, completed), write, error, scope);
+    return runContinuation(putTransaction(state, completed), write, error, scope);
   }
   // A completion is retried until it succeeds, so the pending state must keep blocking other operations.
   const isRetried = write.then.type === 'complete' && error === 'COORDINATOR_NOT_AVAILABLE';
-  return goOn(isRetried ? state : putTransaction(state, { ...transaction, pendingState: null }), write, error, scope);
+  return runContinuation(
+    isRetried ? state : putTransaction(state, { ...transaction, pendingState: null }),
+    write,
+    error,
+    scope,
+  );
 }
 
 function storedError(error: ErrorName): ErrorName {
-  return toldOfAppend(error, TRANSACTION_ERRORS) ?? error;
+  return translateAppendError(error, TRANSACTION_ERRORS) ?? error;
 }
 
 /** The error translations of TransactionStateManager.appendTransactionToLog. */
@@ -73,7 +78,7 @@ const TRANSACTION_ERRORS = {
   RECORD_LIST_TOO_LARGE: 'UNKNOWN_SERVER_ERROR',
 } as const;
 
-function goOn(state: BrokerState, write: TransitWrite, error: ErrorName, scope: BrokerScope): BrokerState {
+function runContinuation(state: BrokerState, write: TransitWrite, error: ErrorName, scope: BrokerScope): BrokerState {
   switch (write.then.type) {
     case 'initProducerId':
       onIdStored(write, write.then, error, scope);

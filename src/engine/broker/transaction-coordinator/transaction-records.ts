@@ -5,7 +5,7 @@ import { transactionLogKeyCodec } from '../../protocol/generated/transaction-log
 import { transactionLogValueCodec } from '../../protocol/generated/transaction-log-value.ts';
 import { isControlBatch, readRecords, type RecordToWrite } from '../../protocol/record-batch.ts';
 import { decodeStored, encodeStored, storedVersion } from '../coordinators/stored-record.ts';
-import { STATE_IDS } from '../transactions/charts.ts';
+import { STATE_IDS } from '../transactions/transitions.ts';
 import { NO_EPOCH, NO_ID, type TopicPartition, type Transaction, type Transit } from '../transactions/transaction.ts';
 
 /**

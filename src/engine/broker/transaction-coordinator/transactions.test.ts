@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { lastStableOffset } from '../../log/log-state.ts';
 import { errorName } from '../../protocol/errors.ts';
-import { tellCoordinatorPartition } from '../coordinators/test-coordinators.ts';
-import { thePartition, TOPIC } from '../test-support.ts';
+import { assignAndLoadPartition } from '../coordinators/test-coordinators.ts';
+import { testPartition, TOPIC } from '../test-support.ts';
 import { PAY, TRANSACTIONS, Transactions } from './test-transactions.ts';
 
 /** Initializes a producer and adds `orders-0` to its transaction. */
-function begun(transactions: Transactions): { readonly producerId: number; readonly producerEpoch: number } {
+function beginTransaction(transactions: Transactions): { readonly producerId: number; readonly producerEpoch: number } {
   const producer = transactions.init();
   expect(transactions.add(producer)).toBe('NONE');
   return producer;
@@ -24,7 +24,7 @@ describe('InitProducerId', () => {
 
   test('aborts an open transaction first and returns an epoch two higher on the retry', () => {
     const transactions = new Transactions();
-    const old = begun(transactions);
+    const old = beginTransaction(transactions);
     transactions.produce(old, 'a');
     expect(errorName(transactions.init().errorCode)).toBe('CONCURRENT_TRANSACTIONS');
     expect(transactions.log()).toEqual(['a', 'ABORT']);
@@ -60,12 +60,12 @@ describe('InitProducerId', () => {
 describe('a transaction', () => {
   test('logs the decision, writes the markers and then completes', () => {
     const transactions = new Transactions();
-    const producer = begun(transactions);
+    const producer = beginTransaction(transactions);
     transactions.produce(producer, 'a');
-    expect(lastStableOffset(thePartition(transactions.broker).log)).toBe(0);
+    expect(lastStableOffset(testPartition(transactions.broker).log)).toBe(0);
     expect(transactions.end(producer, true)).toBe('NONE');
     expect(transactions.log()).toEqual(['a', 'COMMIT']);
-    expect(lastStableOffset(thePartition(transactions.broker).log)).toBe(2);
+    expect(lastStableOffset(testPartition(transactions.broker).log)).toBe(2);
     const states = transactions.broker.traces.flatMap((event) =>
       event.type === 'TransactionStateChanged' ? [event.state] : [],
     );
@@ -74,7 +74,7 @@ describe('a transaction', () => {
 
   test('accepts a repeated EndTxn but rejects the opposite result', () => {
     const transactions = new Transactions();
-    const producer = begun(transactions);
+    const producer = beginTransaction(transactions);
     expect(transactions.end(producer, false)).toBe('NONE');
     expect(transactions.end(producer, false)).toBe('NONE');
     expect(transactions.end(producer, true)).toBe('INVALID_TXN_STATE');
@@ -84,7 +84,7 @@ describe('a transaction', () => {
 
   test('blocks the next transaction until its markers are written', () => {
     const transactions = new Transactions();
-    const producer = begun(transactions);
+    const producer = beginTransaction(transactions);
     transactions.produce(producer, 'a');
     transactions.cut = true;
     expect(transactions.end(producer, true)).toBe('NONE');
@@ -98,7 +98,7 @@ describe('a transaction', () => {
 
   test('is aborted on timeout and its producer is fenced', () => {
     const transactions = new Transactions();
-    const producer = begun(transactions);
+    const producer = beginTransaction(transactions);
     transactions.produce(producer, 'a');
     transactions.advance(59_000);
     expect(transactions.log()).toEqual(['a']);
@@ -110,7 +110,7 @@ describe('a transaction', () => {
 
   test('gets a new producer id after its transactional id expires', () => {
     const transactions = new Transactions({ 'transactional.id.expiration.ms': '7200000' });
-    const producer = begun(transactions);
+    const producer = beginTransaction(transactions);
     transactions.end(producer, true);
     transactions.advance(3_600_001);
     expect(transactions.transaction().state).toBe('CompleteCommit');
@@ -124,16 +124,16 @@ describe('a transaction', () => {
 describe('a new coordinator', () => {
   test('loads the transactions from the log and completes the decided ones', () => {
     const transactions = new Transactions();
-    const producer = begun(transactions);
+    const producer = beginTransaction(transactions);
     transactions.produce(producer, 'a');
     transactions.cut = true;
     transactions.end(producer, false);
     const { broker } = transactions;
-    tellCoordinatorPartition(broker, { topic: TRANSACTIONS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
+    assignAndLoadPartition(broker, { topic: TRANSACTIONS, leader: 2, leaderEpoch: 1, replicas: [1, 2] });
     expect(errorName(transactions.init().errorCode)).toBe('NOT_COORDINATOR');
     expect(broker.state.transactionCoordinator.transactions.size).toBe(0);
     transactions.cut = false;
-    tellCoordinatorPartition(broker, { topic: TRANSACTIONS, leader: 1, leaderEpoch: 2, replicas: [1] });
+    assignAndLoadPartition(broker, { topic: TRANSACTIONS, leader: 1, leaderEpoch: 2, replicas: [1] });
     transactions.route(broker.effects);
     transactions.advance(200);
     // The old coordinator's marker may still arrive, and a duplicate is harmless.
@@ -150,7 +150,7 @@ describe('a new coordinator', () => {
 describe('verification', () => {
   test("uses Kafka's client ids and sends ApiVersions before the first verification", () => {
     const transactions = new Transactions();
-    const producer = begun(transactions);
+    const producer = beginTransaction(transactions);
     transactions.produce(producer, 'a');
     transactions.end(producer, true);
     expect(transactions.requests.filter((each) => /^(AddPartitions|broker)/.test(each))).toEqual([
@@ -171,7 +171,7 @@ describe('verification', () => {
 
   test('returns a retriable error while the coordinator is unreachable', () => {
     const transactions = new Transactions();
-    const producer = begun(transactions);
+    const producer = beginTransaction(transactions);
     transactions.cut = true;
     expect(transactions.produce(producer, 'a')).toEqual({
       error: 'NOT_ENOUGH_REPLICAS',
@@ -181,7 +181,7 @@ describe('verification', () => {
 
   test('verifies a partition only once per transaction', () => {
     const transactions = new Transactions();
-    const producer = begun(transactions);
+    const producer = beginTransaction(transactions);
     transactions.produce(producer, 'a');
     transactions.cut = true;
     expect(transactions.produce(producer, 'b', 1).error).toBe('NONE');

@@ -19,7 +19,7 @@ import { partitionFor, TRANSACTION_STATE_TOPIC } from '../metadata/internal-topi
 import { findPartition, nodeOf } from '../metadata/metadata-cache.ts';
 import { networkScope } from '../contract/network.ts';
 import { TRANSACTION_VERIFICATION } from '../contract/owners.ts';
-import { appendRecords, type RefusedRecords } from '../requests/produce.ts';
+import { appendRecords, type RejectedRecords } from '../requests/produce.ts';
 import { verifiedErrors } from './add-partitions.ts';
 import { withTransactions } from './coordinator-state.ts';
 import { byTopic } from './transaction-records.ts';
@@ -54,7 +54,7 @@ export function onTransactionalProduce(
       state,
       requestId,
       frame,
-      refuse(partitions, () => 'COORDINATOR_NOT_AVAILABLE'),
+      toRejections(partitions, () => 'COORDINATOR_NOT_AVAILABLE'),
       scope,
     );
   const { batch } = first;
@@ -81,7 +81,7 @@ export function onTransactionalProduce(
     tag: String(requestId),
     expectsResponse: true,
   } as const;
-  return takeNetwork(parked, queueRequest(network, request, networkScope(scope)), scope);
+  return applyNetworkResult(parked, queueRequest(network, request, networkScope(scope)), scope);
 }
 
 function newVerificationNetwork({ config, identity }: BrokerState): NetworkClientState {
@@ -124,10 +124,10 @@ export function onVerificationInput(
   const { verificationNetwork } = state.transactionCoordinator;
   return verificationNetwork === null
     ? state
-    : takeNetwork(state, onNetworkInput(verificationNetwork, input, networkScope(scope)), scope);
+    : applyNetworkResult(state, onNetworkInput(verificationNetwork, input, networkScope(scope)), scope);
 }
 
-function takeNetwork(state: BrokerState, result: NetworkResult, scope: BrokerScope): BrokerState {
+function applyNetworkResult(state: BrokerState, result: NetworkResult, scope: BrokerScope): BrokerState {
   let next = withTransactions(state, (coordinator) => (coordinator.verificationNetwork = result.client));
   for (const event of result.events) {
     if (event.type === 'response' && event.frame.api === 'AddPartitionsToTxn')
@@ -160,16 +160,22 @@ function onVerified(
       'UNKNOWN_SERVER_ERROR'
     );
   };
-  return append(next, requestId, pending.frame, refuse(pending.partitions, errorOf, pending.frame.version), scope);
+  return append(
+    next,
+    requestId,
+    pending.frame,
+    toRejections(pending.partitions, errorOf, pending.frame.version),
+    scope,
+  );
 }
 
 /** Translates verification failures into errors that the producer understands. */
-function refuse(
+function toRejections(
   partitions: readonly TopicPartition[],
   errorOf: (part: TopicPartition) => ErrorName,
   version = 0,
-): readonly RefusedRecords[] {
-  return partitions.flatMap(({ topic, partition }): RefusedRecords[] => {
+): readonly RejectedRecords[] {
+  return partitions.flatMap(({ topic, partition }): RejectedRecords[] => {
     const error = errorOf({ topic, partition });
     switch (error) {
       case 'NONE':
@@ -204,7 +210,7 @@ function append(
   state: BrokerState,
   requestId: number,
   frame: RequestFrameOf<'Produce'>,
-  refused: readonly RefusedRecords[],
+  refused: readonly RejectedRecords[],
   scope: BrokerScope,
 ): BrokerState {
   const { acks, timeoutMs, topicData } = frame.body;

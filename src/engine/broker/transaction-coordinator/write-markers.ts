@@ -26,7 +26,7 @@ export function onWriteTxnMarkers(
 ): BrokerState {
   let next = putRequest(state, requestId, { waitingCount: body.markers.length, results: [] });
   for (const marker of body.markers) next = writeMarkers(next, requestId, marker, scope);
-  return answerWhenDone(next, requestId, scope);
+  return respondWhenDone(next, requestId, scope);
 }
 
 function writeMarkers(
@@ -79,9 +79,9 @@ export function onMarkersAppended(
   const partitions = results.flatMap((each) =>
     each.topic === GROUP_METADATA_TOPIC && each.error === 'NONE' ? [each.partition] : [],
   );
-  const told =
+  const completed =
     partitions.length === 0 ? state : onTransactionCompleted(state, { producerId, partitions, result }, scope);
-  return answerWhenDone(addResults(told, write, results, 1), requestId, scope);
+  return respondWhenDone(addResults(completed, write, results, 1), requestId, scope);
 }
 
 function addResults(
@@ -111,7 +111,7 @@ function putRequest(state: BrokerState, requestId: number, request: MarkerReques
   );
 }
 
-function answerWhenDone(state: BrokerState, requestId: number, scope: BrokerScope): BrokerState {
+function respondWhenDone(state: BrokerState, requestId: number, scope: BrokerScope): BrokerState {
   const request = mapGet(state.transactionCoordinator.markerRequests, String(requestId));
   if (request === undefined || request.waitingCount > 0) return state;
   scope.effects.push({ type: 'respond', requestId, api: 'WriteTxnMarkers', body: { markers: request.results } });

@@ -1,5 +1,5 @@
 import type { BrokerId } from '../../kernel/units.ts';
-import type { TransactionState } from './charts.ts';
+import type { TransactionState } from './transitions.ts';
 
 /** The trace events of the transaction coordinator. */
 export type TransactionTrace =

@@ -1,8 +1,8 @@
 import { assert } from '../../kernel/assert.ts';
-import { canStep } from '../../kernel/chart.ts';
+import { canTransition } from '../../kernel/transition-table.ts';
 import type { EpochMs, PartitionId } from '../../kernel/units.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import { eventTo, TRANSACTION_CHART, type TransactionState } from './charts.ts';
+import { eventTo, TRANSACTION_TRANSITIONS, type TransactionState } from './transitions.ts';
 
 export interface TopicPartition {
   readonly topic: string;
@@ -65,7 +65,7 @@ export function newTransaction(
     producerEpoch: NO_EPOCH,
     lastProducerEpoch: NO_EPOCH,
     timeoutMs: at.timeoutMs,
-    state: TRANSACTION_CHART.initial,
+    state: TRANSACTION_TRANSITIONS.initial,
     pendingState: null,
     partitions: NO_PARTITIONS,
     startMs: -1,
@@ -93,7 +93,7 @@ export function isEpochExhausted(producerEpoch: number): boolean {
 function prepare(transaction: Transaction, change: Partial<Transit> & Pick<Transit, 'state'>): Prepared {
   assert(transaction.pendingState === null, 'a transaction without a pending state');
   assert(
-    canStep(TRANSACTION_CHART, transaction.state, eventTo(change.state)),
+    canTransition(TRANSACTION_TRANSITIONS, transaction.state, eventTo(change.state)),
     `${transaction.state} to be followed by ${change.state}`,
   );
   const transit: Transit = {
@@ -204,7 +204,7 @@ export function completeTransit(transaction: Transaction, transit: Transit): Tra
 }
 
 /** Validates a producer id and epoch, as AddPartitionsToTxn and EndTxn do first. */
-export function producerProblem(
+export function validateProducer(
   transaction: Transaction,
   producer: { readonly producerId: number; readonly producerEpoch: number },
 ): ErrorName | null {

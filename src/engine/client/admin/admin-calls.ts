@@ -1,5 +1,5 @@
 import { unreachable } from '../../kernel/assert.ts';
-import { compareTexts } from '../../kernel/order.ts';
+import { compareStrings } from '../../kernel/order.ts';
 import type { NodeAddress, QueuedRequest } from '../../network-client/contract.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
 import { LATEST_VERSIONS } from '../../protocol/frames.ts';
@@ -277,7 +277,7 @@ function reassignmentsRequest(timeoutMs: number) {
 }
 
 /** Extracts the error and message from a response. */
-export function verdictOf(frame: ResponseFrame): { readonly error: ErrorName; readonly message: string | null } {
+export function responseError(frame: ResponseFrame): { readonly error: ErrorName; readonly message: string | null } {
   switch (frame.api) {
     case 'CreateTopics':
       return {
@@ -338,7 +338,7 @@ export function verdictOf(frame: ResponseFrame): { readonly error: ErrorName; re
 }
 
 /** Returns the text that Kafka's tool prints on success. */
-export function doneText(command: AdminCommand, answer: ResponseFrame): string {
+export function successText(command: AdminCommand, answer: ResponseFrame): string {
   switch (command.type) {
     case 'createTopic':
       return `Created topic ${command.topic}.`;
@@ -354,7 +354,7 @@ export function doneText(command: AdminCommand, answer: ResponseFrame): string {
       return answer.api === 'Metadata'
         ? answer.body.topics
             .map((topic) => topic.name ?? '')
-            .sort(compareTexts)
+            .sort(compareStrings)
             .join('\n')
         : '';
     case 'listOffsets':

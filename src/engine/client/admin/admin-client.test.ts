@@ -21,7 +21,7 @@ import {
 } from '../../protocol/generated/delete-records-response.ts';
 import { listPartitionReassignmentsResponse } from '../../protocol/generated/list-partition-reassignments-response.ts';
 import { newTestBrokers, TOPIC } from '../shared/test-brokers.ts';
-import { EPOCH_MS, newTestCluster, type Answer, type TestCluster } from '../shared/test-cluster.ts';
+import { EPOCH_MS, newTestCluster, type ScriptedReply, type TestCluster } from '../shared/test-cluster.ts';
 import type { AdminCommand } from './admin-calls.ts';
 import { adminClient, type AdminConfig, type AdminState } from './admin-client.ts';
 
@@ -29,7 +29,7 @@ type Cluster = TestCluster<AdminState, AdminCommand>;
 
 /** Starts two brokers with broker 1 as controller. `createTopics` supplies each broker's response. */
 function start(
-  createTopics: (nodeId: number) => Answer,
+  createTopics: (nodeId: number) => ScriptedReply,
   configs: Readonly<Record<string, string>> = {},
   topics: AdminConfig['setUp']['topics'] = [],
 ): Cluster {
@@ -57,7 +57,7 @@ function create(cluster: Cluster): void {
   cluster.command({ type: 'createTopic', commandId: 1, topic: 'payments', partitionCount: 1, replicationFactor: 1 });
 }
 
-const answered = (error: 'NONE' | 'NOT_CONTROLLER'): Answer => ({
+const answered = (error: 'NONE' | 'NOT_CONTROLLER'): ScriptedReply => ({
   kind: 'body',
   body: createTopicsResponse({
     topics: [createTopicsResponseCreatableTopicResult({ name: 'payments', errorCode: errorCode(error) })],

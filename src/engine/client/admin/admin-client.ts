@@ -15,7 +15,7 @@ import { exponentialBackoffMs } from '../../network-client/exponential-backoff.t
 import { isRetriable } from '../../protocol/errors.ts';
 import type { ResponseFrame, WireMessage } from '../../protocol/wire.ts';
 import { configNumber, metadataConfig, networkConfig, type Configs } from '../shared/client-configs.ts';
-import { keepMetadataFresh, takeNetwork, type RequestEvent } from '../shared/client-network.ts';
+import { keepMetadataFresh, applyNetworkResult, type RequestEvent } from '../shared/client-network.ts';
 import {
   leastLoadedNode,
   METADATA_TAG,
@@ -28,10 +28,10 @@ import {
 import type { ClientTrace } from '../trace.ts';
 import {
   callName,
-  doneText,
+  successText,
   requestOf,
   tagOf,
-  verdictOf,
+  responseError,
   type AdminCommand,
   type TopicToCreate,
 } from './admin-calls.ts';
@@ -59,7 +59,7 @@ export interface AdminState {
 /** A command in progress (KafkaAdminClient.Call). */
 export interface AdminCall {
   readonly command: AdminCommand;
-  readonly givenUs: InstantUs;
+  readonly issuedUs: InstantUs;
   readonly deadlineUs: InstantUs;
   readonly attempts: number;
   readonly notBeforeUs: InstantUs;
@@ -86,7 +86,7 @@ const ADMIN_DEFAULTS = {
   'retry.backoff.max.ms': '1000',
 } as const;
 /** The command id for scenario setup, which is not part of the run's command list. */
-export const SET_UP_COMMAND = -1;
+export const SETUP_COMMAND_ID = -1;
 const POLL_MS = 500;
 
 /**
@@ -124,12 +124,12 @@ function onInput(work: Work, input: Input): void {
       addCall(work, input.command);
       return run(work);
     case 'timer':
-      if (input.name !== 'run') takeNetwork(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
+      if (input.name !== 'run') applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
       return run(work);
     case 'connected':
     case 'received':
     case 'closed':
-      takeNetwork(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
+      applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
       return run(work);
     case 'accepted':
     case 'diskDone':
@@ -144,7 +144,7 @@ function addCall(work: Work, command: AdminCommand): void {
   const { nowUs } = work.scope.context;
   const call: AdminCall = {
     command,
-    givenUs: nowUs,
+    issuedUs: nowUs,
     deadlineUs: nowUs + msToUs(timeoutMs),
     attempts: 0,
     notBeforeUs: 0,
@@ -186,7 +186,8 @@ function setUp(work: Work): void {
     return;
   }
   work.state = { ...work.state, setUpDone: true };
-  for (const topic of config.setUp.topics) addCall(work, { type: 'createTopic', commandId: SET_UP_COMMAND, ...topic });
+  for (const topic of config.setUp.topics)
+    addCall(work, { type: 'createTopic', commandId: SETUP_COMMAND_ID, ...topic });
 }
 
 function replaceCall(work: Work, before: AdminCall, after: AdminCall | null): void {
@@ -211,7 +212,7 @@ function advance(work: Work, call: AdminCall): void {
     return;
   }
   replaceCall(work, call, { ...call, sent: true });
-  takeNetwork(
+  applyNetworkResult(
     work,
     queueRequest(
       work.state.net,
@@ -292,7 +293,7 @@ function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[
   if (call.answers.length > 0) return true;
   if (
     metadata.inFlight ||
-    metadata.lastAttemptUs < call.givenUs ||
+    metadata.lastAttemptUs < call.issuedUs ||
     (metadata.lastSuccessUs ?? -1) < metadata.lastAttemptUs
   )
     return false;
@@ -309,7 +310,7 @@ function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[
 /** Returns the output of a completed call, or null if it needs another request. */
 function textOf(work: Work, call: AdminCall, frame: ResponseFrame): string | null {
   const { command } = call;
-  if (command.type !== 'describeTopics') return doneText(command, frame);
+  if (command.type !== 'describeTopics') return successText(command, frame);
   const [configs] = call.answers;
   if (configs?.api !== 'DescribeConfigs' || frame.api !== 'ListPartitionReassignments') return null;
   const facts = { metadata: work.state.metadata, configs: configs.body, reassignments: frame.body };
@@ -320,8 +321,8 @@ function textOf(work: Work, call: AdminCall, frame: ResponseFrame): string | nul
 }
 
 function onRequest(work: Work, event: RequestEvent): void {
-  if (event.type === 'response' && event.tag !== METADATA_TAG) onAnswer(work, event.tag, event.frame);
-  else if (event.type === 'failed') onLost(work, event);
+  if (event.type === 'response' && event.tag !== METADATA_TAG) onResponse(work, event.tag, event.frame);
+  else if (event.type === 'failed') onRequestFailed(work, event);
 }
 
 function callOf(work: Work, tag: string): AdminCall | undefined {
@@ -329,13 +330,13 @@ function callOf(work: Work, tag: string): AdminCall | undefined {
 }
 
 /** Retries a call after a failed request. As in Kafka's admin client, retries stop at the call's deadline. */
-function onLost(work: Work, event: Extract<RequestEvent, { type: 'failed' }>): void {
+function onRequestFailed(work: Work, event: Extract<RequestEvent, { type: 'failed' }>): void {
   const call = callOf(work, event.tag);
   // A refused connection does not count as an attempt.
-  if (call !== undefined) tryAgain(work, call, event.reason === 'refused' ? 0 : 1);
+  if (call !== undefined) retry(work, call, event.reason === 'refused' ? 0 : 1);
 }
 
-function tryAgain(work: Work, call: AdminCall, attempts = 1, before = call): void {
+function retry(work: Work, call: AdminCall, attempts = 1, before = call): void {
   const backoffMs = retryBackoffMs(work, call);
   replaceCall(work, before, {
     ...call,
@@ -346,34 +347,34 @@ function tryAgain(work: Work, call: AdminCall, attempts = 1, before = call): voi
   work.state = { ...work.state, metadata: requestUpdate(work.state.metadata) };
 }
 
-function onAnswer(work: Work, tag: string, frame: ResponseFrame): void {
+function onResponse(work: Work, tag: string, frame: ResponseFrame): void {
   const call = callOf(work, tag);
   if (call === undefined) return;
-  const verdict = verdictOf(frame);
+  const result = responseError(frame);
   if (
-    verdict.error === 'NOT_CONTROLLER' ||
-    (isRetriable(verdict.error) &&
+    result.error === 'NOT_CONTROLLER' ||
+    (isRetriable(result.error) &&
       (call.command.type === 'createTopic' || call.command.type === 'deleteRecords') &&
-      verdict.error !== 'REQUEST_TIMED_OUT' &&
-      verdict.error !== 'UNKNOWN_TOPIC_OR_PARTITION')
+      result.error !== 'REQUEST_TIMED_OUT' &&
+      result.error !== 'UNKNOWN_TOPIC_OR_PARTITION')
   )
-    return tryAgain(work, call);
+    return retry(work, call);
   // Rediscover a coordinator that has moved or is still loading.
-  if (call.command.type === 'resetOffsets' && isRetriable(verdict.error))
-    return tryAgain(work, { ...call, answers: [] }, 1, call);
-  if (call.command.type === 'resetOffsets' && verdict.error === 'NONE') {
+  if (call.command.type === 'resetOffsets' && isRetriable(result.error))
+    return retry(work, { ...call, answers: [] }, 1, call);
+  if (call.command.type === 'resetOffsets' && result.error === 'NONE') {
     const outcome = resetOutcome(call.command, call.answers, frame);
     replaceCall(work, call, outcome === null ? { ...call, sent: false, answers: [...call.answers, frame] } : null);
     return outcome === null ? undefined : finish(work, call.command, outcome);
   }
-  const text = verdict.error === 'NONE' ? textOf(work, call, frame) : '';
+  const text = result.error === 'NONE' ? textOf(work, call, frame) : '';
   if (text === null) return replaceCall(work, call, { ...call, sent: false, answers: [...call.answers, frame] });
   replaceCall(work, call, null);
-  if (verdict.error === 'NONE') finish(work, call.command, { text });
+  if (result.error === 'NONE') finish(work, call.command, { text });
   else
     finish(work, call.command, {
-      error: exceptionName(verdict.error),
-      message: verdict.message ?? errorMessage(verdict.error),
+      error: exceptionName(result.error),
+      message: result.message ?? errorMessage(result.error),
     });
 }
 
@@ -383,7 +384,7 @@ function finish(
   outcome: { readonly text: string } | { readonly error: string; readonly message: string },
 ): void {
   // After a restart, the setup topics are expected to exist already.
-  if (command.commandId === SET_UP_COMMAND && 'error' in outcome && outcome.error === 'TopicExistsException') return;
+  if (command.commandId === SETUP_COMMAND_ID && 'error' in outcome && outcome.error === 'TopicExistsException') return;
   const facts = { client: work.state.config.clientId, commandId: command.commandId };
   work.scope.effects.push({
     type: 'trace',
@@ -393,6 +394,6 @@ function finish(
         : { type: 'CommandRefused', ...facts, ...outcome },
   });
   // Topics are created sequentially, so the last of many may need more than one call timeout.
-  if (command.commandId === SET_UP_COMMAND && 'error' in outcome && outcome.error === 'TimeoutException')
+  if (command.commandId === SETUP_COMMAND_ID && 'error' in outcome && outcome.error === 'TimeoutException')
     addCall(work, command);
 }

@@ -1,4 +1,4 @@
-import { compareTexts } from '../../kernel/order.ts';
+import { compareStrings } from '../../kernel/order.ts';
 import { CONFIG_SOURCES, type DescribedConfig } from '../../configs/describe-configs.ts';
 import {
   describeConfigsRequest,
@@ -103,7 +103,7 @@ export function configsText(entity: ConfiguredEntity, body: DescribeConfigsRespo
   const configs = (body.results[0]?.configs ?? []).filter(
     (config) => all || CONFIG_SOURCES[config.configSource] === own,
   );
-  return [title, ...configs.sort((a, b) => compareTexts(a.name, b.name)).map(lineOf)].join('\n');
+  return [title, ...configs.sort((a, b) => compareStrings(a.name, b.name)).map(lineOf)].join('\n');
 }
 
 function lineOf({ name, value, isSensitive, synonyms }: DescribeConfigsResponseDescribeConfigsResourceResult): string {

@@ -8,25 +8,25 @@ import { topicOf, type ClientMetadata, type PartitionMetadata } from '../shared/
 export type TopicReport = 'underReplicated' | 'unavailable' | 'underMinIsr' | 'atMinIsr';
 
 /** The metadata and the two responses from which a topic description is built. */
-export interface TopicFacts {
+export interface TopicDescriptionInput {
   readonly metadata: ClientMetadata;
   readonly configs: DescribeConfigsResponse;
   readonly reassignments: ListPartitionReassignmentsResponse;
 }
 
-interface Moving {
+interface Reassignment {
   readonly adding: readonly number[];
   readonly removing: readonly number[];
 }
 
 /** Formats a topic like `kafka-topics --describe` (TopicCommand). Returns null for an unknown topic. */
-export function describeTopic(facts: TopicFacts, topic: string, report: TopicReport | null): string | null {
+export function describeTopic(facts: TopicDescriptionInput, topic: string, report: TopicReport | null): string | null {
   const known = topicOf(facts.metadata, topic);
   const first = known?.partitions[0];
   if (known === undefined || first === undefined) return null;
   const configs = facts.configs.results.find((result) => result.resourceName === topic)?.configs ?? [];
   const minIsr = Number(configs.find((config) => config.name === 'min.insync.replicas')?.value ?? '1');
-  const moving = (partition: number): Moving | null => movingOf(facts.reassignments, topic, partition);
+  const moving = (partition: number): Reassignment | null => findReassignment(facts.reassignments, topic, partition);
   const lines: string[] = [];
   if (report === null) {
     const set = configs
@@ -45,7 +45,11 @@ export function describeTopic(facts: TopicFacts, topic: string, report: TopicRep
   return lines.join('\n');
 }
 
-function movingOf(reassignments: ListPartitionReassignmentsResponse, topic: string, partition: number): Moving | null {
+function findReassignment(
+  reassignments: ListPartitionReassignmentsResponse,
+  topic: string,
+  partition: number,
+): Reassignment | null {
   const found = reassignments.topics
     .find((one) => one.name === topic)
     ?.partitions.find((one) => one.partitionIndex === partition);
@@ -53,20 +57,20 @@ function movingOf(reassignments: ListPartitionReassignmentsResponse, topic: stri
 }
 
 /** Returns the replication factor, excluding replicas that a reassignment is adding. */
-function replicationFactor({ replicas }: PartitionMetadata, move: Moving | null): number {
+function replicationFactor({ replicas }: PartitionMetadata, move: Reassignment | null): number {
   return replicas.length - (move?.adding.length ?? 0);
 }
 
-interface Standing {
+interface PartitionContext {
   readonly minIsr: number;
   readonly replicas: number;
-  readonly facts: TopicFacts;
+  readonly facts: TopicDescriptionInput;
 }
 
 function isReported(
   report: TopicReport,
   { leader, isr }: PartitionMetadata,
-  { minIsr, replicas, facts }: Standing,
+  { minIsr, replicas, facts }: PartitionContext,
 ): boolean {
   switch (report) {
     case 'underReplicated':
@@ -80,7 +84,7 @@ function isReported(
   }
 }
 
-function partitionLine(topic: string, part: PartitionMetadata, move: Moving | null): string {
+function partitionLine(topic: string, part: PartitionMetadata, move: Reassignment | null): string {
   const moving =
     move === null ? '' : `\tAdding Replicas: ${move.adding.join(',')}\tRemoving Replicas: ${move.removing.join(',')}`;
   const replicas = `Replicas: ${part.replicas.join(',')}\tIsr: ${part.isr.join(',')}${moving}`;

@@ -40,10 +40,10 @@ const NO_GENERATION = -1;
  */
 export type ResetStep = 'findCoordinator' | 'describe' | 'listEnd' | 'commit';
 
-export function resetStep({ to }: ResetOffsets, answers: readonly ResponseFrame[]): ResetStep {
-  if (answers.length === 0) return 'findCoordinator';
-  if (answers.length === 1) return 'describe';
-  return answers.length - 2 < endsOf(to).length ? 'listEnd' : 'commit';
+export function resetStep({ to }: ResetOffsets, responses: readonly ResponseFrame[]): ResetStep {
+  if (responses.length === 0) return 'findCoordinator';
+  if (responses.length === 1) return 'describe';
+  return responses.length - 2 < endsOf(to).length ? 'listEnd' : 'commit';
 }
 
 /** Returns the log bounds to look up. An explicit offset needs both, because it is clamped to the log. */
@@ -58,9 +58,13 @@ export function coordinatorOf([found]: readonly ResponseFrame[]): number {
 
 type Common = Pick<QueuedRequest, 'tag' | 'expectsResponse'> & { readonly node: NodeAddress };
 
-export function resetRequest(command: ResetOffsets, common: Common, answers: readonly ResponseFrame[]): QueuedRequest {
+export function resetRequest(
+  command: ResetOffsets,
+  common: Common,
+  responses: readonly ResponseFrame[],
+): QueuedRequest {
   const { group, topic, partition, to } = command;
-  switch (resetStep(command, answers)) {
+  switch (resetStep(command, responses)) {
     case 'findCoordinator': {
       const body = findCoordinatorRequest({ keyType: CONSUMER_GROUP, coordinatorKeys: [group] });
       return { ...common, api: 'FindCoordinator', version: LATEST_VERSIONS.FindCoordinator, body };
@@ -73,7 +77,7 @@ export function resetRequest(command: ResetOffsets, common: Common, answers: rea
         body: describeGroupsRequest({ groups: [group] }),
       };
     case 'listEnd': {
-      const timestamp = endsOf(to)[answers.length - 2] ?? LATEST;
+      const timestamp = endsOf(to)[responses.length - 2] ?? LATEST;
       const partitions = [listOffsetsRequestListOffsetsPartition({ partitionIndex: partition, timestamp })];
       const topics = [listOffsetsRequestListOffsetsTopic({ name: topic, partitions })];
       return {
@@ -87,7 +91,7 @@ export function resetRequest(command: ResetOffsets, common: Common, answers: rea
       const partitions = [
         offsetCommitRequestOffsetCommitRequestPartition({
           partitionIndex: partition,
-          committedOffset: newOffset(command, answers),
+          committedOffset: newOffset(command, responses),
           committedLeaderEpoch: -1,
           committedMetadata: '',
         }),
@@ -104,9 +108,9 @@ export function resetRequest(command: ResetOffsets, common: Common, answers: rea
   }
 }
 
-function newOffset({ to }: ResetOffsets, answers: readonly ResponseFrame[]): number {
-  const ends = answers.flatMap((answer) =>
-    answer.api === 'ListOffsets' ? [answer.body.topics[0]?.partitions[0]?.offset ?? 0] : [],
+function newOffset({ to }: ResetOffsets, responses: readonly ResponseFrame[]): number {
+  const ends = responses.flatMap((response) =>
+    response.api === 'ListOffsets' ? [response.body.topics[0]?.partitions[0]?.offset ?? 0] : [],
   );
   const [earliest = 0, latest = earliest] = ends;
   return typeof to === 'number' ? Math.min(Math.max(to, earliest), latest) : earliest;
@@ -119,7 +123,7 @@ export type ResetOutcome = { readonly text: string } | { readonly error: string;
 /** Returns the tool's output or error, or null while more requests are needed. */
 export function resetOutcome(
   command: ResetOffsets,
-  answers: readonly ResponseFrame[],
+  responses: readonly ResponseFrame[],
   frame: ResponseFrame,
 ): ResetOutcome | null {
   const { group, topic, partition } = command;
@@ -134,6 +138,6 @@ export function resetOutcome(
   if (frame.api !== 'OffsetCommit') return null;
   const row = (cells: readonly string[]): string => cells.map((cell, i) => cell.padEnd(TABLE_WIDTHS[i] ?? 0)).join(' ');
   return {
-    text: `${row(['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'])}\n${row([group, topic, String(partition), String(newOffset(command, answers))])}`,
+    text: `${row(['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'])}\n${row([group, topic, String(partition), String(newOffset(command, responses))])}`,
   };
 }

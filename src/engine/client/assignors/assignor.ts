@@ -1,4 +1,4 @@
-import { compareTexts } from '../../kernel/order.ts';
+import { compareStrings } from '../../kernel/order.ts';
 import type { PartitionId } from '../../kernel/units.ts';
 
 export interface TopicPartition {
@@ -44,13 +44,13 @@ export type AssignorName = 'range' | 'roundrobin' | 'sticky' | 'cooperative-stic
  * (AbstractPartitionAssignor.MemberInfo.compareTo).
  */
 export function compareMembers(a: Subscription, b: Subscription): number {
-  if (a.instanceId !== null && b.instanceId !== null) return compareTexts(a.instanceId, b.instanceId);
+  if (a.instanceId !== null && b.instanceId !== null) return compareStrings(a.instanceId, b.instanceId);
   if (a.instanceId !== null) return -1;
-  return b.instanceId === null ? compareTexts(a.memberId, b.memberId) : 1;
+  return b.instanceId === null ? compareStrings(a.memberId, b.memberId) : 1;
 }
 
 export function compareMemberIds(a: Subscription, b: Subscription): number {
-  return compareTexts(a.memberId, b.memberId);
+  return compareStrings(a.memberId, b.memberId);
 }
 
 export function emptyAssignment(members: readonly Subscription[]): Assignment {
@@ -69,5 +69,5 @@ export function partitionKey({ topic, partition }: TopicPartition): string {
 export function subscribedTopics(partitionCounts: PartitionCounts, members: readonly Subscription[]): string[] {
   const topics = new Set<string>();
   for (const member of members) for (const topic of member.topics) if (partitionCounts.has(topic)) topics.add(topic);
-  return [...topics].sort(compareTexts);
+  return [...topics].sort(compareStrings);
 }

@@ -5,7 +5,7 @@ import { cooperativeStickyAssignor } from './cooperative-sticky.ts';
 import { rangeAssignor } from './range.ts';
 import { roundRobinAssignor } from './round-robin.ts';
 import { stickyAssignor } from './sticky.ts';
-import { below, drawAt, streamKey } from '../../kernel/random.ts';
+import { scaleDraw, drawAt, streamKey } from '../../kernel/random.ts';
 
 function member(memberId: string, topics: readonly string[], facts: Partial<Subscription> = {}): Subscription {
   return { memberId, topics, instanceId: null, owned: [], generation: -1, ...facts };
@@ -66,7 +66,7 @@ describe('assignors', () => {
     for (let seed = 1; seed <= 60; seed++) {
       const key = streamKey({ seed, owner: 'assignors', purpose: 'groups' });
       let drawn = 0;
-      const draw = (bound: number): number => below(drawAt(key, drawn++), bound);
+      const draw = (bound: number): number => scaleDraw(drawAt(key, drawn++), bound);
       const counts = Object.fromEntries(['t0', 't1', 't2', 't3'].map((topic) => [topic, 1 + draw(7)]));
       const subscription = (): string[] =>
         ['t0', ...Object.keys(counts).filter((topic) => topic !== 't0' && draw(3) > 0)].slice(draw(2));

@@ -1,4 +1,4 @@
-import { compareTexts } from '../../kernel/order.ts';
+import { compareStrings } from '../../kernel/order.ts';
 import type { Assignment } from './assignor.ts';
 
 /**
@@ -19,12 +19,12 @@ export function loadOf({ assignment }: MemberLoads, memberId: string): number {
 }
 
 export function addMember(loads: MemberLoads, memberId: string): void {
-  loads.order.splice(placeOf(loads, memberId), 0, memberId);
+  loads.order.splice(sortedIndexOf(loads, memberId), 0, memberId);
 }
 
 /** Removes a member from the order. Call it before changing the member's partitions. */
 export function removeMember(loads: MemberLoads, memberId: string): void {
-  const place = placeOf(loads, memberId);
+  const place = sortedIndexOf(loads, memberId);
   if (loads.order[place] === memberId) loads.order.splice(place, 1);
 }
 
@@ -33,14 +33,14 @@ export function leastLoaded(loads: MemberLoads, mayHave: (memberId: string) => b
   return loads.order.find(mayHave) ?? null;
 }
 
-function placeOf(loads: MemberLoads, memberId: string): number {
+function sortedIndexOf(loads: MemberLoads, memberId: string): number {
   const load = loadOf(loads, memberId);
   let low = 0;
   let high = loads.order.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     const other = loads.order[middle] ?? '';
-    const isBefore = loadOf(loads, other) - load || compareTexts(other, memberId);
+    const isBefore = loadOf(loads, other) - load || compareStrings(other, memberId);
     if (isBefore < 0) low = middle + 1;
     else high = middle;
   }

@@ -15,7 +15,7 @@ export function newMovements(): Movements {
 }
 
 /** Returns the partition to move, preferring one of the same topic that previously moved in the opposite direction. */
-export function movementInstead(
+export function partitionToMove(
   movements: Movements,
   partition: TopicPartition,
   { from, to }: Movement,
@@ -30,7 +30,7 @@ export function movementInstead(
 }
 
 /** Records a movement. A partition that returns to its original owner counts as not moved. */
-export function noteMovement({ byPartition }: Movements, partition: TopicPartition, { from, to }: Movement): void {
+export function recordMovement({ byPartition }: Movements, partition: TopicPartition, { from, to }: Movement): void {
   const origin = byPartition.get(partition)?.from ?? from;
   byPartition.delete(partition);
   if (origin !== to) byPartition.set(partition, { from: origin, to });

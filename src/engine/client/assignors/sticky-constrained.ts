@@ -1,4 +1,4 @@
-import { compareTexts } from '../../kernel/order.ts';
+import { compareStrings } from '../../kernel/order.ts';
 import { assert } from '../../kernel/assert.ts';
 import type { Assignment, TopicPartition } from './assignor.ts';
 import type { Claims, Partitions, StickyResult } from './sticky.ts';
@@ -7,7 +7,7 @@ import type { Claims, Partitions, StickyResult } from './sticky.ts';
  * Assigns partitions when all subscriptions are equal (AbstractStickyAssignor.ConstrainedAssignmentBuilder). Each
  * member keeps owned partitions up to its quota, some get one extra, and the rest go to members below their quota.
  */
-export function assignEvenly(partitions: Partitions, claims: Claims): StickyResult {
+export function assignConstrained(partitions: Partitions, claims: Claims): StickyResult {
   const work = newWork(partitions, claims);
   for (const [memberId, owned] of claims.owned)
     keepOwned(
@@ -15,9 +15,9 @@ export function assignEvenly(partitions: Partitions, claims: Claims): StickyResu
       memberId,
       owned.filter((partition) => !claims.contested.has(partition)),
     );
-  work.below.sort(compareTexts);
-  work.atLeast.sort(compareTexts);
-  dealRest(work, partitions, claims);
+  work.below.sort(compareStrings);
+  work.atLeast.sort(compareStrings);
+  assignRemaining(work, partitions, claims);
   return { assignment: work.assignment, moving: work.moving };
 }
 
@@ -26,11 +26,11 @@ interface Work {
   readonly most: number;
   /** The expected and current numbers of members above the minimum quota. */
   readonly longer: number;
-  longerSoFar: number;
+  overMinQuotaCount: number;
   readonly assignment: Assignment;
   readonly assigned: Set<TopicPartition>;
   /** Maps each partition that may have been revoked to its previous owner. */
-  readonly givenUp: Map<TopicPartition, string>;
+  readonly possiblyRevoked: Map<TopicPartition, string>;
   readonly moving: Map<TopicPartition, string>;
   /** The members below the minimum quota, and those at it that may get one more partition. */
   readonly below: string[];
@@ -45,10 +45,10 @@ function newWork(partitions: Partitions, claims: Claims): Work {
     least: Math.floor(partitionCount / memberCount),
     most: Math.ceil(partitionCount / memberCount),
     longer: partitionCount % memberCount,
-    longerSoFar: 0,
+    overMinQuotaCount: 0,
     assignment: new Map([...claims.owned.keys()].map((memberId) => [memberId, []])),
     assigned: new Set(),
-    givenUp: new Map(),
+    possiblyRevoked: new Map(),
     moving: new Map(),
     below: [],
     atLeast: [],
@@ -56,20 +56,20 @@ function newWork(partitions: Partitions, claims: Claims): Work {
 }
 
 function keepOwned(work: Work, memberId: string, owned: readonly TopicPartition[]): void {
-  const sorted = [...owned].sort((a, b) => a.partition - b.partition || compareTexts(a.topic, b.topic));
+  const sorted = [...owned].sort((a, b) => a.partition - b.partition || compareStrings(a.topic, b.topic));
   if (sorted.length < work.least) {
     keep(work, memberId, sorted);
     work.below.push(memberId);
     return;
   }
-  const mayHaveMore = work.longerSoFar < work.longer;
+  const mayHaveMore = work.overMinQuotaCount < work.longer;
   if (sorted.length >= work.most && mayHaveMore) {
-    work.longerSoFar += 1;
-    if (work.longerSoFar === work.longer) work.atLeast = [];
+    work.overMinQuotaCount += 1;
+    if (work.overMinQuotaCount === work.longer) work.atLeast = [];
   } else if (mayHaveMore) work.atLeast.push(memberId);
   const count = sorted.length >= work.most && mayHaveMore ? work.most : work.least;
   keep(work, memberId, sorted.slice(0, count));
-  for (const partition of sorted.slice(count)) work.givenUp.set(partition, memberId);
+  for (const partition of sorted.slice(count)) work.possiblyRevoked.set(partition, memberId);
 }
 
 function keep(work: Work, memberId: string, partitions: readonly TopicPartition[]): void {
@@ -78,7 +78,7 @@ function keep(work: Work, memberId: string, partitions: readonly TopicPartition[
 }
 
 /** Assigns the remaining partitions round-robin to members below the minimum quota, then one each to members at it. */
-function dealRest(work: Work, partitions: Partitions, claims: Claims): void {
+function assignRemaining(work: Work, partitions: Partitions, claims: Claims): void {
   let turn = 0;
   let nextAtLeast = 0;
   for (const topic of partitions.topics) {
@@ -90,7 +90,7 @@ function dealRest(work: Work, partitions: Partitions, claims: Claims): void {
       assert(memberId !== undefined, 'a member that may have one more partition');
       const own = work.assignment.get(memberId) ?? [];
       own.push(partition);
-      const before = work.givenUp.get(partition);
+      const before = work.possiblyRevoked.get(partition);
       if ((before !== undefined && before !== memberId) || claims.contested.has(partition))
         work.moving.set(partition, memberId);
       if (!isBelow) continue;

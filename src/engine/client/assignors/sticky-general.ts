@@ -1,15 +1,15 @@
 import { assert } from '../../kernel/assert.ts';
-import { compareTexts } from '../../kernel/order.ts';
+import { compareStrings } from '../../kernel/order.ts';
 import type { Assignment, Subscription, TopicPartition } from './assignor.ts';
 import { addMember, leastLoaded, loadOf, newLoads, removeMember, type MemberLoads } from './member-loads.ts';
-import { movementInstead, newMovements, noteMovement, type Movements } from './movements.ts';
+import { partitionToMove, newMovements, recordMovement, type Movements } from './movements.ts';
 import type { Partitions } from './sticky.ts';
 
 /**
  * Assigns partitions when subscriptions differ (AbstractStickyAssignor.GeneralAssignmentBuilder). Members keep their
  * valid partitions, the rest go to the least loaded, and partitions then move one by one while the balance improves.
  */
-export function assignUnevenly(
+export function assignGeneral(
   partitions: Partitions,
   owned: ReadonlyMap<string, readonly TopicPartition[]>,
   members: readonly Subscription[],
@@ -18,7 +18,7 @@ export function assignUnevenly(
   const free = keepOwned(work, owned);
   for (const member of members) addMember(work.loads, member.memberId);
   const isFirst = loadOf(work.loads, work.loads.order.at(-1) ?? '') === 0;
-  for (const partition of free) giveToLeastLoaded(work, partition);
+  for (const partition of free) assignToLeastLoaded(work, partition);
   balance(work, { free, isFirst });
   return work.loads.assignment;
 }
@@ -48,7 +48,7 @@ function newWork(partitions: Partitions, members: readonly Subscription[]): Work
     ]),
   );
   const choice = (topic: string): number => subscribersOf.get(topic)?.length ?? 0;
-  const topics = [...partitions.topics].sort((a, b) => choice(a) - choice(b) || compareTexts(a, b));
+  const topics = [...partitions.topics].sort((a, b) => choice(a) - choice(b) || compareStrings(a, b));
   return {
     partitions,
     loads: newLoads(members.map(({ memberId }) => memberId)),
@@ -95,7 +95,7 @@ function subscribes(work: Work, memberId: string, topic: string): boolean {
   return work.topicsOf.get(memberId)?.has(topic) === true;
 }
 
-function giveToLeastLoaded(work: Work, partition: TopicPartition): void {
+function assignToLeastLoaded(work: Work, partition: TopicPartition): void {
   const memberId = leastLoaded(work.loads, (id) => subscribes(work, id, partition.topic));
   if (memberId === null) return;
   removeMember(work.loads, memberId);
@@ -107,7 +107,7 @@ function giveToLeastLoaded(work: Work, partition: TopicPartition): void {
 /** Moves partitions to improve the balance, and reverts the moves if they do not, because moving has a cost. */
 function balance(work: Work, start: { readonly free: readonly TopicPartition[]; readonly isFirst: boolean }): void {
   const hasChoice = ({ topic }: TopicPartition): boolean => (work.subscribersOf.get(topic)?.length ?? 0) >= 2;
-  const fixed = [...work.loads.order].filter((memberId) => !canTakePart(work, memberId, hasChoice));
+  const fixed = [...work.loads.order].filter((memberId) => !canParticipate(work, memberId, hasChoice));
   for (const memberId of fixed) removeMember(work.loads, memberId);
   const before = new Map(
     work.loads.order.map((memberId) => [memberId, [...(work.loads.assignment.get(memberId) ?? [])]]),
@@ -120,12 +120,12 @@ function balance(work: Work, start: { readonly free: readonly TopicPartition[]; 
 }
 
 /** Returns false for a member that has all partitions it can get, none of which could go to another member. */
-function canTakePart(work: Work, memberId: string, hasChoice: (partition: TopicPartition) => boolean): boolean {
+function canParticipate(work: Work, memberId: string, hasChoice: (partition: TopicPartition) => boolean): boolean {
   const own = work.loads.assignment.get(memberId) ?? [];
-  return own.length < mostOf(work, memberId) || own.some(hasChoice);
+  return own.length < maxAssignmentSize(work, memberId) || own.some(hasChoice);
 }
 
-function mostOf(work: Work, memberId: string): number {
+function maxAssignmentSize(work: Work, memberId: string): number {
   let count = 0;
   for (const topic of work.topicsOf.get(memberId) ?? []) count += work.partitions.byTopic.get(topic)?.length ?? 0;
   return count;
@@ -180,11 +180,11 @@ function ownerOf(work: Work, partition: TopicPartition): string {
  * pointless swap.
  */
 function move(work: Work, wanted: TopicPartition, target: string): void {
-  const partition = movementInstead(work.movements, wanted, { from: ownerOf(work, wanted), to: target });
+  const partition = partitionToMove(work.movements, wanted, { from: ownerOf(work, wanted), to: target });
   const from = ownerOf(work, partition);
   removeMember(work.loads, from);
   removeMember(work.loads, target);
-  noteMovement(work.movements, partition, { from, to: target });
+  recordMovement(work.movements, partition, { from, to: target });
   const left = work.loads.assignment.get(from) ?? [];
   left.splice(left.indexOf(partition), 1);
   work.loads.assignment.get(target)?.push(partition);

@@ -1,4 +1,4 @@
-import { compareTexts } from '../../kernel/order.ts';
+import { compareStrings } from '../../kernel/order.ts';
 import {
   compareMemberIds,
   partitionKey,
@@ -8,8 +8,8 @@ import {
   type Subscription,
   type TopicPartition,
 } from './assignor.ts';
-import { assignEvenly } from './sticky-constrained.ts';
-import { assignUnevenly } from './sticky-general.ts';
+import { assignConstrained } from './sticky-constrained.ts';
+import { assignGeneral } from './sticky-general.ts';
 
 /**
  * Balances partitions while moving as few as possible (StickyAssignor). Members revoke everything before joining and
@@ -23,7 +23,7 @@ export const stickyAssignor: Assignor = {
 
 /** Sorts the owned partitions by topic, as they are encoded in the user data. */
 function asUserData(member: Subscription): Subscription {
-  return { ...member, owned: [...member.owned].sort((a, b) => compareTexts(a.topic, b.topic)) };
+  return { ...member, owned: [...member.owned].sort((a, b) => compareStrings(a.topic, b.topic)) };
 }
 
 /** Each member's owned partitions, without stale or conflicting claims. */
@@ -51,8 +51,8 @@ export function assignSticky(partitionCounts: PartitionCounts, subscriptions: re
   const members = [...subscriptions].sort(compareMemberIds);
   const partitions = partitionsToAssign(partitionCounts);
   const claims = claimsOf(partitions, members);
-  if (subscribeToTheSame(members)) return assignEvenly(partitions, claims);
-  return { assignment: assignUnevenly(partitions, claims.owned, members), moving: null };
+  if (allSubscriptionsEqual(members)) return assignConstrained(partitions, claims);
+  return { assignment: assignGeneral(partitions, claims.owned, members), moving: null };
 }
 
 function partitionsToAssign(partitionCounts: PartitionCounts): Partitions {
@@ -62,11 +62,11 @@ function partitionsToAssign(partitionCounts: PartitionCounts): Partitions {
       topic,
       Array.from({ length: count }, (_, partition) => ({ topic, partition })),
     );
-  return { topics: [...partitionCounts.keys()].sort(compareTexts), byTopic };
+  return { topics: [...partitionCounts.keys()].sort(compareStrings), byTopic };
 }
 
 /** Returns whether all subscriptions are equal. As in Kafka, leading members with empty subscriptions are ignored. */
-function subscribeToTheSame(members: readonly Subscription[]): boolean {
+function allSubscriptionsEqual(members: readonly Subscription[]): boolean {
   const first = members.findIndex((member) => member.topics.length > 0);
   if (first < 0) return true;
   const topics = new Set(members[first]?.topics);

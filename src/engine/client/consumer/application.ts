@@ -1,8 +1,8 @@
 import { mapGet } from '../../kernel/persistent-map.ts';
-import { below } from '../../kernel/random.ts';
+import { scaleDraw } from '../../kernel/random.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import type { ClientTrace } from '../trace.ts';
-import { worksOnRecords, type Application, type PolledRecord } from './state/application-state.ts';
+import { simulatesProcessing, type Application, type PolledRecord } from './state/application-state.ts';
 import type { Work } from './state/consumer-state.ts';
 import { allConsumed, sendCommit } from './group/commits.ts';
 import { isMember } from './state/group-member.ts';
@@ -15,7 +15,7 @@ export function changeApplication(work: Work, fields: Partial<Application>): voi
 }
 
 export function hasWork({ state }: Work): boolean {
-  return worksOnRecords(state.config, state.group !== null);
+  return simulatesProcessing(state.config, state.group !== null);
 }
 
 /** Starts committing or processing the records returned by poll(). */
@@ -45,18 +45,18 @@ function beginCommit(work: Work): void {
 }
 
 /** Advances the application until it polls again or has to wait. */
-export function goOnWorking(work: Work): void {
-  while (goOn(work));
+export function advanceApplication(work: Work): void {
+  while (stepApplication(work));
 }
 
-function goOn(work: Work): boolean {
+function stepApplication(work: Work): boolean {
   const { status, doneUs } = work.state.application;
   if (status === 'processing') {
     if (doneUs > work.scope.context.nowUs) return false;
     finishRecord(work);
     return true;
   }
-  return status === 'committing' && goOnCommitting(work);
+  return status === 'committing' && advanceCommit(work);
 }
 
 function finishRecord(work: Work): void {
@@ -65,14 +65,14 @@ function finishRecord(work: Work): void {
   const record = records[next];
   if (record !== undefined) {
     const fails =
-      failEvery !== undefined && failEvery > 0 && below(work.scope.context.draw('processing'), failEvery) === 0;
-    const facts = { client: work.state.config.clientId, ...record };
+      failEvery !== undefined && failEvery > 0 && scaleDraw(work.scope.context.draw('processing'), failEvery) === 0;
+    const fields = { client: work.state.config.clientId, ...record };
     const event: ClientTrace = fails
-      ? { type: 'ProcessingFailed', ...facts }
-      : { type: 'RecordProcessed', commit: commit ?? 'auto', ...facts };
+      ? { type: 'ProcessingFailed', ...fields }
+      : { type: 'RecordProcessed', commit: commit ?? 'auto', ...fields };
     work.scope.effects.push({ type: 'trace', event });
     if (fails) {
-      giveBack(work, records.slice(next));
+      rewindTo(work, records.slice(next));
       changeApplication(work, { failedCount: failedCount + 1, records: [] });
     } else
       changeApplication(work, {
@@ -92,7 +92,7 @@ function returnToPoll(work: Work): void {
 }
 
 /** Advances commitSync(), retrying retriable errors. Returns true once the application can continue. */
-function goOnCommitting(work: Work): boolean {
+function advanceCommit(work: Work): boolean {
   const outcome = commitOutcome(work);
   if (outcome === 'waits') return false;
   const { records } = work.state.application;
@@ -101,7 +101,7 @@ function goOnCommitting(work: Work): boolean {
   else if (outcome === 'committed') beginProcessing(work);
   else {
     // Another member may now receive these records, so processing them without a commit would duplicate the work.
-    giveBack(work, records);
+    rewindTo(work, records);
     returnToPoll(work);
   }
   return true;
@@ -132,7 +132,7 @@ export function commitOutcome(work: Work): 'waits' | 'committed' | 'refused' {
 }
 
 /** Seeks each partition to the first of these records, so that the next poll() returns them again. */
-export function giveBack(work: Work, records: readonly PolledRecord[]): void {
+export function rewindTo(work: Work, records: readonly PolledRecord[]): void {
   const seen = new Set<string>();
   for (const { topic, partition, offset } of records) {
     const key = `${topic}-${partition}`;

@@ -1,12 +1,12 @@
 import { msToUs } from '../../kernel/units.ts';
 import { inFlightCount } from '../../network-client/network-client.ts';
-import { changeApplication, commitOutcome, giveBack } from './application.ts';
+import { changeApplication, commitOutcome, rewindTo } from './application.ts';
 import type { Work } from './state/consumer-state.ts';
 import { closeFetchSessions } from './fetcher.ts';
 import { allConsumed } from './group/commits.ts';
 import { isMember } from './state/group-member.ts';
 import { leaveGroup } from './group/leave-group.ts';
-import { giveUpPartitions, ownedPartitions } from './group/partitions.ts';
+import { releasePartitions, ownedPartitions } from './group/partitions.ts';
 
 /** The value of ConsumerUtils.DEFAULT_CLOSE_TIMEOUT_MS. */
 const CLOSE_TIMEOUT_MS = 30_000;
@@ -19,7 +19,7 @@ export function beginClose(work: Work): void {
   const { nowUs } = work.scope.context;
   const { application, config } = work.state;
   if (application.status === 'closing') return;
-  giveBack(work, application.records.slice(application.next));
+  rewindTo(work, application.records.slice(application.next));
   const commits =
     isMember(work) &&
     config.commit !== 'beforeProcessing' &&
@@ -38,7 +38,7 @@ export function beginClose(work: Work): void {
  * Advances KafkaConsumer.close: it commits, sends LeaveGroup, closes the fetch sessions and exits, all within the close
  * timeout.
  */
-export function goOnClosing(work: Work): void {
+export function advanceClose(work: Work): void {
   const { untilUs } = work.state.application;
   const { scope } = work;
   if (untilUs > scope.context.nowUs && (!hasLeft(work) || !hasEndedSessions(work))) return;
@@ -52,7 +52,7 @@ function hasLeft(work: Work): boolean {
   const { state, coordinator } = work.state.group;
   if (state !== 'UNJOINED') {
     // During a rebalance, other members may already own the partitions (onLeavePrepare).
-    giveUpPartitions(work, ownedPartitions(work), state === 'STABLE' ? 'revoked' : 'lost');
+    releasePartitions(work, ownedPartitions(work), state === 'STABLE' ? 'revoked' : 'lost');
     leaveGroup(work, 'the consumer is being closed');
   }
   return coordinator.node === null || inFlightCount(work.state.net, coordinator.node.nodeId) === 0;

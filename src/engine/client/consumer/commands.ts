@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
 import type { Offset, PartitionId } from '../../kernel/units.ts';
 import { changeApplication } from './application.ts';
@@ -29,7 +29,7 @@ export interface PausedPartition {
   readonly partition: PartitionId;
 }
 
-export function obey(work: Work, command: ConsumerCommand): void {
+export function applyCommand(work: Work, command: ConsumerCommand): void {
   if (command.type === 'seek') return seek(work, command);
   const paused = command.type === 'pauseConsumer';
   const keys = command.partitions?.map(({ topic, partition }) => `${topic}-${partition}`) ?? null;
@@ -37,7 +37,7 @@ export function obey(work: Work, command: ConsumerCommand): void {
   const parts = mapValues(work.state.partitions).filter(
     (part) => part.paused !== paused && keys?.includes(`${part.topic}-${part.partition}`) !== false,
   );
-  for (const part of parts) putPartition(work, changed(copyConsumed(part), { paused }));
+  for (const part of parts) putPartition(work, assignFields(copyConsumed(part), { paused }));
   trace(
     work,
     command.commandId,
@@ -60,7 +60,7 @@ function seek(work: Work, { commandId, topic, partition, to }: Extract<ConsumerC
     return;
   }
   if (to === 'earliest' || to === 'latest') {
-    putPartition(work, changed(copyConsumed(part), { status: 'needsOffset', resetTo: to, fetched: null }));
+    putPartition(work, assignFields(copyConsumed(part), { status: 'needsOffset', resetTo: to, fetched: null }));
     return trace(work, commandId, `seek ${topic}-${partition} to the ${to} offset`);
   }
   seekTo(work, part, to);

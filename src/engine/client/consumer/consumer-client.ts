@@ -1,14 +1,14 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { unreachable } from '../../kernel/assert.ts';
 import type { Machine } from '../../kernel/machine-contract.ts';
-import { emptyMap, mapDelete, mapGet, mapLeast } from '../../kernel/persistent-map.ts';
+import { emptyMap, mapDelete, mapGet, mapMin } from '../../kernel/persistent-map.ts';
 import type { ProcessStart, SystemEffect, SystemInput } from '../../kernel/system.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import { newNetworkClient, onNetworkInput } from '../../network-client/network-client.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
 import { flagConfig } from '../../configs/effective-configs.ts';
 import { metadataConfig, networkConfig } from '../shared/client-configs.ts';
-import { keepMetadataFresh, takeNetwork, type RequestEvent } from '../shared/client-network.ts';
+import { keepMetadataFresh, applyNetworkResult, type RequestEvent } from '../shared/client-network.ts';
 import { newMetadata, nextUpdateUs, topicOf } from '../shared/metadata.ts';
 import type { ClientTrace } from '../trace.ts';
 import {
@@ -21,19 +21,19 @@ import {
   type Work,
 } from './state/consumer-state.ts';
 import { onFetchFailed, onFetchResponse, onFetchWhileClosing, sendFetches } from './fetcher.ts';
-import { goOnWorking, beginWork, hasWork, nextApplicationWorkUs } from './application.ts';
+import { advanceApplication, beginWork, hasWork, nextApplicationWorkUs } from './application.ts';
 import { NEW_APPLICATION } from './state/application-state.ts';
-import { beginClose, goOnClosing } from './close.ts';
-import { obey, type ConsumerCommand } from './commands.ts';
-import { askCommittedOffsets } from './group/committed-offsets.ts';
+import { beginClose, advanceClose } from './close.ts';
+import { applyCommand, type ConsumerCommand } from './commands.ts';
+import { requestCommittedOffsets } from './group/committed-offsets.ts';
 import { consumerSettings, groupSettings } from './state/consumer-settings.ts';
 import { nextGroupWorkUs, onGroupRequestFailed, onGroupResponse } from './group/group-events.ts';
 import { isMember, isPendingRevocation, newGroupMember } from './state/group-member.ts';
-import { keepHeartbeats } from './group/heartbeats.ts';
+import { runHeartbeats } from './group/heartbeats.ts';
 import { checkPartitionCounts, pollCoordinator } from './group/poll-coordinator.ts';
 import { subscribedTopics } from './state/subscription.ts';
 import { pollRecords } from './take-records.ts';
-import { doubtPosition, putPartition } from './state/put-partition.ts';
+import { maybeRequireValidation, putPartition } from './state/put-partition.ts';
 import { onEpochEndOffsets, onListedOffsets, sendOffsetRequests } from './state/positions.ts';
 
 export type { ConsumerConfig, ConsumerState };
@@ -49,7 +49,7 @@ const OWNER = 'consumer';
 export const consumerClient: Machine<ProcessStart<ConsumerConfig>, ConsumerState, Input, Effect> = {
   init(start, context) {
     const work: Work = { state: initialState(start.config), scope: { context, effects: [] } };
-    turn(work);
+    runOnce(work);
     return { state: work.state, effects: work.scope.effects };
   },
 
@@ -85,18 +85,18 @@ function onInput(work: Work, input: Input): void {
   switch (input.type) {
     case 'signal':
       beginClose(work);
-      return turn(work);
+      return runOnce(work);
     case 'command':
-      obey(work, input.command);
-      return turn(work);
+      applyCommand(work, input.command);
+      return runOnce(work);
     case 'timer':
-      if (input.name !== 'poll') takeNetwork(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
-      return turn(work);
+      if (input.name !== 'poll') applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
+      return runOnce(work);
     case 'connected':
     case 'received':
     case 'closed':
-      takeNetwork(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
-      return turn(work);
+      applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
+      return runOnce(work);
     case 'accepted':
     case 'diskDone':
       return;
@@ -109,14 +109,14 @@ function onInput(work: Work, input: Input): void {
  * Does all work that is currently possible. Heartbeats always run, and the rest only while the application is in
  * poll().
  */
-function turn(work: Work): void {
+function runOnce(work: Work): void {
   keepMetadataFresh(work);
-  if (isMember(work)) keepHeartbeats(work);
-  if (isClosing(work)) goOnClosing(work);
+  if (isMember(work)) runHeartbeats(work);
+  if (isClosing(work)) advanceClose(work);
   else {
-    goOnWorking(work);
+    advanceApplication(work);
     // Each iteration is one poll() call, and the last one returns no records.
-    while (work.state.application.status === 'polling' && poll(work)) goOnWorking(work);
+    while (work.state.application.status === 'polling' && poll(work)) advanceApplication(work);
   }
   const groupUs = isMember(work) ? nextGroupWorkUs(work) : Infinity;
   setTimer(work, Math.min(nextUpdateUs(work.state.metadata), nextRetryUs(work), nextApplicationWorkUs(work), groupUs));
@@ -133,12 +133,12 @@ function isClosing({ state }: Work): boolean {
 function poll(work: Work): boolean {
   if (isMember(work)) {
     pollCoordinator(work);
-    askCommittedOffsets(work);
+    requestCommittedOffsets(work);
   }
-  takeNetwork(work, sendOffsetRequests(work), onRequest);
+  applyNetworkResult(work, sendOffsetRequests(work), onRequest);
   if (isPendingRevocation(work.state)) return false;
   const records = pollRecords(work, hasWork(work) ? work.state.settings.maxPollRecords : Infinity);
-  takeNetwork(work, sendFetches(work), onRequest);
+  applyNetworkResult(work, sendFetches(work), onRequest);
   if (records.length === 0) return false;
   beginWork(work, records);
   return true;
@@ -157,7 +157,7 @@ function setTimer(work: Work, atUs: InstantUs): void {
 
 function nextRetryUs(work: Work): InstantUs {
   const { nowUs } = work.scope.context;
-  return mapLeast(work.state.partitions, (part) => (part.notBeforeUs > nowUs ? part.notBeforeUs : Infinity));
+  return mapMin(work.state.partitions, (part) => (part.notBeforeUs > nowUs ? part.notBeforeUs : Infinity));
 }
 
 function onRequest(work: Work, event: RequestEvent): void {
@@ -195,7 +195,7 @@ function onFailed(work: Work, event: Extract<RequestEvent, { type: 'failed' }>):
     if (part !== undefined)
       putPartition(
         work,
-        changed(copyConsumed(part), {
+        assignFields(copyConsumed(part), {
           status: statusAfterFailure(part),
           notBeforeUs: work.scope.context.nowUs + msToUs(work.state.settings.retryBackoffMs),
         }),
@@ -216,11 +216,13 @@ function onNewMetadata(work: Work): void {
   for (const name of subscribedTopics(config)) {
     for (const { partition } of topicOf(metadata, name)?.partitions ?? []) {
       const known = mapGet(work.state.partitions, `${name}-${partition}`);
-      if (known !== undefined) doubtPosition(work, known);
+      if (known !== undefined) maybeRequireValidation(work, known);
       else if (!isMember(work) && config.partitions?.includes(partition) !== false)
         putPartition(
           work,
-          changed(newPartition({ topic: name, partition }, 'needsOffset'), { paused: work.state.application.isPaused }),
+          assignFields(newPartition({ topic: name, partition }, 'needsOffset'), {
+            paused: work.state.application.isPaused,
+          }),
         );
     }
   }

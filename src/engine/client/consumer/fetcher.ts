@@ -1,6 +1,6 @@
 import { assert } from '../../kernel/assert.ts';
-import { copyConsumed, LEADER_ITSELF, type ConsumedPartition, type Work } from './state/consumer-state.ts';
-import { changed } from '../../kernel/mutable.ts';
+import { copyConsumed, NO_PREFERRED_REPLICA, type ConsumedPartition, type Work } from './state/consumer-state.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { mapDelete, mapEntries, mapGet, mapSet, mapValues } from '../../kernel/persistent-map.ts';
 import { msToUs } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
@@ -9,7 +9,7 @@ import {
   closingFetch,
   isSameFetch,
   NEW_FETCH_SESSION,
-  onSessionAnswer,
+  onSessionResponse,
   renewSession,
   type FetchSessionHandler,
   type SessionFields,
@@ -25,13 +25,13 @@ import type {
   FetchResponseAbortedTransaction,
   FetchResponsePartitionData,
 } from '../../protocol/generated/fetch-response.ts';
-import { takeLeaders } from '../shared/client-network.ts';
-import { partitionOf, requestUpdate, topicOf, type LeaderNews } from '../shared/metadata.ts';
+import { applyLeaderHints } from '../shared/client-network.ts';
+import { partitionOf, requestUpdate, topicOf, type LeaderHint } from '../shared/metadata.ts';
 import { hasWork } from './application.ts';
 import { isPendingRevocation } from './state/group-member.ts';
 import { takeRecords } from './take-records.ts';
-import { doubtPosition, putPartition, stop } from './state/put-partition.ts';
-import { goToReadReplica, returnToLeader, selectReadReplica } from './read-replica.ts';
+import { maybeRequireValidation, putPartition, stopPartition } from './state/put-partition.ts';
+import { useReadReplica, returnToLeader, selectReadReplica } from './read-replica.ts';
 
 /** The replica id that a consumer sends in a Fetch request. */
 const CONSUMER_REPLICA = -1;
@@ -180,14 +180,14 @@ export function onFetchFailed(work: Work, nodeId: number): void {
 
 export function onFetchResponse(work: Work, nodeId: number, response: FetchResponse): void {
   fetchEnded(work, nodeId);
-  const { handler, usable } = onSessionAnswer(sessionWith(work, nodeId), response);
+  const { handler, usable } = onSessionResponse(sessionWith(work, nodeId), response);
   putSession(work, nodeId, handler);
   if (!usable) {
     if (errorName(response.errorCode) === 'FETCH_SESSION_TOPIC_ID_ERROR')
       work.state.metadata = requestUpdate(work.state.metadata);
     return;
   }
-  const news: LeaderNews[] = [];
+  const hints: LeaderHint[] = [];
   for (const topic of response.responses) {
     for (const data of topic.partitions) {
       const asked = handler.partitions.find(
@@ -199,24 +199,24 @@ export function onFetchResponse(work: Work, nodeId: number, response: FetchRespo
       onPartitionData(work, part, data);
       const error = data.errorCode === 0 ? 'NONE' : errorName(data.errorCode);
       if (error === 'NOT_LEADER_OR_FOLLOWER' || error === 'FENCED_LEADER_EPOCH')
-        news.push({ topic: part.topic, partition: part.partition, ...data.currentLeader });
+        hints.push({ topic: part.topic, partition: part.partition, ...data.currentLeader });
     }
   }
-  if (news.length > 0) onNewLeaders(work, news, response);
+  if (hints.length > 0) onNewLeaders(work, hints, response);
 }
 
 /** Applies the leader hints in error responses and validates the positions with the new leaders (KIP-951). */
-function onNewLeaders(work: Work, news: readonly LeaderNews[], response: FetchResponse): void {
+function onNewLeaders(work: Work, hints: readonly LeaderHint[], response: FetchResponse): void {
   const before = work.state.metadata;
-  takeLeaders(work, news, response.nodeEndpoints);
+  applyLeaderHints(work, hints, response.nodeEndpoints);
   if (work.state.metadata === before) return;
-  for (const { topic, partition } of news) {
+  for (const { topic, partition } of hints) {
     const part = mapGet(work.state.partitions, `${topic}-${partition}`);
     if (
       part !== undefined &&
       partitionOf(work.state.metadata, topic, partition) !== partitionOf(before, topic, partition)
     )
-      doubtPosition(work, changed(copyConsumed(part), { notBeforeUs: 0 }));
+      maybeRequireValidation(work, assignFields(copyConsumed(part), { notBeforeUs: 0 }));
   }
 }
 
@@ -225,7 +225,7 @@ function backOff(work: Work, key: string): void {
   if (part !== undefined)
     putPartition(
       work,
-      changed(copyConsumed(part), {
+      assignFields(copyConsumed(part), {
         notBeforeUs: work.scope.context.nowUs + msToUs(work.state.settings.retryBackoffMs),
       }),
     );
@@ -234,7 +234,7 @@ function backOff(work: Work, key: string): void {
 function onPartitionData(work: Work, part: ConsumedPartition, data: FetchResponsePartitionData): void {
   const error = errorName(data.errorCode);
   if (error !== 'NONE') return onPartitionError(work, part, error);
-  if (data.preferredReadReplica >= 0) return goToReadReplica(work, part, data);
+  if (data.preferredReadReplica >= 0) return useReadReplica(work, part, data);
   const { highWatermark, lastStableOffset, logStartOffset } = data;
   const batches = data.records ?? [];
   const isSame =
@@ -266,10 +266,10 @@ function onPartitionData(work: Work, part: ConsumedPartition, data: FetchRespons
 function onPartitionError(work: Work, part: ConsumedPartition, error: ErrorName): void {
   const key = `${part.topic}-${part.partition}`;
   // A follower's log may end earlier or start later than the leader's, so retry on the leader.
-  if (error === 'OFFSET_OUT_OF_RANGE' && part.preferredReadReplica !== LEADER_ITSELF)
+  if (error === 'OFFSET_OUT_OF_RANGE' && part.preferredReadReplica !== NO_PREFERRED_REPLICA)
     return returnToLeader(work, key, error);
   // poll() throws: "Encountered corrupt message when fetching offset".
-  if (error === 'CORRUPT_MESSAGE') return stop(work, part, error);
+  if (error === 'CORRUPT_MESSAGE') return stopPartition(work, part, error);
   traceFailure(work, part, error);
   if (error === 'OFFSET_OUT_OF_RANGE') return onOutOfRange(work, part);
   backOff(work, key);
@@ -280,7 +280,7 @@ function onPartitionError(work: Work, part: ConsumedPartition, error: ErrorName)
 
 function onOutOfRange(work: Work, part: ConsumedPartition): void {
   const stops = work.state.settings.reset === 'none';
-  putPartition(work, changed(copyConsumed(part), { status: stops ? 'stopped' : 'needsOffset' }));
+  putPartition(work, assignFields(copyConsumed(part), { status: stops ? 'stopped' : 'needsOffset' }));
 }
 
 function traceFailure(work: Work, part: ConsumedPartition, error: ErrorName): void {

@@ -33,7 +33,7 @@ function partitionOf(brokers: TestBrokers) {
 }
 
 /** Returns the brokers fetched from since `sinceMs`, without consecutive duplicates. */
-function askedNodes(cluster: Cluster, sinceMs = 0): readonly number[] {
+function fetchedNodes(cluster: Cluster, sinceMs = 0): readonly number[] {
   const nodes = cluster.requests
     .filter(({ frame, atUs }) => frame.api === 'Fetch' && atUs >= sinceMs * 1000)
     .map(({ nodeId }) => nodeId);
@@ -53,7 +53,7 @@ function consumed(cluster: Cluster): readonly string[] {
 describe('reading from the closest replica', () => {
   test('sends its rack to the leader once and then fetches from the preferred replica', () => {
     const cluster = start(closestIsTwo());
-    expect(askedNodes(cluster)).toEqual([1, 2]);
+    expect(fetchedNodes(cluster)).toEqual([1, 2]);
     expect(cluster.requests.flatMap(({ frame }) => (frame.api === 'Fetch' ? [frame.body.rackId] : []))[0]).toBe('r2');
     expect(consumed(cluster)).toEqual(['a', 'b']);
     expect(changes(cluster)).toEqual([[2, 'closest']]);
@@ -62,9 +62,9 @@ describe('reading from the closest replica', () => {
   test('returns to the leader only after metadata.max.age.ms', () => {
     const cluster = start(closestIsTwo(), { 'metadata.max.age.ms': '5000' });
     cluster.runUntilMs(4900);
-    expect(askedNodes(cluster)).toEqual([1, 2]);
+    expect(fetchedNodes(cluster)).toEqual([1, 2]);
     cluster.runUntilMs(6000);
-    expect(askedNodes(cluster)).toEqual([1, 2, 1, 2]);
+    expect(fetchedNodes(cluster)).toEqual([1, 2, 1, 2]);
     expect(changes(cluster)).toEqual([
       [2, 'closest'],
       [1, 'expired'],
@@ -101,7 +101,7 @@ describe('reading from the closest replica', () => {
     const cluster = start(brokers, { 'metadata.max.age.ms': '2000' });
     Object.assign(partitionOf(brokers), { leader: 2, leaderEpoch: 1, closest: null });
     cluster.runUntilMs(4500);
-    expect(askedNodes(cluster, 4000)).toEqual([2]);
+    expect(fetchedNodes(cluster, 4000)).toEqual([2]);
     appendValues(partitionOf(brokers), ['c']);
     cluster.runUntilMs(5500);
     expect(consumed(cluster)).toEqual(['a', 'b', 'c']);

@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { mapGet } from '../../kernel/persistent-map.ts';
 import { msToUs } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
@@ -6,7 +6,7 @@ import type { ErrorName } from '../../protocol/errors.ts';
 import type { FetchResponsePartitionData } from '../../protocol/generated/fetch-response.ts';
 import { leaderOf, replicaIfOnline, requestUpdate } from '../shared/metadata.ts';
 import type { ClientTrace } from '../trace.ts';
-import { copyConsumed, LEADER_ITSELF, type ConsumedPartition, type Work } from './state/consumer-state.ts';
+import { copyConsumed, NO_PREFERRED_REPLICA, type ConsumedPartition, type Work } from './state/consumer-state.ts';
 import { putPartition } from './state/put-partition.ts';
 
 /** The reason for switching between the leader and a preferred read replica (KIP-392). */
@@ -16,7 +16,7 @@ type Reason = Extract<ClientTrace, { type: 'ReadReplicaChanged' }>['reason'];
 export function selectReadReplica(work: Work, part: ConsumedPartition): NodeAddress | null {
   const { metadata } = work.state;
   const leader = leaderOf(metadata, part.topic, part.partition);
-  if (leader === null || part.preferredReadReplica === LEADER_ITSELF) return leader;
+  if (leader === null || part.preferredReadReplica === NO_PREFERRED_REPLICA) return leader;
   const isExpired = work.scope.context.nowUs > part.preferredUntilUs;
   const closest = isExpired ? null : replicaIfOnline(metadata, part, part.preferredReadReplica);
   if (closest !== null) return closest;
@@ -26,13 +26,17 @@ export function selectReadReplica(work: Work, part: ConsumedPartition): NodeAddr
 }
 
 /** Switches to the replica that the leader recommended, until `metadata.max.age.ms` passes or that replica fails. */
-export function goToReadReplica(work: Work, part: ConsumedPartition, data: FetchResponsePartitionData): void {
+export function useReadReplica(work: Work, part: ConsumedPartition, data: FetchResponsePartitionData): void {
   const { preferredReadReplica } = data;
   const preferredUntilUs = work.scope.context.nowUs + msToUs(work.state.metadata.config.maxAgeMs);
   const lease = preferredReadReplica === part.preferredReadReplica ? {} : { preferredReadReplica, preferredUntilUs };
   putPartition(
     work,
-    changed(copyConsumed(part), { highWatermark: data.highWatermark, logStartOffset: data.logStartOffset, ...lease }),
+    assignFields(copyConsumed(part), {
+      highWatermark: data.highWatermark,
+      logStartOffset: data.logStartOffset,
+      ...lease,
+    }),
   );
   trace(work, part, preferredReadReplica, 'closest');
 }
@@ -40,13 +44,13 @@ export function goToReadReplica(work: Work, part: ConsumedPartition, data: Fetch
 /** Switches back to fetching from the leader (SubscriptionState.clearPreferredReadReplica). */
 export function returnToLeader(work: Work, key: string, why: ErrorName | 'disconnected'): void {
   const part = mapGet(work.state.partitions, key);
-  if (part === undefined || part.preferredReadReplica === LEADER_ITSELF) return;
+  if (part === undefined || part.preferredReadReplica === NO_PREFERRED_REPLICA) return;
   leaveReadReplica(work, part, why === 'OFFSET_OUT_OF_RANGE' ? 'offsetOutOfRange' : 'unavailable');
 }
 
 function leaveReadReplica(work: Work, part: ConsumedPartition, reason: Reason): void {
-  putPartition(work, changed(copyConsumed(part), { preferredReadReplica: LEADER_ITSELF }));
-  trace(work, part, leaderOf(work.state.metadata, part.topic, part.partition)?.nodeId ?? LEADER_ITSELF, reason);
+  putPartition(work, assignFields(copyConsumed(part), { preferredReadReplica: NO_PREFERRED_REPLICA }));
+  trace(work, part, leaderOf(work.state.metadata, part.topic, part.partition)?.nodeId ?? NO_PREFERRED_REPLICA, reason);
 }
 
 function trace(work: Work, part: ConsumedPartition, replica: number, reason: Reason): void {

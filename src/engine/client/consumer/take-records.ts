@@ -1,6 +1,6 @@
 import { utf8Decode } from '../../kernel/bytes.ts';
 import type { Codecs } from '../../kernel/codecs.ts';
-import { changed, type Mutable } from '../../kernel/mutable.ts';
+import { assignFields, type Mutable } from '../../kernel/mutable.ts';
 import { mapValues } from '../../kernel/persistent-map.ts';
 import { readControlRecord } from '../../protocol/control-batch.ts';
 import {
@@ -14,8 +14,8 @@ import {
   readRecords,
 } from '../../protocol/record-batch.ts';
 import type { PolledRecord } from './state/application-state.ts';
-import { copyConsumed, type ConsumedPartition, type Fetched, type Work } from './state/consumer-state.ts';
-import { putPartition, stop } from './state/put-partition.ts';
+import { copyConsumed, type ConsumedPartition, type CompletedFetch, type Work } from './state/consumer-state.ts';
+import { putPartition, stopPartition } from './state/put-partition.ts';
 
 /** Returns up to `limit` buffered records in arrival order (FetchCollector.collectFetch). */
 export function pollRecords(work: Work, limit: number): PolledRecord[] {
@@ -25,7 +25,7 @@ export function pollRecords(work: Work, limit: number): PolledRecord[] {
     if (part?.fetched === undefined || part.fetched === null) break;
     // The position has moved or needs validation, so the buffer is discarded and fetched again.
     if (part.status !== 'fetching' || part.fetched.nextOffset !== part.position)
-      putPartition(work, changed(copyConsumed(part), { fetched: null }));
+      putPartition(work, assignFields(copyConsumed(part), { fetched: null }));
     else
       for (const record of takeRecords(work, copyConsumed(part), part.fetched, limit - records.length))
         records.push(record);
@@ -45,7 +45,7 @@ function firstFetched(work: Work): ConsumedPartition | null {
 export function takeRecords(
   work: Work,
   part: Mutable<ConsumedPartition>,
-  fetched: Fetched,
+  fetched: CompletedFetch,
   limit: number,
 ): PolledRecord[] {
   const { topic, partition, position: baseOffset } = part;
@@ -60,7 +60,7 @@ export function takeRecords(
   part.fetched = read.isLimited ? { ...fetched, nextOffset: read.nextOffset } : null;
   putPartition(work, part);
   // poll() throws a KafkaException here, because fetching the same bytes again would not help.
-  if (read.corrupt) stop(work, part, 'CORRUPT_MESSAGE');
+  if (read.corrupt) stopPartition(work, part, 'CORRUPT_MESSAGE');
   if (read.nextOffset === baseOffset) return [];
   work.scope.effects.push({
     type: 'trace',
@@ -98,7 +98,11 @@ interface ReadBatches {
 }
 
 /** Reads complete batches from the position. It skips earlier records and ignores a partial batch at the end. */
-function readBatches(part: ConsumedPartition, fetched: Fetched, { codecs, isolation, limit }: Reading): ReadBatches {
+function readBatches(
+  part: ConsumedPartition,
+  fetched: CompletedFetch,
+  { codecs, isolation, limit }: Reading,
+): ReadBatches {
   const values: string[] = [];
   const offsets: number[] = [];
   const isAborted = isolation === 'read_committed' ? abortedFilter(fetched) : null;
@@ -141,7 +145,7 @@ function readBatches(part: ConsumedPartition, fetched: Fetched, { codecs, isolat
  * Returns a predicate that identifies aborted batches for `read_committed` (CompletedFetch). An aborted range runs from
  * the first offset reported by the broker to its abort marker. Call it on every batch in order.
  */
-function abortedFilter({ aborted }: Fetched): (batch: Uint8Array) => boolean {
+function abortedFilter({ aborted }: CompletedFetch): (batch: Uint8Array) => boolean {
   const begins = [...aborted].sort((a, b) => a.firstOffset - b.firstOffset);
   const producers = new Set<number>();
   let next = 0;

@@ -1,6 +1,6 @@
-import { changed, type Mutable } from '../../kernel/mutable.ts';
+import { assignFields, type Mutable } from '../../kernel/mutable.ts';
 import { arrayFrom, arrayPush, arrayToList } from '../../kernel/persistent-array.ts';
-import { mapEntries, mapGet, mapLeast, mapSet } from '../../kernel/persistent-map.ts';
+import { mapEntries, mapGet, mapMin, mapSet } from '../../kernel/persistent-map.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import { BATCH_OVERHEAD_BYTES, type RecordToWrite } from '../../protocol/record-batch.ts';
 import { exactRecordSize, recordSizeUpperBound } from '../../protocol/record-size.ts';
@@ -8,7 +8,13 @@ import { requestUpdate, topicOf, wantTopic, type TopicMetadata } from '../shared
 import { estimatedBytes, estimatedRatio } from './compression.ts';
 import { failTransaction, hasSequence } from './idempotence.ts';
 import { queueKey } from './partition-names.ts';
-import { noteProduced, ownPartition, partitionInTurn, stickyPartition, type Topic } from './partitioner.ts';
+import {
+  updateStickyPartition,
+  fixedPartition,
+  roundRobinPartition,
+  stickyPartition,
+  type Topic,
+} from './partitioner.ts';
 import type { OutgoingRecord, ProducerBatch, Work } from './producer-state.ts';
 import type { ProducerException } from './transaction-manager.ts';
 import { maybeAddPartition } from './transactions.ts';
@@ -102,17 +108,21 @@ function appendRecord(work: Work, record: OutgoingRecord): boolean {
     return true;
   }
   const topic: Topic = { name: record.topic, partitionCount: known.partitions.length };
-  const own = ownPartition(work, record, topic.partitionCount);
+  const own = fixedPartition(work, record, topic.partitionCount);
   if (own !== null) return appendTo(work, record, { partition: own, upperBound }) !== null;
   if (work.state.settings.partitioner.isRoundRobin) {
-    const turn = partitionInTurn(work, topic, (partition) => roomFor(work, record, { partition, upperBound }) !== null);
+    const turn = roundRobinPartition(
+      work,
+      topic,
+      (partition) => lastBatchWithSpace(work, record, { partition, upperBound }) !== null,
+    );
     if (appendTo(work, record, { partition: turn.partition, upperBound }) === null) return false;
     work.state.turns = mapSet(work.state.turns, topic.name, { callCount: turn.callCount });
     return true;
   }
   const appended = appendTo(work, record, { partition: stickyPartition(work, topic), upperBound });
   if (appended === null) return false;
-  noteProduced(work, topic, appended);
+  updateStickyPartition(work, topic, appended);
   return true;
 }
 
@@ -142,7 +152,7 @@ function tooLargeMessage(work: Work, serializedBytes: number): string | null {
   return `The message is ${serializedBytes} bytes when serialized which is larger than ${limit}`;
 }
 
-interface Place {
+interface AppendTarget {
   readonly partition: number;
   /** An upper bound on the record's size. */
   readonly upperBound: number;
@@ -157,10 +167,10 @@ const FAILED = { bytes: 0, batchIsFull: false };
 function appendTo(
   work: Work,
   record: OutgoingRecord,
-  place: Place,
+  place: AppendTarget,
 ): { readonly bytes: number; readonly batchIsFull: boolean } | null {
   const key = queueKey(record.topic, place.partition);
-  const last = roomFor(work, record, place);
+  const last = lastBatchWithSpace(work, record, place);
   const wantedBytes = last === null ? bufferFor(work, place.upperBound) : 0;
   if (work.state.usedBytes + wantedBytes > work.state.settings.bufferBytes) return null;
   const exception = maybeAddPartition(work, key);
@@ -174,7 +184,7 @@ function appendTo(
   const batch =
     last === null
       ? newBatch(work, record, place, wantedBytes)
-      : grown(last, record, exactBytes(last, record, place.upperBound));
+      : withRecord(last, record, exactBytes(last, record, place.upperBound));
   if (last === null) closeLast(batches);
   batches[last === null ? queue.length : queue.length - 1] = batch;
   work.state.queues = mapSet(work.state.queues, key, batches);
@@ -189,7 +199,11 @@ function bufferFor(work: Work, upperBound: number): number {
 }
 
 /** Returns the partition's last batch if the record fits in it (MemoryRecordsBuilder.hasRoomFor). */
-function roomFor(work: Work, record: OutgoingRecord, { partition, upperBound }: Place): ProducerBatch | null {
+function lastBatchWithSpace(
+  work: Work,
+  record: OutgoingRecord,
+  { partition, upperBound }: AppendTarget,
+): ProducerBatch | null {
   const queue = mapGet(work.state.queues, queueKey(record.topic, partition));
   const last = queue?.[queue.length - 1];
   if (last === undefined || last.closed) return null;
@@ -206,13 +220,13 @@ function exactBytes(batch: ProducerBatch, { record }: OutgoingRecord, upperBound
 /** Closes the last batch before another is queued behind it. */
 function closeLast(batches: ProducerBatch[]): void {
   const last = batches[batches.length - 1];
-  if (last !== undefined && !last.closed) batches[batches.length - 1] = changed(copyBatch(last), { closed: true });
+  if (last !== undefined && !last.closed) batches[batches.length - 1] = assignFields(copyBatch(last), { closed: true });
 }
 
 function newBatch(
   work: Work,
   { topic, record, value }: OutgoingRecord,
-  { partition, upperBound }: Place,
+  { partition, upperBound }: AppendTarget,
   bufferBytes: number,
 ): ProducerBatch {
   const id = work.state.nextBatchId;
@@ -235,7 +249,7 @@ function newBatch(
   };
 }
 
-function grown(batch: ProducerBatch, record: OutgoingRecord, sizeBytes: number): ProducerBatch {
+function withRecord(batch: ProducerBatch, record: OutgoingRecord, sizeBytes: number): ProducerBatch {
   const next = copyBatch(batch);
   next.records = arrayPush(batch.records, { record: record.record, value: record.value });
   next.sizeBytes += sizeBytes;
@@ -266,7 +280,7 @@ export function copyBatch(batch: ProducerBatch): Mutable<ProducerBatch> {
  * with idempotence.
  */
 export function requeue(work: Work, batch: ProducerBatch, notBeforeUs: InstantUs): void {
-  putBack(work, changed(copyBatch(batch), { attempts: batch.attempts + 1, notBeforeUs, closed: true }));
+  putBack(work, assignFields(copyBatch(batch), { attempts: batch.attempts + 1, notBeforeUs, closed: true }));
 }
 
 export function putBack(work: Work, batch: ProducerBatch): void {
@@ -299,7 +313,7 @@ export function splitBatch(work: Work, batch: ProducerBatch): readonly ProducerB
     const last = pieces[pieces.length - 1];
     const sizeBytes = last === undefined ? 0 : exactBytes(last, outgoing, upperBound);
     if (last !== undefined && estimatedBytes(work, last) + sizeBytes <= last.bufferBytes)
-      pieces[pieces.length - 1] = grown(last, outgoing, sizeBytes);
+      pieces[pieces.length - 1] = withRecord(last, outgoing, sizeBytes);
     else {
       const piece = newBatch(
         work,
@@ -307,10 +321,10 @@ export function splitBatch(work: Work, batch: ProducerBatch): readonly ProducerB
         { partition: batch.partition, upperBound },
         Math.max(batchSizeBytes, BATCH_OVERHEAD_BYTES + upperBound),
       );
-      pieces.push(changed(copyBatch(piece), { createdUs: batch.createdUs, isSplit: true }));
+      pieces.push(assignFields(copyBatch(piece), { createdUs: batch.createdUs, isSplit: true }));
     }
   }
-  return pieces.map((piece) => changed(copyBatch(piece), { closed: true }));
+  return pieces.map((piece) => assignFields(copyBatch(piece), { closed: true }));
 }
 
 /** Frees the buffer memory of a completed or failed batch. */
@@ -321,8 +335,8 @@ export function release(work: Work, batch: ProducerBatch): void {
 /** Returns whether any batch is queued or in flight. */
 export function hasIncompleteBatches(work: Work): boolean {
   return (
-    mapLeast(work.state.queues, (queue) => (queue.length > 0 ? 0 : 1)) === 0 ||
-    mapLeast(work.state.requests, (request) => (request.batches.length > 0 ? 0 : 1)) === 0
+    mapMin(work.state.queues, (queue) => (queue.length > 0 ? 0 : 1)) === 0 ||
+    mapMin(work.state.requests, (request) => (request.batches.length > 0 ? 0 : 1)) === 0
   );
 }
 
@@ -332,12 +346,12 @@ export function takeUndrained(work: Work): readonly ProducerBatch[] {
 }
 
 /** Removes and returns the queued batches that match a predicate. */
-export function takeFromQueues(work: Work, isMeant: (batch: ProducerBatch) => boolean): readonly ProducerBatch[] {
+export function takeFromQueues(work: Work, matches: (batch: ProducerBatch) => boolean): readonly ProducerBatch[] {
   const taken: ProducerBatch[] = [];
   for (const [key, queue] of mapEntries(work.state.queues)) {
-    const left = queue.filter((batch) => !isMeant(batch));
+    const left = queue.filter((batch) => !matches(batch));
     if (left.length === queue.length) continue;
-    for (const batch of queue) if (isMeant(batch)) taken.push(batch);
+    for (const batch of queue) if (matches(batch)) taken.push(batch);
     work.state.queues = mapSet(work.state.queues, key, left);
   }
   return taken;

@@ -44,10 +44,10 @@ const CLOSED: ProducerException = {
  * Rejects the deferred calls on close, so that no commit follows the records that the close failed
  * (KafkaProducer.throwIfProducerClosed).
  */
-export function refuseDeferredCalls(work: Work): void {
+export function rejectDeferredCalls(work: Work): void {
   for (const command of work.state.deferredCalls) {
     if (command.type === 'produce') failRecord(work, recordOf(work, command), CLOSED);
-    else answer(work, command, CLOSED);
+    else reportException(work, command, CLOSED);
   }
   work.state.deferredCalls = [];
 }
@@ -57,19 +57,19 @@ function makeCall(work: Work, command: ProducerCall): void {
     case 'produce':
       return sendRecord(work, recordOf(work, command));
     case 'beginTransaction':
-      return answer(work, command, beginTransaction(work));
+      return reportException(work, command, beginTransaction(work));
     case 'sendOffsetsToTransaction':
-      return answer(work, command, sendOffsetsToTransaction(work, command.group, command.offsets));
+      return reportException(work, command, sendOffsetsToTransaction(work, command.group, command.offsets));
     case 'commitTransaction':
-      return answer(work, command, commitTransaction(work));
+      return reportException(work, command, commitTransaction(work));
     case 'abortTransaction':
-      return answer(work, command, abortTransaction(work));
+      return reportException(work, command, abortTransaction(work));
     default:
       return unreachable(command);
   }
 }
 
-function answer(work: Work, { commandId }: ProducerCall, exception: ProducerException | null): void {
+function reportException(work: Work, { commandId }: ProducerCall, exception: ProducerException | null): void {
   if (exception === null) return;
   work.scope.effects.push({
     type: 'trace',

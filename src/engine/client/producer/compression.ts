@@ -9,7 +9,7 @@ const DETERIORATING_STEP = 0.05;
 const MARGIN = 1.05;
 
 /** The compression totals since the process started. */
-export interface CompressionTally {
+export interface CompressionStats {
   readonly batchCount: number;
   /** The record bytes before and after compression. */
   readonly recordBytes: number;
@@ -17,7 +17,7 @@ export interface CompressionTally {
   readonly cpuUs: number;
 }
 
-export const NOTHING_COMPRESSED: CompressionTally = { batchCount: 0, recordBytes: 0, compressedBytes: 0, cpuUs: 0 };
+export const NOTHING_COMPRESSED: CompressionStats = { batchCount: 0, recordBytes: 0, compressedBytes: 0, cpuUs: 0 };
 
 /**
  * The approximate nanoseconds per KiB on one core, from the codecs' own benchmarks (zlib 6 about 40 MB/s, snappy 400,
@@ -47,7 +47,7 @@ export function estimatedBytes(
 }
 
 /** Updates the topic's ratio estimate and the totals after a batch is compressed. */
-export function noteCompressed(
+export function recordCompression(
   work: Work,
   topic: string,
   bytes: { readonly records: number; readonly compressed: number },
@@ -69,7 +69,7 @@ export function noteCompressed(
 }
 
 /** Resets the topic's ratio estimate to 1 after a batch was too large for the broker (splitAndReenqueue). */
-export function noteTooLarge(work: Work, batch: ProducerBatch): void {
+export function resetCompressionEstimate(work: Work, batch: ProducerBatch): void {
   if (work.state.settings.compression.codec !== 'none')
     work.state.compressionRatios = mapSet(work.state.compressionRatios, batch.topic, 1);
 }

@@ -1,5 +1,5 @@
-import { changed } from '../../kernel/mutable.ts';
-import { mapDelete, mapEntries, mapForEach, mapGet, mapLeast, mapSet } from '../../kernel/persistent-map.ts';
+import { assignFields } from '../../kernel/mutable.ts';
+import { mapDelete, mapEntries, mapForEach, mapGet, mapMin, mapSet } from '../../kernel/persistent-map.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import { leaderOf, partitionOf, requestUpdate } from '../shared/metadata.ts';
 import { copyBatch, isMemoryExhausted } from './accumulator.ts';
@@ -35,7 +35,7 @@ export function drain(
   const drained: { readonly nodeId: number; readonly batches: ProducerBatch[]; bytes: number }[] = [];
   let nextUs = Infinity;
   let drainFrom: string | null = null;
-  for (const [key, queue] of inTurn(work)) {
+  for (const [key, queue] of queuesInDrainOrder(work)) {
     const first = queue[0];
     if (first === undefined || work.state.muted.includes(key)) continue;
     const leader = leaderOf(work.state.metadata, first.topic, first.partition);
@@ -45,7 +45,7 @@ export function drain(
       leader === null ||
       !nodes.includes(leader.nodeId) ||
       (mayWait && first.attempts > 0) ||
-      !mayLeave(work, first)
+      !canDrain(work, first)
     ) {
       if (mayWait) nextUs = Math.min(nextUs, atUs);
       continue;
@@ -68,7 +68,7 @@ export function drain(
 /** Returns the earliest time after `afterUs` at which a queue becomes ready. */
 function nextReadyUs(work: Work, afterUs: InstantUs): InstantUs {
   const { muted, queues } = work.state;
-  return mapLeast(queues, (queue, key) => {
+  return mapMin(queues, (queue, key) => {
     if (queue.length === 0 || muted.includes(key)) return Infinity;
     const atUs = readyAtUs(work, queue);
     return atUs > afterUs ? atUs : Infinity;
@@ -81,27 +81,27 @@ function nextReadyUs(work: Work, afterUs: InstantUs): InstantUs {
  */
 function readyNodes(work: Work, maySendTo: (nodeId: number) => boolean): readonly number[] {
   const { nowUs } = work.scope.context;
-  const asked: number[] = [];
+  const checked: number[] = [];
   const free: number[] = [];
   mapForEach(work.state.queues, (queue, key) => {
     const first = queue[0];
     if (first === undefined || work.state.muted.includes(key) || readyAtUs(work, queue) > nowUs) return;
     const leader = leaderOf(work.state.metadata, first.topic, first.partition);
     if (leader === null) work.state.metadata = requestUpdate(work.state.metadata);
-    else if (!asked.includes(leader.nodeId) && mayLeave(work, first)) {
-      asked.push(leader.nodeId);
+    else if (!checked.includes(leader.nodeId) && canDrain(work, first)) {
+      checked.push(leader.nodeId);
       if (maySendTo(leader.nodeId)) free.push(leader.nodeId);
     }
   });
   return free;
 }
 
-function mayLeave(work: Work, first: ProducerBatch): boolean {
+function canDrain(work: Work, first: ProducerBatch): boolean {
   return work.state.transactionManager === null || mayDrain(work.state.transactionManager, first);
 }
 
 /** Returns the queues starting at the one that did not fit last time, so that none starves. */
-function inTurn(work: Work): readonly (readonly [string, readonly ProducerBatch[]])[] {
+function queuesInDrainOrder(work: Work): readonly (readonly [string, readonly ProducerBatch[]])[] {
   const entries = mapEntries(work.state.queues);
   const { drainFrom } = work.state;
   const at = drainFrom === null ? -1 : entries.findIndex(([key]) => key === drainFrom);
@@ -109,7 +109,7 @@ function inTurn(work: Work): readonly (readonly [string, readonly ProducerBatch[
 }
 
 function takeFirst(work: Work, key: string, queue: readonly ProducerBatch[]): ProducerBatch {
-  const batch = changed(copyBatch(queue[0] as ProducerBatch), { closed: true });
+  const batch = assignFields(copyBatch(queue[0] as ProducerBatch), { closed: true });
   batch.sentLeaderEpoch = leaderEpochOf(work, batch);
   assignSequence(work, batch);
   work.state.queues = mapSet(work.state.queues, key, queue.slice(1));
@@ -141,7 +141,7 @@ function readyAtUs(work: Work, queue: readonly ProducerBatch[]): InstantUs {
  * Tracks how long a node with ready batches has been unavailable, for `partitioner.availability.timeout.ms`
  * (RecordAccumulator.updateNodeLatencyStats).
  */
-export function noteReadiness(work: Work, nodeId: number, isReady: boolean): void {
+export function updateNodeReadiness(work: Work, nodeId: number, isReady: boolean): void {
   if (work.state.settings.partitioner.availabilityTimeoutMs <= 0) return;
   const key = String(nodeId);
   const sinceUs = mapGet(work.state.unreadySinceUs, key);

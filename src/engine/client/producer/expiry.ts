@@ -1,4 +1,4 @@
-import { mapEntries, mapLeast, mapSet } from '../../kernel/persistent-map.ts';
+import { mapEntries, mapMin, mapSet } from '../../kernel/persistent-map.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import { takeFromQueues } from './accumulator.ts';
 import { sequenceOf } from './idempotence.ts';
@@ -21,10 +21,10 @@ function oldestOf(batches: readonly ProducerBatch[]): InstantUs {
 export function takeExpired(work: Work): Expired {
   const limitUs = msToUs(work.state.settings.deliveryTimeoutMs);
   const { nowUs } = work.scope.context;
-  const oldestUs = mapLeast(work.state.queues, oldestOf);
+  const oldestUs = mapMin(work.state.queues, oldestOf);
   if (nowUs - oldestUs < limitUs) return { expired: [], nextUs: oldestUs + limitUs };
   const expired = takeFromQueues(work, (batch) => nowUs - batch.createdUs >= limitUs);
-  return { expired, nextUs: mapLeast(work.state.queues, oldestOf) + limitUs };
+  return { expired, nextUs: mapMin(work.state.queues, oldestOf) + limitUs };
 }
 
 /**
@@ -35,7 +35,7 @@ export function takeExpiredInFlight(work: Work): Expired {
   const limitUs = msToUs(work.state.settings.deliveryTimeoutMs);
   const { nowUs } = work.scope.context;
   const expired: ProducerBatch[] = [];
-  const oldestUs = mapLeast(work.state.requests, (request) => oldestOf(request.batches));
+  const oldestUs = mapMin(work.state.requests, (request) => oldestOf(request.batches));
   if (nowUs - oldestUs < limitUs) return { expired, nextUs: oldestUs + limitUs };
   let nextUs = Infinity;
   for (const [tag, request] of mapEntries(work.state.requests)) {

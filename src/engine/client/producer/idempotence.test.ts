@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { below, drawAt } from '../../kernel/random.ts';
+import { scaleDraw, drawAt } from '../../kernel/random.ts';
 import { appendAsLeader } from '../../log/append.ts';
 import type { LogState } from '../../log/log-state.ts';
 import { newTestDisk, newTestLog } from '../../log/test-support.ts';
@@ -9,7 +9,7 @@ import { baseSequence, producerEpoch, producerId } from '../../protocol/record-b
 import { batchValues, newTestBrokers, TOPIC, type TestBrokers } from '../shared/test-brokers.ts';
 import {
   newTestCluster,
-  type Answer,
+  type ScriptedReply,
   type Handler,
   type ReceivedRequest,
   type TestCluster,
@@ -21,12 +21,12 @@ import { produces } from './test-producer.ts';
 type Cluster = TestCluster<ProducerState, ProducerCommand>;
 
 /** The fault applied to one Produce request. */
-type Fate = 'served' | 'requestLost' | 'answerLost' | 'refusedBefore' | 'refusedAfter' | 'offsetForgotten';
+type RequestFault = 'served' | 'requestLost' | 'answerLost' | 'refusedBefore' | 'refusedAfter' | 'offsetForgotten';
 
 /**
  * Creates one partition whose real log validates sequences. A callback picks the fault for each request by its number.
  */
-function newBroker(fateOf: (n: number, request: ReceivedRequest) => Fate): {
+function newBroker(faultOf: (n: number, request: ReceivedRequest) => RequestFault): {
   readonly brokers: TestBrokers;
   readonly handler: Handler;
   readonly values: () => string[];
@@ -36,7 +36,7 @@ function newBroker(fateOf: (n: number, request: ReceivedRequest) => Fate): {
   const disk = newTestDisk();
   const kept: Uint8Array[] = [];
   let count = 0;
-  const answer = (error: ErrorName, baseOffset = -1): Answer => {
+  const answer = (error: ErrorName, baseOffset = -1): ScriptedReply => {
     const part = produceResponsePartitionProduceResponse({
       index: 0,
       errorCode: errorCode(error),
@@ -49,19 +49,19 @@ function newBroker(fateOf: (n: number, request: ReceivedRequest) => Fate): {
     brokers,
     log: newTestLog(disk),
     values: () => kept.flatMap(batchValues),
-    handler: (request: ReceivedRequest): Answer => {
+    handler: (request: ReceivedRequest): ScriptedReply => {
       if (request.frame.api !== 'Produce') return brokers.handler(request);
-      const fate = fateOf(count++, request);
-      if (fate === 'requestLost') return { kind: 'close' };
-      if (fate === 'refusedBefore') return answer('NOT_ENOUGH_REPLICAS');
-      if (fate === 'offsetForgotten') return answer('DUPLICATE_SEQUENCE_NUMBER');
+      const fault = faultOf(count++, request);
+      if (fault === 'requestLost') return { kind: 'close' };
+      if (fault === 'refusedBefore') return answer('NOT_ENOUGH_REPLICAS');
+      if (fault === 'offsetForgotten') return answer('DUPLICATE_SEQUENCE_NUMBER');
       const batches = request.frame.body.topicData[0]?.partitionData[0]?.records ?? [];
       const result = appendAsLeader(broker.log, batches, { leaderEpoch: 0 }, disk.scope);
       broker.log = result.log;
       if (result.error !== null) return answer(result.error as ErrorName);
       if (!result.info.duplicate) kept.push(...result.info.batches);
-      if (fate === 'answerLost') return { kind: 'close' };
-      return fate === 'refusedAfter'
+      if (fault === 'answerLost') return { kind: 'close' };
+      return fault === 'refusedAfter'
         ? answer('NOT_ENOUGH_REPLICAS_AFTER_APPEND')
         : answer('NONE', result.info.firstOffset);
     },
@@ -240,7 +240,7 @@ describe('producer id and sequences', () => {
 });
 
 describe('random faults', () => {
-  const FATES: readonly Fate[] = [
+  const FAULTS: readonly RequestFault[] = [
     'served',
     'served',
     'served',
@@ -253,7 +253,7 @@ describe('random faults', () => {
   test('writes every record once and in order despite losses and errors', () => {
     for (let seed = 1; seed <= 25; seed++) {
       const broker = newBroker((n) =>
-        n > 0 && n < 60 ? (FATES[below(drawAt(seed, n), FATES.length)] ?? 'served') : 'served',
+        n > 0 && n < 60 ? (FAULTS[scaleDraw(drawAt(seed, n), FAULTS.length)] ?? 'served') : 'served',
       );
       const cluster = start(broker.handler, { 'batch.size': '90', 'reconnect.backoff.ms': '10' });
       const sent = ['first'];
@@ -262,7 +262,7 @@ describe('random faults', () => {
       for (let i = 0; i < 40; i++) {
         sent.push(`${i}`);
         put(cluster, `${i}`);
-        cluster.runUntilMs(cluster.nowUs() / 1000 + below(drawAt(seed + 1000, i), 9) / 2);
+        cluster.runUntilMs(cluster.nowUs() / 1000 + scaleDraw(drawAt(seed + 1000, i), 9) / 2);
       }
       cluster.runUntilMs(60_000);
       expect(broker.values(), `seed ${seed}`).toEqual(sent);

@@ -145,15 +145,15 @@ function lastSequenceOf(batch: SequencedBatch): number {
 export function onBatchCompleted(
   work: Work,
   batch: ProducerBatch,
-  answer: { readonly baseOffset: number; readonly expired?: SequencedBatch | null },
+  result: { readonly baseOffset: number; readonly expired?: SequencedBatch | null },
 ): void {
   const before = work.state.transactionManager;
   if (before === null) return;
   const key = keyOf(batch);
   const sequences = sequencesOf(before, key);
-  const sequenced = sequences.inFlight.find((each) => each.batchId === batch.id) ?? answer.expired ?? null;
+  const sequenced = sequences.inFlight.find((each) => each.batchId === batch.id) ?? result.expired ?? null;
   if (sequenced === null) return;
-  const { baseOffset } = answer;
+  const { baseOffset } = result;
   const isCurrent =
     sequenced.producerEpoch === sequences.producerEpoch && sequenced.producerId === sequences.producerId;
   const manager = copyManager(before);
@@ -184,18 +184,18 @@ export function onBatchSplit(work: Work, batch: ProducerBatch, pieces: readonly 
   if (before === null) return;
   const key = keyOf(batch);
   const sequences = sequencesOf(before, key);
-  const whole = sequences.inFlight.find((each) => each.batchId === batch.id);
-  if (whole === undefined) return;
-  let { baseSequence } = whole;
+  const original = sequences.inFlight.find((each) => each.batchId === batch.id);
+  if (original === undefined) return;
+  let { baseSequence } = original;
   const parts = pieces.map((piece): SequencedBatch => {
-    const part = { ...whole, batchId: piece.id, baseSequence, recordCount: piece.records.length };
+    const part = { ...original, batchId: piece.id, baseSequence, recordCount: piece.records.length };
     baseSequence = incrementSequence(baseSequence, piece.records.length);
     return part;
   });
   const manager = copyManager(before);
   putSequences(manager, key, {
     ...sequences,
-    inFlight: sequences.inFlight.flatMap((each) => (each === whole ? parts : [each])),
+    inFlight: sequences.inFlight.flatMap((each) => (each === original ? parts : [each])),
   });
   work.state.transactionManager = manager;
 }
@@ -227,7 +227,7 @@ export function onBatchFailed(work: Work, batch: ProducerBatch, failure: BatchFa
   if (manager.state === 'FATAL_ERROR') return;
   const isTransactional = manager.transactionalId !== null;
   if (exception.error === 'OUT_OF_ORDER_SEQUENCE_NUMBER' && !isTransactional) requestEpochBump(manager, key);
-  else if (exception.error === 'UNKNOWN_PRODUCER_ID') forgetPartition(manager, key);
+  else if (exception.error === 'UNKNOWN_PRODUCER_ID') removePartition(manager, key);
   else if (failure.adjustSequences) {
     if (isTransactional) putSequences(manager, key, withoutGap(left, failed));
     else requestEpochBump(manager, key);
@@ -264,7 +264,7 @@ function withoutGap(sequences: PartitionSequences, failed: SequencedBatch): Part
   return { ...sequences, nextSequence: sequences.nextSequence - failed.recordCount, inFlight };
 }
 
-function forgetPartition(manager: Mutable<TransactionManager>, key: string): void {
+function removePartition(manager: Mutable<TransactionManager>, key: string): void {
   manager.partitions = mapDelete(manager.partitions, key);
   manager.unresolved = mapDelete(manager.unresolved, key);
 }
@@ -359,7 +359,7 @@ function bumpEpoch(work: Work, before: TransactionManager): void {
 }
 
 /** The error in a Produce response for one batch. */
-export interface ProduceRefusal {
+export interface ProduceError {
   readonly error: ErrorName;
   readonly logStartOffset: number;
 }
@@ -368,8 +368,8 @@ export interface ProduceRefusal {
  * Returns whether a batch can be retried, and requests an epoch bump if the retry needs one
  * (TransactionManager.canRetry).
  */
-export function canRetryProduce(work: Work, batch: ProducerBatch, refusal: ProduceRefusal): boolean {
-  const { error } = refusal;
+export function canRetryProduce(work: Work, batch: ProducerBatch, rejection: ProduceError): boolean {
+  const { error } = rejection;
   const before = work.state.transactionManager;
   if (before === null || (error !== 'UNKNOWN_PRODUCER_ID' && error !== 'OUT_OF_ORDER_SEQUENCE_NUMBER'))
     return isRetriable(error);
@@ -380,8 +380,8 @@ export function canRetryProduce(work: Work, batch: ProducerBatch, refusal: Produ
   const isTransactional = before.transactionalId !== null;
   const manager = copyManager(before);
   if (error === 'UNKNOWN_PRODUCER_ID') {
-    if (refusal.logStartOffset === -1 || sequenced.isReset) return true;
-    const headIsGone = sequences.lastAckedOffset < refusal.logStartOffset;
+    if (rejection.logStartOffset === -1 || sequenced.isReset) return true;
+    const headIsGone = sequences.lastAckedOffset < rejection.logStartOffset;
     if (isTransactional && !headIsGone) return false;
     if (isTransactional) putSequences(manager, key, startAtBeginning(sequences, manager));
     else requestEpochBump(manager, key);

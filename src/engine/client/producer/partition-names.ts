@@ -3,7 +3,7 @@ export function queueKey(topic: string, partition: number): string {
   return `${topic}-${partition}`;
 }
 
-export function partitionNamed(key: string): { readonly topic: string; readonly partition: number } {
+export function parseQueueKey(key: string): { readonly topic: string; readonly partition: number } {
   const at = key.lastIndexOf('-');
   return { topic: key.slice(0, at), partition: Number(key.slice(at + 1)) };
 }
@@ -13,7 +13,7 @@ export function byTopic(
   keys: readonly string[],
 ): readonly { readonly topic: string; readonly partitions: readonly number[] }[] {
   const topics = new Map<string, number[]>();
-  for (const { topic, partition } of keys.map(partitionNamed)) {
+  for (const { topic, partition } of keys.map(parseQueueKey)) {
     const partitions = topics.get(topic);
     if (partitions === undefined) topics.set(topic, [partition]);
     else partitions.push(partition);

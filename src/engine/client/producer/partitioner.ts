@@ -25,7 +25,7 @@ export interface Topic {
  * (KafkaProducer.partition). Returns null for sticky or round-robin partitioning, because `partitioner.class` takes
  * precedence over the key.
  */
-export function ownPartition(work: Work, record: OutgoingRecord, partitionCount: number): number | null {
+export function fixedPartition(work: Work, record: OutgoingRecord, partitionCount: number): number | null {
   const { key } = record.record;
   if (record.partition !== null) return record.partition;
   const { ignoresKeys, isRoundRobin } = work.state.settings.partitioner;
@@ -58,7 +58,7 @@ function areAllFull(work: Work, topic: Topic, partition: number): boolean {
  * Implements RoundRobinPartitioner, which counts its calls. Kafka 3.9 calls it again when a record needs a new batch
  * (`abortOnNewBatch`), so half of the partitions may never get a record (KAFKA-9965).
  */
-export function partitionInTurn(
+export function roundRobinPartition(
   work: Work,
   topic: Topic,
   hasRoom: (partition: number) => boolean,
@@ -74,7 +74,7 @@ export function partitionInTurn(
  * Counts produced bytes and switches the sticky partition after `batch.size` bytes if the batch is full, or after twice
  * that at the latest (updatePartitionInfo). Switching earlier would create small batches.
  */
-export function noteProduced(
+export function updateStickyPartition(
   work: Work,
   topic: Topic,
   produced: { readonly bytes: number; readonly batchIsFull: boolean },

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { newTestBrokers, TOPIC, valuesOf } from '../shared/test-brokers.ts';
 import { newTestCluster, type Handler } from '../shared/test-cluster.ts';
 import { producerClient, type ProducerCommand, type ProducerConfig, type ProducerState } from './producer-client.ts';
-import { mute, produces, put, start, traced } from './test-producer.ts';
+import { ignoreProduce, produces, put, start, traced } from './test-producer.ts';
 
 describe('batches', () => {
   test('sends the records of one linger period together when it ends', () => {
@@ -67,7 +67,7 @@ describe('batches', () => {
   test.each([1, 3])('keeps at most %d requests in flight', (limit) => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, {
-      handler: mute(brokers),
+      handler: ignoreProduce(brokers),
       configs: { 'max.in.flight.requests.per.connection': String(limit), 'batch.size': '100' },
     });
     for (const letter of 'abcdef') put(cluster, letter.repeat(80));
@@ -161,7 +161,10 @@ describe('errors', () => {
     ['silence', 'REQUEST_TIMED_OUT', 'Disconnected from node 1 due to timeout'],
   ] as const)('names the broker in the error when a request is lost by %s', (how, error, message) => {
     const brokers = newTestBrokers([1], 1);
-    const cluster = start(brokers, { configs: { retries: '0', 'request.timeout.ms': '2000' }, handler: mute(brokers) });
+    const cluster = start(brokers, {
+      configs: { retries: '0', 'request.timeout.ms': '2000' },
+      handler: ignoreProduce(brokers),
+    });
     put(cluster, 'x');
     cluster.runUntilMs(1000);
     cluster[how](1);
@@ -263,7 +266,7 @@ describe('ordering', () => {
       'request.timeout.ms': '2000',
       'batch.size': '100',
     };
-    const cluster = start(brokers, { handler: mute(brokers), configs });
+    const cluster = start(brokers, { handler: ignoreProduce(brokers), configs });
     put(cluster, 'a'.repeat(80));
     cluster.runUntilMs(600);
     put(cluster, 'b'.repeat(80));
@@ -353,7 +356,7 @@ describe('send() blocks', () => {
   test("and fails with the buffer pool's message", () => {
     const brokers = newTestBrokers([1], 1);
     const cluster = start(brokers, {
-      handler: mute(brokers),
+      handler: ignoreProduce(brokers),
       configs: { 'buffer.memory': '300', 'batch.size': '200', 'max.block.ms': '1000' },
     });
     for (const letter of 'ab') put(cluster, letter.repeat(100));

@@ -3,7 +3,7 @@ import type { Machine } from '../../kernel/machine-contract.ts';
 import type { ProcessStart, SystemEffect, SystemInput } from '../../kernel/system.ts';
 import { onNetworkInput } from '../../network-client/network-client.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
-import { takeNetwork } from '../shared/client-network.ts';
+import { applyNetworkResult } from '../shared/client-network.ts';
 import type { ClientTrace } from '../trace.ts';
 import { call, mayResumeCalls } from './calls.ts';
 import { newProducer } from './new-producer.ts';
@@ -15,7 +15,7 @@ import {
   type Work,
 } from './producer-state.ts';
 import { onRequest, runSender } from './sender.ts';
-import { abortOpenTransaction, alter, hasSentAll, succeed, terminate } from './succession.ts';
+import { abortOpenTransaction, alter, hasSentAll, replaceProducer, terminate } from './reconfigure.ts';
 import { initTransactions } from './transactions.ts';
 
 export type { ProducerCommand, ProducerConfig, ProducerState };
@@ -48,12 +48,13 @@ function onInput(work: Work, input: Input): void {
       else call(work, input.command);
       return run(work);
     case 'timer':
-      if (input.name !== 'sender') takeNetwork(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
+      if (input.name !== 'sender')
+        applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
       return run(work);
     case 'connected':
     case 'received':
     case 'closed':
-      takeNetwork(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
+      applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
       return run(work);
     case 'accepted':
     case 'diskDone':
@@ -75,6 +76,6 @@ function run(work: Work): void {
     work.scope.effects.push({ type: 'exit', code: 143, reason: 'SIGTERM' });
     return;
   }
-  succeed(work, work.state.successor);
+  replaceProducer(work, work.state.successor);
   run(work);
 }

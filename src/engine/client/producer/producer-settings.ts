@@ -78,7 +78,7 @@ function compressionOf(configs: Configs): Compression {
 }
 
 /** The requirements of idempotence, with Kafka's error messages. */
-const NEEDED_FOR_IDEMPOTENCE: readonly {
+const IDEMPOTENCE_REQUIREMENTS: readonly {
   readonly name: string;
   readonly holds: (configs: Configs) => boolean;
   readonly reason: string;
@@ -105,8 +105,8 @@ const NEEDED_FOR_IDEMPOTENCE: readonly {
  * explicitly, which is an error (ProducerConfig.postProcessAndValidateIdempotenceConfigs).
  */
 export function isIdempotent(configs: Configs): boolean {
-  const asked = configText(configs, PRODUCER_DEFAULTS, 'enable.idempotence').trim().toLowerCase() === 'true';
-  return asked && NEEDED_FOR_IDEMPOTENCE.every((need) => need.holds(configs));
+  const isEnabled = configText(configs, PRODUCER_DEFAULTS, 'enable.idempotence').trim().toLowerCase() === 'true';
+  return isEnabled && IDEMPOTENCE_REQUIREMENTS.every((need) => need.holds(configs));
 }
 
 /**
@@ -114,25 +114,25 @@ export function isIdempotent(configs: Configs): boolean {
  * explicitly set, and `base` supplies the rest.
  */
 export function producerConflict(
-  given: Configs,
+  explicit: Configs,
   base: Configs,
 ): { readonly name: string; readonly reason: string } | null {
-  const configs = { ...base, ...given };
-  const broken = NEEDED_FOR_IDEMPOTENCE.find((need) => !need.holds(configs));
-  if (broken !== undefined && given['enable.idempotence']?.trim().toLowerCase() === 'true')
+  const configs = { ...base, ...explicit };
+  const broken = IDEMPOTENCE_REQUIREMENTS.find((need) => !need.holds(configs));
+  if (broken !== undefined && explicit['enable.idempotence']?.trim().toLowerCase() === 'true')
     return { name: broken.name, reason: broken.reason };
-  if (given['transactional.id'] !== undefined && !isIdempotent(configs))
+  if (explicit['transactional.id'] !== undefined && !isIdempotent(configs))
     return { name: 'transactional.id', reason: 'Cannot set a transactional.id without also enabling idempotence.' };
   const value = (name: string): number => configNumber(configs, PRODUCER_DEFAULTS, name);
   if (
-    given['delivery.timeout.ms'] !== undefined &&
+    explicit['delivery.timeout.ms'] !== undefined &&
     value('delivery.timeout.ms') < value('linger.ms') + value('request.timeout.ms')
   )
     return {
       name: 'delivery.timeout.ms',
       reason: 'delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms',
     };
-  const partitioner = given['partitioner.class']?.trim() ?? '';
+  const partitioner = explicit['partitioner.class']?.trim() ?? '';
   if (partitioner === '' || partitioner === ROUND_ROBIN_PARTITIONER) return null;
   return {
     name: 'partitioner.class',

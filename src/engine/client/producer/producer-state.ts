@@ -9,7 +9,7 @@ import type { RecordToWrite } from '../../protocol/record-batch.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
 import type { Configs } from '../shared/client-configs.ts';
 import type { ClientMetadata } from '../shared/metadata.ts';
-import type { CompressionTally } from './compression.ts';
+import type { CompressionStats } from './compression.ts';
 import type { ClientTrace } from '../trace.ts';
 import type { StickyPartition } from './partitioner.ts';
 import type { ProducerSettings } from './producer-settings.ts';
@@ -206,7 +206,7 @@ export interface ProducerState {
   readonly failed: number;
   /** The CompressionRatioEstimator's estimate for each topic. It is empty without compression. */
   readonly compressionRatios: PersistentMap<number>;
-  readonly compressed: CompressionTally;
+  readonly compressed: CompressionStats;
 }
 
 export type ProducerScope = Scope<SystemEffect<WireMessage, ClientTrace>>;

@@ -9,21 +9,21 @@ import {
   produceRequestTopicProduceData,
 } from '../../protocol/generated/produce-request.ts';
 import { BATCH_OVERHEAD_BYTES, buildBatch, buildCompressedBatch, storedCrc } from '../../protocol/record-batch.ts';
-import { keepMetadataFresh, takeNetwork, type RequestEvent } from '../shared/client-network.ts';
+import { keepMetadataFresh, applyNetworkResult, type RequestEvent } from '../shared/client-network.ts';
 import { METADATA_TAG, nextUpdateUs } from '../shared/metadata.ts';
 import { recordsOf, takeFromQueues, takeUndrained, unblock } from './accumulator.ts';
 import { resumeCalls } from './calls.ts';
-import { noteCompressed } from './compression.ts';
-import { drain, noteReadiness } from './drain.ts';
+import { recordCompression } from './compression.ts';
+import { drain, updateNodeReadiness } from './drain.ts';
 import { takeExpired, takeExpiredInFlight } from './expiry.ts';
 import { bumpEpochAndResetId, producerFields, resolveSequences } from './idempotence.ts';
-import { abort, failExpired, onProduced, onRequestLost, onSentWithoutAck } from './produce-answers.ts';
+import { abort, failExpired, onProduced, onRequestLost, onSentWithoutAck } from './produce-responses.ts';
 import { OWNER } from './new-producer.ts';
 import type { ProducerBatch, Work } from './producer-state.ts';
-import { onTransactionalAnswer, onTransactionalRequestLost } from './txn-answers.ts';
+import { onTransactionalResponse, onTransactionalRequestLost } from './txn-responses.ts';
 import { endTransactionWhenDue } from './transactional-workload.ts';
 import { nextTransactionalRequest, TRANSACTION_TAG } from './txn-requests.ts';
-import { giveUpWaiting } from './txn-state.ts';
+import { expireAwaitedCall } from './txn-state.ts';
 import { generateRecords } from './workload.ts';
 
 /** This module implements the Sender thread, which runs once per input. */
@@ -43,7 +43,7 @@ export function runSender(work: Work): void {
   for (const batch of waiting.expired) failExpired(work, batch);
   keepMetadataFresh(work);
   const transactional = runTransactionManager(work);
-  const awaitedUs = giveUpWaiting(work);
+  const awaitedUs = expireAwaitedCall(work);
   const { nextUs, unready } = transactional.waits ? { nextUs: Infinity, unready: NO_NODES } : sendReady(work);
   const reconnectUs = connectTo(work, unready);
   const blockedUs =
@@ -78,7 +78,7 @@ function runTransactionManager(work: Work): { readonly waits: boolean; readonly 
   bumpEpochAndResetId(work);
   abortBatches(work);
   const { waits, nextUs, request } = nextTransactionalRequest(work);
-  if (request !== undefined) takeNetwork(work, queueRequest(work.state.net, request, work.scope), onRequest);
+  if (request !== undefined) applyNetworkResult(work, queueRequest(work.state.net, request, work.scope), onRequest);
   return { waits, nextUs };
 }
 
@@ -106,7 +106,7 @@ function sendReady(work: Work): { readonly nextUs: InstantUs; readonly unready: 
   for (;;) {
     const { drained, nextUs } = drain(work, (nodeId) => {
       const isFree = canSend(work.state.net, nodeId);
-      noteReadiness(work, nodeId, isFree);
+      updateNodeReadiness(work, nodeId, isFree);
       if (!isFree && !unready.includes(nodeId) && !isReady(work.state.net, nodeId)) unready.push(nodeId);
       return isFree;
     });
@@ -164,7 +164,7 @@ function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch
     topicData: [...topics].map(([name, partitionData]) => produceRequestTopicProduceData({ name, partitionData })),
   });
   work.state.requests = mapSet(state.requests, tag, { nodeId, batches, crcs, expired: [] });
-  takeNetwork(
+  applyNetworkResult(
     work,
     queueRequest(
       work.state.net,
@@ -183,7 +183,7 @@ function encodeBatch(work: Work, batch: ProducerBatch): Uint8Array {
   const fields = producerFields(work, batch);
   if (compression.codec === 'none') return buildBatch(records, fields, (size) => context.allocate(size));
   const encoded = buildCompressedBatch(records, fields, compression, context);
-  noteCompressed(work, batch.topic, {
+  recordCompression(work, batch.topic, {
     records: batch.sizeBytes - BATCH_OVERHEAD_BYTES,
     compressed: encoded.length - BATCH_OVERHEAD_BYTES,
   });
@@ -193,7 +193,7 @@ function encodeBatch(work: Work, batch: ProducerBatch): Uint8Array {
 /** Dispatches the result of a producer request. */
 export function onRequest(work: Work, event: RequestEvent): void {
   if (event.tag === TRANSACTION_TAG) {
-    if (event.type === 'response') onTransactionalAnswer(work, event.frame);
+    if (event.type === 'response') onTransactionalResponse(work, event.frame);
     else if (event.type === 'failed') onTransactionalRequestLost(work);
   } else if (event.tag === METADATA_TAG) return;
   else if (event.type === 'sent') onSentWithoutAck(work, event.tag);

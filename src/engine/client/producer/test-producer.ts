@@ -64,6 +64,6 @@ export function produces(
 }
 
 /** Returns a handler that never responds to Produce. */
-export function mute(brokers: TestBrokers): Handler {
+export function ignoreProduce(brokers: TestBrokers): Handler {
   return (request) => (request.frame.api === 'Produce' ? { kind: 'silent' } : brokers.handler(request));
 }

@@ -1,4 +1,4 @@
-import type { Chart } from '../../kernel/chart.ts';
+import type { TransitionTable } from '../../kernel/transition-table.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
 import { emptyMap, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { InstantUs, Offset } from '../../kernel/units.ts';
@@ -22,7 +22,7 @@ export type TransactionManagerState =
 /**
  * The state transitions, the inverse of TransactionManager.State.isTransitionValid. Any state may move to FATAL_ERROR.
  */
-export const TRANSACTION_MANAGER_CHART: Chart<TransactionManagerState> = {
+export const TRANSACTION_MANAGER_TRANSITIONS: TransitionTable<TransactionManagerState> = {
   initial: 'UNINITIALIZED',
   states: {
     UNINITIALIZED: { on: { INITIALIZING: 'INITIALIZING', FATAL_ERROR: 'FATAL_ERROR' } },
@@ -188,7 +188,7 @@ export function newTransactionManager(settings: {
   return {
     transactionalId: settings.transactionalId,
     transactionTimeoutMs: settings.transactionTimeoutMs,
-    state: TRANSACTION_MANAGER_CHART.initial,
+    state: TRANSACTION_MANAGER_TRANSITIONS.initial,
     producerId: NO_PRODUCER_ID,
     producerEpoch: -1,
     lastError: null,

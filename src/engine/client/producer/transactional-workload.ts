@@ -8,7 +8,7 @@ import { abortTransaction, beginTransaction, commitTransaction } from './transac
  */
 
 /** This returns whether the application may send a record now, and begins a transaction if one is due. */
-export function mayMakeRecords(work: Work): boolean {
+export function mayGenerateRecords(work: Work): boolean {
   const manager = work.state.transactionManager;
   if (manager === null || manager.transactionalId === null) return true;
   const { transaction } = work.state.config.workload;
@@ -20,7 +20,7 @@ export function mayMakeRecords(work: Work): boolean {
   return true;
 }
 
-export function noteRecord(work: Work): void {
+export function countTransactionRecord(work: Work): void {
   if (work.state.config.workload.transaction === undefined) return;
   const { count, recordCount } = work.state.inTransaction;
   work.state.inTransaction = { count, recordCount: recordCount + 1 };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { give, newPlayer, playUntil, type Player } from '../../../runtime/in-process/player.ts';
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import { breachesOf } from '../../invariants/checker.ts';
+import { violationsOf } from '../../invariants/checker.ts';
 import type { Packet, TraceRecord } from '../../machine/contract.ts';
 import { addPartitionsToTxnResponse } from '../../protocol/generated/add-partitions-to-txn-response.ts';
 import { endTxnResponse } from '../../protocol/generated/end-txn-response.ts';
@@ -51,26 +51,26 @@ function start(
   });
   let atMs = 15_000;
   playUntil(player, atMs);
-  const does = (command: Command, thenMs = 3000): void => {
+  const issue = (command: Command, thenMs = 3000): void => {
     expect(give(player, command)).toBeNull();
     playUntil(player, (atMs += thenMs));
   };
-  return { player, events, packets, does };
+  return { player, events, packets, does: issue };
 }
 
 test('commits offsets atomically with the transaction', () => {
-  const { player, events, does } = start();
+  const { player, events, does: issue } = start();
   const copy = (value: string, offset: number, end: 'commitTransaction' | 'abortTransaction'): void => {
-    does({ type: 'beginTransaction', client: 'copier' });
-    does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value });
-    does({
+    issue({ type: 'beginTransaction', client: 'copier' });
+    issue({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value });
+    issue({
       type: 'sendOffsetsToTransaction',
       client: 'copier',
       group: 'copiers',
       offsets: [{ topic: 'in', partition: 0, offset }],
     });
     expect(events.filter((event) => event.type === 'OffsetsCommitted').length).toBe(offset - 1);
-    does({ type: end, client: 'copier' });
+    issue({ type: end, client: 'copier' });
   };
   copy('a', 1, 'commitTransaction');
   expect(events.flatMap((event) => (event.type === 'OffsetsCommitted' ? event.offsets : []))).toEqual([
@@ -79,14 +79,14 @@ test('commits offsets atomically with the transaction', () => {
   copy('b', 2, 'abortTransaction');
   expect(events.filter((event) => event.type === 'OffsetsCommitted').length).toBe(1);
   expect(events.filter((event) => event.type === 'TransactionAborted').length).toBe(1);
-  expect(breachesOf(player.checker)).toEqual([]);
+  expect(violationsOf(player.checker)).toEqual([]);
 });
 
 test('requires an abort when the consumer that read the offsets has left its group', () => {
-  const { player, events, does } = start();
+  const { player, events, does: issue } = start();
   const config = { configs: { 'auto.offset.reset': 'earliest' }, topic: 'in', group: 'copiers' };
-  does({ type: 'addConsumer', name: 'reader', config }, 10_000);
-  does({ type: 'alterConsumer', client: 'reader', commit: 'never' }, 10_000);
+  issue({ type: 'addConsumer', name: 'reader', config }, 10_000);
+  issue({ type: 'alterConsumer', client: 'reader', commit: 'never' }, 10_000);
   const send: Command = {
     type: 'sendOffsetsToTransaction',
     client: 'copier',
@@ -97,9 +97,9 @@ test('requires an abort when the consumer that read the offsets has left its gro
   expect(give(player, { ...send, consumer: 'nobody' })?.reason).toBe(
     'There is no consumer named nobody that runs in group copiers.',
   );
-  does({ type: 'beginTransaction', client: 'copier' });
-  does(send);
-  does({ type: 'commitTransaction', client: 'copier' });
+  issue({ type: 'beginTransaction', client: 'copier' });
+  issue(send);
+  issue({ type: 'commitTransaction', client: 'copier' });
   expect(events.filter((event) => event.type === 'TransactionOffsetsSent')).toMatchObject([
     { group: 'copiers', offsets: [{ partition: 0, offset: 5 }] },
   ]);
@@ -107,20 +107,20 @@ test('requires an abort when the consumer that read the offsets has left its gro
     events.filter((event) => event.type === 'OffsetsCommitted' && event.memberId === '');
   expect(committed()).toMatchObject([{ offsets: [{ partition: 0, offset: 5 }] }]);
   // The group removes the paused consumer, which still has its old generation.
-  does({ type: 'pauseProcess', machine: 'reader' }, 60_000);
-  does({ type: 'beginTransaction', client: 'copier' });
-  does({ ...send, offsets: [{ topic: 'in', partition: 0, offset: 9 }] });
+  issue({ type: 'pauseProcess', machine: 'reader' }, 60_000);
+  issue({ type: 'beginTransaction', client: 'copier' });
+  issue({ ...send, offsets: [{ topic: 'in', partition: 0, offset: 9 }] });
   expect(events.findLast((event) => event.type === 'ProducerFailed')).toMatchObject({
     severity: 'abortable',
     message: expect.stringContaining('consumer group metadata mismatch'),
   });
-  does({ type: 'abortTransaction', client: 'copier' });
+  issue({ type: 'abortTransaction', client: 'copier' });
   expect(committed().length).toBe(1);
 });
 
 test("rejects a call in the wrong state with Kafka's exception message", () => {
-  const { events, does } = start();
-  does({ type: 'commitTransaction', client: 'copier' });
+  const { events, does: issue } = start();
+  issue({ type: 'commitTransaction', client: 'copier' });
   expect(events.find((event) => event.type === 'CommandRefused')).toMatchObject({
     error: 'IllegalStateException',
     message: 'TransactionalId copier: Invalid transition attempted from state READY to state COMMITTING_TRANSACTION',
@@ -128,9 +128,9 @@ test("rejects a call in the wrong state with Kafka's exception message", () => {
 });
 
 test('sends records only after the coordinator has added their partition', () => {
-  const { player, packets, does } = start();
-  does({ type: 'beginTransaction', client: 'copier' });
-  does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
+  const { player, packets, does: issue } = start();
+  issue({ type: 'beginTransaction', client: 'copier' });
+  issue({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
   const copier = player.world.surroundings.hosts.indexOf('copier');
   const added = packets.find(
     ({ to, message }) => to === copier && message?.kind === 'response' && message.api === 'AddPartitionsToTxn',
@@ -143,38 +143,38 @@ test('sends records only after the coordinator has added their partition', () =>
 });
 
 test('throws after max.block.ms when a commit gets no response, and retries until it does', () => {
-  const { events, does } = start({ 'max.block.ms': '5000', 'request.timeout.ms': '3000' });
+  const { events, does: issue } = start({ 'max.block.ms': '5000', 'request.timeout.ms': '3000' });
   const brokers = ['b1', 'b2', 'b3'];
-  does({ type: 'beginTransaction', client: 'copier' });
-  does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
-  for (const machine of brokers) does({ type: 'pauseProcess', machine }, 0);
-  does({ type: 'commitTransaction', client: 'copier' }, 5100);
+  issue({ type: 'beginTransaction', client: 'copier' });
+  issue({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
+  for (const machine of brokers) issue({ type: 'pauseProcess', machine }, 0);
+  issue({ type: 'commitTransaction', client: 'copier' }, 5100);
   const message = 'Timeout expired after 5000ms while awaiting EndTxn(true)';
   expect(events.filter((event) => event.type === 'ProducerFailed')).toMatchObject([
     { severity: 'retriable', error: 'TimeoutException', message },
   ]);
-  for (const machine of brokers) does({ type: 'resumeProcess', machine }, machine === 'b3' ? 20_000 : 0);
+  for (const machine of brokers) issue({ type: 'resumeProcess', machine }, machine === 'b3' ? 20_000 : 0);
   expect(events.filter((event) => event.type === 'TransactionCommitted')).toHaveLength(1);
 });
 
 test('sends the abort instead of a pending commit whose records expired', () => {
-  const { events, does } = start({ 'request.timeout.ms': '3000', 'delivery.timeout.ms': '4000' });
+  const { events, does: issue } = start({ 'request.timeout.ms': '3000', 'delivery.timeout.ms': '4000' });
   const brokers = ['b1', 'b2', 'b3'];
-  does({ type: 'beginTransaction', client: 'copier' });
-  does({ type: 'produce', client: 'copier', topic: 'in', partition: 0, key: null, value: 'first' });
-  does({ type: 'commitTransaction', client: 'copier' });
-  does({ type: 'beginTransaction', client: 'copier' });
-  does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
-  for (const machine of brokers) does({ type: 'pauseProcess', machine }, 0);
+  issue({ type: 'beginTransaction', client: 'copier' });
+  issue({ type: 'produce', client: 'copier', topic: 'in', partition: 0, key: null, value: 'first' });
+  issue({ type: 'commitTransaction', client: 'copier' });
+  issue({ type: 'beginTransaction', client: 'copier' });
+  issue({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
+  for (const machine of brokers) issue({ type: 'pauseProcess', machine }, 0);
   // The commit waits behind an AddPartitionsToTxn request that gets no response.
-  does({ type: 'produce', client: 'copier', topic: 'in', partition: 0, key: null, value: 'b' }, 100);
-  does({ type: 'commitTransaction', client: 'copier' }, 4400);
+  issue({ type: 'produce', client: 'copier', topic: 'in', partition: 0, key: null, value: 'b' }, 100);
+  issue({ type: 'commitTransaction', client: 'copier' }, 4400);
   expect(events.find((event) => event.type === 'ProducerFailed')).toMatchObject({
     severity: 'abortable',
     error: 'TimeoutException',
   });
-  does({ type: 'abortTransaction', client: 'copier' }, 10);
-  for (const machine of brokers) does({ type: 'resumeProcess', machine }, machine === 'b3' ? 15_000 : 0);
+  issue({ type: 'abortTransaction', client: 'copier' }, 10);
+  for (const machine of brokers) issue({ type: 'resumeProcess', machine }, machine === 'b3' ? 15_000 : 0);
   const ends = events.flatMap((event) =>
     event.type === 'TransactionStateChanged' && event.state.startsWith('Complete') ? [event.state] : [],
   );
@@ -185,21 +185,21 @@ test.each([
   ['MESSAGE_TOO_LARGE', { 'max.request.size': '1000' }, { partition: 0, value: 'x'.repeat(2000) }],
   ['TimeoutException', { 'max.block.ms': '2000' }, { partition: 7, value: 'a' }],
 ])('rejects a commit after send() failed (%s) and bumps the epoch after the abort', (error, configs, record) => {
-  const { events, does } = start({ 'linger.ms': '20000', ...configs });
-  does({ type: 'beginTransaction', client: 'copier' });
-  does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'small' });
-  does({ type: 'produce', client: 'copier', topic: 'out', key: null, ...record });
+  const { events, does: issue } = start({ 'linger.ms': '20000', ...configs });
+  issue({ type: 'beginTransaction', client: 'copier' });
+  issue({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'small' });
+  issue({ type: 'produce', client: 'copier', topic: 'out', key: null, ...record });
   expect(events.findLast((event) => event.type === 'ProducerFailed')).toMatchObject({ severity: 'abortable', error });
-  does({ type: 'commitTransaction', client: 'copier' });
+  issue({ type: 'commitTransaction', client: 'copier' });
   expect(events.findLast((event) => event.type === 'CommandRefused')).toMatchObject({ error: 'KafkaException' });
-  does({ type: 'abortTransaction', client: 'copier' });
+  issue({ type: 'abortTransaction', client: 'copier' });
   expect(events.filter((event) => event.type === 'TransactionCommitted')).toEqual([]);
   expect(events.findLast((event) => event.type === 'ProducerIdAssigned')).toMatchObject({ producerEpoch: 1 });
 });
 
 test('keeps the epoch when an abort drops only unsent records', () => {
-  const { events, does } = start({ 'linger.ms': '20000' });
-  does(
+  const { events, does: issue } = start({ 'linger.ms': '20000' });
+  issue(
     {
       type: 'addConsumer',
       name: 'reader',
@@ -207,23 +207,23 @@ test('keeps the epoch when an abort drops only unsent records', () => {
     },
     5000,
   );
-  does({ type: 'pauseProcess', machine: 'reader' }, 10_000);
-  does({ type: 'beginTransaction', client: 'copier' });
-  does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
+  issue({ type: 'pauseProcess', machine: 'reader' }, 10_000);
+  issue({ type: 'beginTransaction', client: 'copier' });
+  issue({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
   // This is rejected because the consumer has left its group.
   const offsets = [{ topic: 'in', partition: 0, offset: 5 }];
-  does({ type: 'sendOffsetsToTransaction', client: 'copier', group: 'copiers', consumer: 'reader', offsets });
+  issue({ type: 'sendOffsetsToTransaction', client: 'copier', group: 'copiers', consumer: 'reader', offsets });
   expect(events.filter((event) => event.type === 'RecordsFailed')).toMatchObject([{ values: ['a'] }]);
-  does({ type: 'abortTransaction', client: 'copier' });
+  issue({ type: 'abortTransaction', client: 'copier' });
   expect(events.filter((event) => event.type === 'TransactionAborted')).toHaveLength(1);
   expect(events.filter((event) => event.type === 'ProducerIdAssigned')).toMatchObject([{ producerEpoch: 0 }]);
 });
 
 test('flushes its records on close before aborting the open transaction', () => {
-  const { events, does } = start({ 'linger.ms': '20000' });
-  does({ type: 'beginTransaction', client: 'copier' });
-  does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
-  does({ type: 'stopProcess', machine: 'copier' });
+  const { events, does: issue } = start({ 'linger.ms': '20000' });
+  issue({ type: 'beginTransaction', client: 'copier' });
+  issue({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
+  issue({ type: 'stopProcess', machine: 'copier' });
   const ends = ['RecordsAcknowledged', 'RecordsFailed', 'TransactionAborted', 'ProcessExited'];
   expect(events.flatMap(({ type }) => (ends.includes(type) ? [type] : []))).toEqual([
     'RecordsAcknowledged',
@@ -233,14 +233,18 @@ test('flushes its records on close before aborting the open transaction', () => 
 });
 
 test('aborts the open transaction on close even if its records expire', () => {
-  const { events, does } = start({ 'linger.ms': '0', 'request.timeout.ms': '3000', 'delivery.timeout.ms': '4000' });
+  const { events, does: issue } = start({
+    'linger.ms': '0',
+    'request.timeout.ms': '3000',
+    'delivery.timeout.ms': '4000',
+  });
   const brokers = ['b1', 'b2', 'b3'];
-  does({ type: 'beginTransaction', client: 'copier' });
-  does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
-  for (const machine of brokers) does({ type: 'pauseProcess', machine }, 0);
-  does({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'b' }, 100);
-  does({ type: 'stopProcess', machine: 'copier' }, 5000);
-  for (const machine of brokers) does({ type: 'resumeProcess', machine }, machine === 'b3' ? 20_000 : 0);
+  issue({ type: 'beginTransaction', client: 'copier' });
+  issue({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'a' });
+  for (const machine of brokers) issue({ type: 'pauseProcess', machine }, 0);
+  issue({ type: 'produce', client: 'copier', topic: 'out', partition: 0, key: null, value: 'b' }, 100);
+  issue({ type: 'stopProcess', machine: 'copier' }, 5000);
+  for (const machine of brokers) issue({ type: 'resumeProcess', machine }, machine === 'b3' ? 20_000 : 0);
   expect(events.filter((event) => event.type === 'RecordsFailed')).toMatchObject([
     { values: ['b'], error: 'TimeoutException' },
   ]);
@@ -267,25 +271,25 @@ function outcomes(events: readonly TraceRecord['event'][]): string[] {
 }
 
 test('keeps a commit and later calls in order behind a blocked send()', () => {
-  const { player, events, does } = start();
-  does(BEGIN);
-  does(produce('out', 'debit'));
-  for (const command of [produce('in', 'credit'), COMMIT, BEGIN, produce('out', 'next')]) does(command, 0);
-  does(COMMIT);
+  const { player, events, does: issue } = start();
+  issue(BEGIN);
+  issue(produce('out', 'debit'));
+  for (const command of [produce('in', 'credit'), COMMIT, BEGIN, produce('out', 'next')]) issue(command, 0);
+  issue(COMMIT);
   expect(outcomes(events)).toEqual(['debit', 'credit', 'TransactionCommitted', 'next', 'TransactionCommitted']);
-  expect(breachesOf(player.checker)).toEqual([]);
+  expect(violationsOf(player.checker)).toEqual([]);
 });
 
 test.each([
   ['gives up', ABORT],
   ['is ended by SIGTERM', { type: 'stopProcess', machine: 'copier' } as const],
 ])('rejects a commit that waits for a send() which %s', (_, last) => {
-  const { events, does } = start({ 'max.block.ms': '2000' });
-  does(BEGIN);
-  does(produce('out', 'debit'));
-  does(produce('out', 'credit', 7), 100);
-  does(COMMIT, 100);
-  does(last);
+  const { events, does: issue } = start({ 'max.block.ms': '2000' });
+  issue(BEGIN);
+  issue(produce('out', 'debit'));
+  issue(produce('out', 'credit', 7), 100);
+  issue(COMMIT, 100);
+  issue(last);
   expect(outcomes(events)).toEqual(['debit', 'credit failed', 'CommandRefused', 'TransactionAborted']);
 });
 
@@ -299,7 +303,11 @@ test.each([
   ['after a transaction timed out, which is then committed', [BEGIN, produce('out', 'old')], [COMMIT, ABORT], ['old']],
   ['after a transaction timed out, which is then aborted', [BEGIN, produce('out', 'old')], [ABORT], ['old']],
 ])('recovers after an abort when the transactional id expired %s', (_, before, after, first) => {
-  const { player, events, does } = start(
+  const {
+    player,
+    events,
+    does: issue,
+  } = start(
     { 'transaction.timeout.ms': '4000' },
     {
       'transactional.id.expiration.ms': '20000',
@@ -307,10 +315,10 @@ test.each([
       'transaction.abort.timed.out.transaction.cleanup.interval.ms': '1000',
     },
   );
-  for (const command of before) does(command, command === BEGIN ? 0 : 30_000);
-  for (const command of [...after, BEGIN, produce('out', 'new'), COMMIT]) does(command, 500);
+  for (const command of before) issue(command, command === BEGIN ? 0 : 30_000);
+  for (const command of [...after, BEGIN, produce('out', 'new'), COMMIT]) issue(command, 500);
   expect(outcomes(events)).toEqual([...first, 'TransactionAborted', 'new', 'TransactionCommitted']);
-  expect(breachesOf(player.checker)).toEqual([]);
+  expect(violationsOf(player.checker)).toEqual([]);
 });
 
 test.each([

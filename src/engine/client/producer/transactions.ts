@@ -34,8 +34,8 @@ export function initTransactions(work: Work): ProducerException | null {
 }
 
 export function beginTransaction(work: Work): ProducerException | null {
-  const refusal = whyNot(work, 'READY', 'IN_TRANSACTION');
-  if (refusal !== null) return refusal;
+  const exception = validateTransition(work, 'READY', 'IN_TRANSACTION');
+  if (exception !== null) return exception;
   transitionTo(work, 'IN_TRANSACTION');
   traceTransaction(work, 'TransactionBegun');
   return null;
@@ -59,8 +59,8 @@ export function sendOffsetsToTransaction(
 }
 
 export function commitTransaction(work: Work): ProducerException | null {
-  const refusal = whyNot(work, 'IN_TRANSACTION', 'COMMITTING_TRANSACTION');
-  if (refusal !== null) return refusal;
+  const exception = validateTransition(work, 'IN_TRANSACTION', 'COMMITTING_TRANSACTION');
+  if (exception !== null) return exception;
   transitionTo(work, 'COMMITTING_TRANSACTION');
   endTransaction(work, true);
   return null;
@@ -69,8 +69,9 @@ export function commitTransaction(work: Work): ProducerException | null {
 /** Aborts the transaction, which is also how to recover from an abortable error. */
 export function abortTransaction(work: Work): ProducerException | null {
   const before = work.state.transactionManager;
-  const refusal = before?.state === 'ABORTABLE_ERROR' ? null : whyNot(work, 'IN_TRANSACTION', 'ABORTING_TRANSACTION');
-  if (refusal !== null) return refusal;
+  const exception =
+    before?.state === 'ABORTABLE_ERROR' ? null : validateTransition(work, 'IN_TRANSACTION', 'ABORTING_TRANSACTION');
+  if (exception !== null) return exception;
   transitionTo(work, 'ABORTING_TRANSACTION');
   const manager = copyManager(managerOf(work));
   manager.newPartitions = [];
@@ -94,7 +95,7 @@ function endTransaction(work: Work, committed: boolean): void {
   if (epochBumpRequired) enqueue(work, { kind: 'InitProducerId', isEpochBump: true });
 }
 
-function whyNot(
+function validateTransition(
   work: Work,
   from: TransactionManager['state'],
   to: TransactionManager['state'],

@@ -24,16 +24,16 @@ const ADD_PARTITIONS_VERSION = 3;
 const KEY_TYPES = { group: 0, transaction: 1 } as const;
 
 /** Whether the Sender must hold back records for the transaction manager, and when to check again. */
-export interface TransactionalTurn {
+export interface TransactionalPoll {
   readonly waits: boolean;
   readonly nextUs: InstantUs;
 }
 
-const FREE: TransactionalTurn = { waits: false, nextUs: Infinity };
-const WAITS: TransactionalTurn = { waits: true, nextUs: Infinity };
+const FREE: TransactionalPoll = { waits: false, nextUs: Infinity };
+const WAITS: TransactionalPoll = { waits: true, nextUs: Infinity };
 
 /** Returns the next transactional request to send, if one is due and none is in flight. */
-export function nextTransactionalRequest(work: Work): TransactionalTurn & { readonly request?: QueuedRequest } {
+export function nextTransactionalRequest(work: Work): TransactionalPoll & { readonly request?: QueuedRequest } {
   const manager = work.state.transactionManager;
   if (manager === null) return FREE;
   if (manager.underWay !== null) return WAITS;
@@ -68,13 +68,13 @@ function nextRequest(work: Work): TxnRequest | null {
     const first = manager.pending[0];
     if (first === undefined) return null;
     if (first.kind === 'EndTxn' && hasIncompleteBatches(work)) return null;
-    const goesOn = !hasError(manager) || (manager.state === 'ABORTABLE_ERROR' && first.kind === 'FindCoordinator');
-    if (goesOn && !(first.kind === 'EndTxn' && !manager.transactionStarted)) return first;
+    const canProceed = !hasError(manager) || (manager.state === 'ABORTABLE_ERROR' && first.kind === 'FindCoordinator');
+    if (canProceed && !(first.kind === 'EndTxn' && !manager.transactionStarted)) return first;
     const rest = copyManager(manager);
     rest.pending = manager.pending.slice(1);
     work.state.transactionManager = rest;
     // Nothing was added, so the coordinator has no transaction to end.
-    if (goesOn) completeTransaction(work);
+    if (canProceed) completeTransaction(work);
   }
 }
 
@@ -97,7 +97,7 @@ function targetOf(work: Work, request: TxnRequest): NodeAddress | null {
   }
 }
 
-function findCoordinatorFirst(work: Work, request: TxnRequest): TransactionalTurn {
+function findCoordinatorFirst(work: Work, request: TxnRequest): TransactionalPoll {
   const type = coordinatorTypeOf(request, managerOf(work));
   if (type === null) {
     work.state.metadata = requestUpdate(work.state.metadata);
@@ -124,7 +124,7 @@ export function lookUpCoordinator(work: Work, keyType: 'group' | 'transaction', 
     enqueue(work, { kind: 'FindCoordinator', keyType, key });
 }
 
-function lostTarget(work: Work, request: TxnRequest, node: NodeAddress): TransactionalTurn {
+function lostTarget(work: Work, request: TxnRequest, node: NodeAddress): TransactionalPoll {
   const type = coordinatorTypeOf(request, managerOf(work));
   if (type === null) return { waits: true, nextUs: backoffEndUs(work.state.net, node.nodeId) };
   lookUpCoordinator(work, type, request);
@@ -132,7 +132,7 @@ function lostTarget(work: Work, request: TxnRequest, node: NodeAddress): Transac
 }
 
 /** Starts a retry backoff. The Sender thread sleeps during it, so no records are sent. */
-function sleepFirst(work: Work, request: TxnRequest): TransactionalTurn {
+function sleepFirst(work: Work, request: TxnRequest): TransactionalPoll {
   const notBeforeUs =
     work.scope.context.nowUs +
     msToUs(Math.min(request.backoffMs ?? work.state.settings.retryBackoffMs, work.state.settings.retryBackoffMs));

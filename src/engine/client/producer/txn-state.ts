@@ -1,10 +1,10 @@
 import { required } from '../../kernel/assert.ts';
-import { stepChart } from '../../kernel/chart.ts';
+import { applyTransition } from '../../kernel/transition-table.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import type { Work } from './producer-state.ts';
 import {
   copyManager,
-  TRANSACTION_MANAGER_CHART,
+  TRANSACTION_MANAGER_TRANSITIONS,
   type ProducerException,
   type TransactionManager,
   type TransactionManagerState,
@@ -27,7 +27,7 @@ export function transitionTo(
   error: ProducerException | null = null,
 ): void {
   const manager = copyManager(managerOf(work));
-  manager.state = stepChart(TRANSACTION_MANAGER_CHART, manager.state, target);
+  manager.state = applyTransition(TRANSACTION_MANAGER_TRANSITIONS, manager.state, target);
   manager.lastError = error;
   // The blocked call now returns or throws.
   manager.awaited = null;
@@ -67,7 +67,7 @@ export function awaitResult(work: Work, operation: string): void {
  * Times out the blocked call after `max.block.ms`, and the application repeats it (TransactionalRequestResult.await).
  * Returns the next deadline, or Infinity.
  */
-export function giveUpWaiting(work: Work): InstantUs {
+export function expireAwaitedCall(work: Work): InstantUs {
   const awaited = work.state.transactionManager?.awaited ?? null;
   if (awaited === null) return Infinity;
   if (awaited.untilUs > work.scope.context.nowUs) return awaited.untilUs;

@@ -1,10 +1,10 @@
 import { utf8Encode } from '../../kernel/bytes.ts';
-import { below } from '../../kernel/random.ts';
+import { scaleDraw } from '../../kernel/random.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import { sendRecord } from './accumulator.ts';
 import { exponentialWait, zipf } from './distributions.ts';
 import type { Arrivals, Work, Workload } from './producer-state.ts';
-import { mayMakeRecords, noteRecord } from './transactional-workload.ts';
+import { mayGenerateRecords, countTransactionRecord } from './transactional-workload.ts';
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 const NO_HEADERS: readonly never[] = [];
@@ -25,17 +25,17 @@ export function generateRecords(work: Work): InstantUs {
     count: 0,
   };
   while (hasMore(work) && work.state.blocked.length === 0) {
-    const dueUs = grid.sinceUs + intervalsUs(placeOf(grid.count, workload.arrivals), workload.recordsPerSecond);
+    const dueUs = grid.sinceUs + intervalsUs(slotOf(grid.count, workload.arrivals), workload.recordsPerSecond);
     if (dueUs > nowUs) {
       work.state.grid = grid;
       return dueUs;
     }
-    if (!mayMakeRecords(work)) {
+    if (!mayGenerateRecords(work)) {
       work.state.grid = null;
       return Infinity;
     }
     makeRecord(work);
-    noteRecord(work);
+    countTransactionRecord(work);
     const gapUs = gapAfter(work, dueUs);
     grid = gapUs === null ? { sinceUs: grid.sinceUs, count: grid.count + 1 } : { sinceUs: dueUs + gapUs, count: 0 };
   }
@@ -49,7 +49,7 @@ function intervalsUs(count: number, recordsPerSecond: number): number {
 }
 
 /** Returns record n's slot in the schedule, which for a burst is that of its first record. */
-function placeOf(count: number, arrivals: Arrivals | undefined): number {
+function slotOf(count: number, arrivals: Arrivals | undefined): number {
   return arrivals?.type === 'bursty' ? count - (count % arrivals.burstRecords) : count;
 }
 
@@ -98,13 +98,13 @@ function makeRecord(work: Work): void {
 function keyOf(work: Work, { keyCount, keySkew }: Workload): number {
   const draw = work.scope.context.draw('workload-key');
   return keySkew === undefined || keySkew === 0
-    ? below(draw, keyCount)
+    ? scaleDraw(draw, keyCount)
     : zipf(draw, { count: keyCount, skew: keySkew });
 }
 
 function sizeOf(work: Work, { valueBytes, maxValueBytes }: Workload): number {
   if (maxValueBytes === undefined || maxValueBytes <= valueBytes) return valueBytes;
-  return valueBytes + below(work.scope.context.draw('workload-size'), maxValueBytes - valueBytes + 1);
+  return valueBytes + scaleDraw(work.scope.context.draw('workload-size'), maxValueBytes - valueBytes + 1);
 }
 
 /**

@@ -14,7 +14,7 @@ import {
   updateLastSeenEpoch,
   updateLeadership,
   type ClientMetadata,
-  type LeaderNews,
+  type LeaderHint,
 } from './metadata.ts';
 import { traceMetadata } from './trace-metadata.ts';
 
@@ -31,7 +31,7 @@ export type RequestEvent = Extract<NetworkEvent, { type: 'response' | 'failed' |
  * Applies a network result and handles metadata updates (NetworkClient.poll with its MetadataUpdater). `onRequest`
  * receives the request events in order.
  */
-export function takeNetwork<Work extends ClientWork>(
+export function applyNetworkResult<Work extends ClientWork>(
   work: Work,
   result: NetworkResult,
   onRequest: (work: Work, event: RequestEvent) => void,
@@ -44,7 +44,7 @@ export function takeNetwork<Work extends ClientWork>(
     else if (event.type === 'failed' && event.tag === METADATA_TAG) state.metadata = onUpdateFailed(state.metadata);
     else {
       if (event.type === 'response' && event.frame.api === 'Metadata')
-        believe(work, applyMetadata(state.metadata, event.frame.body, work.scope.context.nowUs));
+        setMetadata(work, applyMetadata(state.metadata, event.frame.body, work.scope.context.nowUs));
       onRequest(work, event);
     }
   }
@@ -58,16 +58,16 @@ export function keepMetadataFresh(work: ClientWork): void {
 }
 
 /** Applies the leader hints from an error response (KIP-951). */
-export function takeLeaders(work: ClientWork, news: readonly LeaderNews[], nodes: readonly NodeAddress[]): void {
-  if (news.length > 0) believe(work, updateLeadership(work.state.metadata, news, nodes));
+export function applyLeaderHints(work: ClientWork, hints: readonly LeaderHint[], nodes: readonly NodeAddress[]): void {
+  if (hints.length > 0) setMetadata(work, updateLeadership(work.state.metadata, hints, nodes));
 }
 
 /** Records a leader epoch that was seen without its leader (KIP-320). */
-export function takeEpoch(work: ClientWork, seen: Omit<LeaderNews, 'leaderId'>): void {
-  believe(work, updateLastSeenEpoch(work.state.metadata, seen));
+export function applySeenEpoch(work: ClientWork, seen: Omit<LeaderHint, 'leaderId'>): void {
+  setMetadata(work, updateLastSeenEpoch(work.state.metadata, seen));
 }
 
-function believe(work: ClientWork, metadata: ClientMetadata): void {
+function setMetadata(work: ClientWork, metadata: ClientMetadata): void {
   const before = work.state.metadata;
   work.state.metadata = metadata;
   if (metadata !== before) traceMetadata(work.scope, work.state.config.clientId, before, metadata);

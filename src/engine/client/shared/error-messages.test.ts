@@ -3,7 +3,7 @@ import type { ErrorName } from '../../protocol/errors.ts';
 import { errorMessage } from './error-messages.ts';
 
 /** The errors that end a transaction or its producer, or reject a tool's request. */
-const TOLD: readonly ErrorName[] = [
+const USER_VISIBLE_ERRORS: readonly ErrorName[] = [
   'PRODUCER_FENCED',
   'INVALID_TXN_STATE',
   'INVALID_PRODUCER_ID_MAPPING',
@@ -16,6 +16,6 @@ const TOLD: readonly ErrorName[] = [
   'GROUP_ID_NOT_FOUND',
 ];
 
-test.each(TOLD)('%s has a full sentence as its message', (name) => {
+test.each(USER_VISIBLE_ERRORS)('%s has a full sentence as its message', (name) => {
   expect(errorMessage(name)).toMatch(/^[A-Z][a-z]* .+\.$/);
 });

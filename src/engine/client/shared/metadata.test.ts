@@ -1,5 +1,5 @@
 import { NO_CODECS } from '../../kernel/codecs.ts';
-import { SOUND_DISK } from '../../kernel/machine-contract.ts';
+import { HEALTHY_DISK } from '../../kernel/machine-contract.ts';
 import { describe, expect, test } from 'vitest';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import { errorCode } from '../../protocol/errors.ts';
@@ -37,7 +37,7 @@ const CONFIG = {
   allowAutoTopicCreation: false,
 };
 
-function answer(leader: number, leaderEpoch: number, topicId = 'a'.repeat(32)): MetadataResponse {
+function responseWith(leader: number, leaderEpoch: number, topicId = 'a'.repeat(32)): MetadataResponse {
   return metadataResponse({
     brokers: [1, 2].map((nodeId) => ({ nodeId, host: `b${nodeId}`, port: 9092, rack: null })),
     topics: [
@@ -63,26 +63,26 @@ function answer(leader: number, leaderEpoch: number, topicId = 'a'.repeat(32)): 
   });
 }
 
-function learned(response: MetadataResponse): ClientMetadata {
+function metadataFrom(response: MetadataResponse): ClientMetadata {
   // Start from the state with a request in flight.
   return applyMetadata({ ...newMetadata(CONFIG, ['orders']), needsUpdate: false, inFlight: true }, response, 0);
 }
 
 describe('cached metadata', () => {
   test('ignores a response with an older leader epoch', () => {
-    const after = applyMetadata(learned(answer(2, 5)), answer(1, 4), 1000);
+    const after = applyMetadata(metadataFrom(responseWith(2, 5)), responseWith(1, 4), 1000);
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ leader: 2, leaderEpoch: 5 });
     expect(leaderOf(after, 'orders', 0)?.host).toBe('b2');
   });
 
   test('accepts epoch 0 for a recreated topic', () => {
-    const after = applyMetadata(learned(answer(2, 5)), answer(1, 0, 'b'.repeat(32)), 1000);
+    const after = applyMetadata(metadataFrom(responseWith(2, 5)), responseWith(1, 0, 'b'.repeat(32)), 1000);
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ leader: 1, leaderEpoch: 0 });
   });
 });
 
 describe('a topic that the broker does not know', () => {
-  const { brokers, topics } = answer(1, 0);
+  const { brokers, topics } = responseWith(1, 0);
   const unknown = topics.map((topic) => ({
     ...topic,
     topicId: ZERO_UUID,
@@ -91,14 +91,14 @@ describe('a topic that the broker does not know', () => {
   }));
 
   test('is cleared immediately and requested again', () => {
-    const after = applyMetadata(learned(answer(2, 5)), metadataResponse({ brokers, topics: unknown }), 1000);
+    const after = applyMetadata(metadataFrom(responseWith(2, 5)), metadataResponse({ brokers, topics: unknown }), 1000);
     expect(topicOf(after, 'orders')).toMatchObject({ error: 'UNKNOWN_TOPIC_OR_PARTITION', partitions: [] });
     expect(leaderOf(after, 'orders', 0)).toBeNull();
     expect(after.needsUpdate).toBe(true);
   });
 
   test('is kept when a newly started broker returns no brokers either', () => {
-    const after = applyMetadata(learned(answer(2, 5)), metadataResponse({ topics: unknown }), 1000);
+    const after = applyMetadata(metadataFrom(responseWith(2, 5)), metadataResponse({ topics: unknown }), 1000);
     expect(leaderOf(after, 'orders', 0)?.host).toBe('b2');
     expect(after).toMatchObject({ needsUpdate: true, inFlight: false, failures: 1 });
   });
@@ -106,12 +106,12 @@ describe('a topic that the broker does not know', () => {
 
 describe('a response that omits a partition', () => {
   test('keeps the partition without a leader and requests an update', () => {
-    const whole = answer(1, 0);
-    const second = whole.topics.map((topic) => ({
+    const complete = responseWith(1, 0);
+    const second = complete.topics.map((topic) => ({
       ...topic,
       partitions: topic.partitions.map((part) => ({ ...part, partitionIndex: 1 })),
     }));
-    const after = learned({ ...whole, topics: second });
+    const after = metadataFrom({ ...complete, topics: second });
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ partition: 0, leader: -1, error: 'LEADER_NOT_AVAILABLE' });
     expect(partitionOf(after, 'orders', 1)).toMatchObject({ partition: 1, leader: 1 });
     expect(after.needsUpdate).toBe(true);
@@ -120,7 +120,7 @@ describe('a response that omits a partition', () => {
 
 describe('update timing', () => {
   test('updates after the maximum age, or immediately on request', () => {
-    const metadata = learned(answer(1, 0));
+    const metadata = metadataFrom(responseWith(1, 0));
     expect(nextUpdateUs(metadata)).toBe(300_000_000);
     expect(nextUpdateUs(requestUpdate(metadata))).toBe(0);
   });
@@ -138,23 +138,23 @@ describe('update timing', () => {
 
 describe('leader hints', () => {
   const b2 = { nodeId: 2, host: 'b2', port: 9092 };
-  const news = (leaderId: number, leaderEpoch: number) => [{ topic: 'orders', partition: 0, leaderId, leaderEpoch }];
+  const hints = (leaderId: number, leaderEpoch: number) => [{ topic: 'orders', partition: 0, leaderId, leaderEpoch }];
 
   test("applies a newer leader and keeps the partition's other fields", () => {
-    const after = updateLeadership(learned(answer(1, 5)), news(2, 6), [b2]);
+    const after = updateLeadership(metadataFrom(responseWith(1, 5)), hints(2, 6), [b2]);
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ leader: 2, leaderEpoch: 6, replicas: [1, 2], isr: [1, 2] });
     expect(after.brokers.map((node) => node.nodeId)).toEqual([1, 2]);
   });
 
   test('ignores a leader that is stale, unknown or without an address', () => {
-    const before = learned(answer(1, 5));
+    const before = metadataFrom(responseWith(1, 5));
     for (const [leaderId, leaderEpoch] of [
       [2, 5],
       [2, 4],
       [-1, 6],
       [7, 6],
     ] as const)
-      expect(updateLeadership(before, news(leaderId, leaderEpoch), [])).toBe(before);
+      expect(updateLeadership(before, hints(leaderId, leaderEpoch), [])).toBe(before);
   });
 });
 
@@ -169,7 +169,7 @@ describe('node selection', () => {
         allocate: (sizeBytes) => new Uint8Array(sizeBytes),
         codecs: NO_CODECS,
         nextConnection: () => ++connection,
-        ...SOUND_DISK,
+        ...HEALTHY_DISK,
       },
       effects: [],
     };
@@ -178,7 +178,7 @@ describe('node selection', () => {
 
   function connectedTo(nodeId: number, over: NetworkScope): MetadataAndNetwork {
     const state: MetadataAndNetwork = {
-      metadata: requestUpdate(learned(answer(1, 0))),
+      metadata: requestUpdate(metadataFrom(responseWith(1, 0))),
       net: newNetworkClient(clientConfig),
     };
     const request = {
@@ -203,7 +203,7 @@ describe('node selection', () => {
   test('opens one connection and waits for it when no node is connected', () => {
     const over = scope();
     const begun = maybeUpdate(
-      { metadata: requestUpdate(learned(answer(1, 0))), net: newNetworkClient(clientConfig) },
+      { metadata: requestUpdate(metadataFrom(responseWith(1, 0))), net: newNetworkClient(clientConfig) },
       over,
     );
     expect(begun.metadata).toMatchObject({ inFlight: false, needsUpdate: true });

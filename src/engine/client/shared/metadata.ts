@@ -1,4 +1,4 @@
-import { changed, type Mutable } from '../../kernel/mutable.ts';
+import { assignFields, type Mutable } from '../../kernel/mutable.ts';
 import { emptyMap, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
 import { msToUs, type HostName, type InstantUs, type LeaderEpoch, type PartitionId } from '../../kernel/units.ts';
 import { backoffEndUs, canSend, connectNode } from '../../network-client/connect-node.ts';
@@ -110,11 +110,11 @@ function copyMetadata(metadata: ClientMetadata): Mutable<ClientMetadata> {
 export function wantTopic(metadata: ClientMetadata, topic: string): ClientMetadata {
   return metadata.wanted.includes(topic)
     ? metadata
-    : changed(copyMetadata(metadata), { wanted: [...metadata.wanted, topic], needsUpdate: true });
+    : assignFields(copyMetadata(metadata), { wanted: [...metadata.wanted, topic], needsUpdate: true });
 }
 
 export function requestUpdate(metadata: ClientMetadata): ClientMetadata {
-  return metadata.needsUpdate ? metadata : changed(copyMetadata(metadata), { needsUpdate: true });
+  return metadata.needsUpdate ? metadata : assignFields(copyMetadata(metadata), { needsUpdate: true });
 }
 
 export function topicOf(metadata: ClientMetadata, topic: string): TopicMetadata | undefined {
@@ -175,7 +175,7 @@ const NO_NODE_WAIT_MS = 50;
 export function maybeUpdate(state: MetadataAndNetwork, scope: NetworkScope): MetadataAndNetwork {
   const { metadata, net } = state;
   if (nextUpdateUs(metadata) > scope.context.nowUs) return state;
-  const waiting: ClientMetadata = changed(copyMetadata(metadata), {
+  const waiting: ClientMetadata = assignFields(copyMetadata(metadata), {
     needsUpdate: true,
     noNodeUntilUs: scope.context.nowUs + msToUs(NO_NODE_WAIT_MS),
   });
@@ -192,7 +192,7 @@ export function maybeUpdate(state: MetadataAndNetwork, scope: NetworkScope): Met
   );
   return {
     net: sent.client,
-    metadata: changed(copyMetadata(metadata), {
+    metadata: assignFields(copyMetadata(metadata), {
       inFlight: true,
       needsUpdate: false,
       lastAttemptUs: scope.context.nowUs,
@@ -202,7 +202,7 @@ export function maybeUpdate(state: MetadataAndNetwork, scope: NetworkScope): Met
 
 /** Ends the wait for a node after a connection was made or lost. */
 export function onNodeChange(metadata: ClientMetadata): ClientMetadata {
-  return metadata.noNodeUntilUs === 0 ? metadata : changed(copyMetadata(metadata), { noNodeUntilUs: 0 });
+  return metadata.noNodeUntilUs === 0 ? metadata : assignFields(copyMetadata(metadata), { noNodeUntilUs: 0 });
 }
 
 function isPreparing(net: NetworkClientState, nodeId: number): boolean {
@@ -237,7 +237,7 @@ export function leastLoadedNode(state: MetadataAndNetwork, scope: NetworkScope):
 }
 
 export function onUpdateFailed(metadata: ClientMetadata): ClientMetadata {
-  return changed(copyMetadata(metadata), { inFlight: false, needsUpdate: true, failures: metadata.failures + 1 });
+  return assignFields(copyMetadata(metadata), { inFlight: false, needsUpdate: true, failures: metadata.failures + 1 });
 }
 
 /** Applies a Metadata response. A partition never goes back to an older leader epoch. */
@@ -264,7 +264,7 @@ export function applyMetadata(metadata: ClientMetadata, response: MetadataRespon
     const partitions: PartitionMetadata[] = [];
     for (const part of topic.partitions) {
       const known = sameTopic ? before?.partitions[part.partitionIndex] : undefined;
-      const news: PartitionMetadata = {
+      const update: PartitionMetadata = {
         partition: part.partitionIndex,
         leader: part.leaderId,
         leaderEpoch: part.leaderEpoch,
@@ -273,7 +273,7 @@ export function applyMetadata(metadata: ClientMetadata, response: MetadataRespon
         offlineReplicas: part.offlineReplicas,
         error: errorName(part.errorCode),
       };
-      partitions[part.partitionIndex] = known !== undefined && known.leaderEpoch > news.leaderEpoch ? known : news;
+      partitions[part.partitionIndex] = known !== undefined && known.leaderEpoch > update.leaderEpoch ? known : update;
       if (part.errorCode !== 0 || part.leaderId < 0) incomplete = true;
     }
     for (let partition = 0; partition < partitions.length; partition++) {
@@ -283,7 +283,7 @@ export function applyMetadata(metadata: ClientMetadata, response: MetadataRespon
     }
     topics = mapSet(topics, name, { name, topicId: topic.topicId, error, partitions });
   }
-  return changed(copyMetadata(metadata), {
+  return assignFields(copyMetadata(metadata), {
     brokers: brokers.length > 0 ? brokers : metadata.brokers,
     controllerId: response.controllerId,
     topics,
@@ -314,20 +314,20 @@ function withoutLeader(partition: PartitionId): PartitionMetadata {
  * Clears the cached leader after a newer epoch was seen (Metadata.updateLastSeenEpochIfNewer). The partition has no
  * leader until a response with at least that epoch arrives.
  */
-export function updateLastSeenEpoch(metadata: ClientMetadata, seen: Omit<LeaderNews, 'leaderId'>): ClientMetadata {
+export function updateLastSeenEpoch(metadata: ClientMetadata, seen: Omit<LeaderHint, 'leaderId'>): ClientMetadata {
   const topic = topicOf(metadata, seen.topic);
   const known = topic?.partitions[seen.partition];
   if (topic === undefined || known === undefined || seen.leaderEpoch <= known.leaderEpoch) return metadata;
   const partitions = topic.partitions.map((other) =>
     other === known ? { ...known, leader: -1, leaderEpoch: seen.leaderEpoch } : other,
   );
-  return changed(copyMetadata(metadata), {
+  return assignFields(copyMetadata(metadata), {
     topics: mapSet(metadata.topics, seen.topic, { ...topic, partitions }),
     needsUpdate: true,
   });
 }
 
-export interface LeaderNews {
+export interface LeaderHint {
   readonly topic: string;
   readonly partition: PartitionId;
   readonly leaderId: number;
@@ -340,13 +340,16 @@ export interface LeaderNews {
  */
 export function updateLeadership(
   metadata: ClientMetadata,
-  news: readonly LeaderNews[],
+  update: readonly LeaderHint[],
   nodes: readonly NodeAddress[],
 ): ClientMetadata {
-  const told = nodes.map(({ nodeId, host, port }): NodeAddress => ({ nodeId, host, port }));
-  const brokers = [...told, ...metadata.brokers.filter((known) => !nodes.some((node) => node.nodeId === known.nodeId))];
+  const hinted = nodes.map(({ nodeId, host, port }): NodeAddress => ({ nodeId, host, port }));
+  const brokers = [
+    ...hinted,
+    ...metadata.brokers.filter((known) => !nodes.some((node) => node.nodeId === known.nodeId)),
+  ];
   let { topics } = metadata;
-  for (const { topic: name, partition, leaderId, leaderEpoch } of news) {
+  for (const { topic: name, partition, leaderId, leaderEpoch } of update) {
     const topic = mapGet(topics, name);
     const known = topic?.partitions[partition];
     if (
@@ -364,5 +367,5 @@ export function updateLeadership(
   }
   return topics === metadata.topics
     ? metadata
-    : changed(copyMetadata(metadata), { topics, brokers: brokers.sort((a, b) => a.nodeId - b.nodeId) });
+    : assignFields(copyMetadata(metadata), { topics, brokers: brokers.sort((a, b) => a.nodeId - b.nodeId) });
 }

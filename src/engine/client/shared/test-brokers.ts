@@ -27,7 +27,7 @@ import {
 } from '../../protocol/record-batch.ts';
 import { utf8Decode, utf8Encode } from '../../kernel/bytes.ts';
 import type { RequestBodies } from '../../protocol/generated/apis.ts';
-import type { Answer, Handler, ReceivedRequest } from './test-cluster.ts';
+import type { ScriptedReply, Handler, ReceivedRequest } from './test-cluster.ts';
 
 export const TOPIC = 'orders';
 export const TOPIC_ID = '0123456789abcdef0123456789abcdef';
@@ -128,11 +128,11 @@ export function batchValues(batch: Uint8Array): string[] {
   return read.records.map((record) => (record.value === null ? '' : utf8Decode(record.value)));
 }
 
-function body(content: Extract<Answer, { kind: 'body' }>['body'], afterUs = 0): Answer {
+function body(content: Extract<ScriptedReply, { kind: 'body' }>['body'], afterUs = 0): ScriptedReply {
   return { kind: 'body', body: content, afterUs };
 }
 
-function serve(brokers: TestBrokers, request: ReceivedRequest): Answer {
+function serve(brokers: TestBrokers, request: ReceivedRequest): ScriptedReply {
   const { frame, nodeId } = request;
   switch (frame.api) {
     case 'ApiVersions':
@@ -175,8 +175,8 @@ function metadata(brokers: TestBrokers): ReturnType<typeof metadataResponse> {
   });
 }
 
-function produce(brokers: TestBrokers, nodeId: number, asked: RequestBodies['Produce']): Answer {
-  const responses = asked.topicData.map((topic) => ({
+function produce(brokers: TestBrokers, nodeId: number, requestBody: RequestBodies['Produce']): ScriptedReply {
+  const responses = requestBody.topicData.map((topic) => ({
     name: topic.name,
     partitionResponses: topic.partitionData.map(({ index, records }) => {
       const partition = brokers.partitions[index];
@@ -188,19 +188,19 @@ function produce(brokers: TestBrokers, nodeId: number, asked: RequestBodies['Pro
           index,
           errorCode: errorCode(error),
           baseOffset: -1,
-          ...leaderToTell(brokers, partition),
+          ...leaderHint(brokers, partition),
         });
       let base = NO_SUCH_OFFSET;
       for (const batch of records ?? []) base = append(partition, batch);
       return produceResponsePartitionProduceResponse({ index, baseOffset: base });
     }),
   }));
-  return asked.acks === 0
+  return requestBody.acks === 0
     ? { kind: 'silent' }
     : body(produceResponse({ responses, nodeEndpoints: endpoints(brokers) }));
 }
 
-function leaderToTell(
+function leaderHint(
   brokers: TestBrokers,
   partition: TestPartition,
 ): { currentLeader?: { leaderId: number; leaderEpoch: number } } {
@@ -217,10 +217,10 @@ function endpoints(brokers: TestBrokers): readonly { nodeId: number; host: strin
 
 function listOffsets(
   brokers: TestBrokers,
-  asked: RequestBodies['ListOffsets'],
+  requestBody: RequestBodies['ListOffsets'],
 ): ReturnType<typeof listOffsetsResponse> {
   return listOffsetsResponse({
-    topics: asked.topics.map((topic) => ({
+    topics: requestBody.topics.map((topic) => ({
       name: topic.name,
       partitions: topic.partitions.map(({ partitionIndex, timestamp }) => {
         const partition = brokers.partitions[partitionIndex];
@@ -237,10 +237,10 @@ function listOffsets(
 
 function epochEnds(
   brokers: TestBrokers,
-  asked: RequestBodies['OffsetForLeaderEpoch'],
+  requestBody: RequestBodies['OffsetForLeaderEpoch'],
 ): ReturnType<typeof offsetForLeaderEpochResponse> {
   return offsetForLeaderEpochResponse({
-    topics: asked.topics.map((topic) => ({
+    topics: requestBody.topics.map((topic) => ({
       topic: topic.topic,
       partitions: topic.partitions.map(({ partition, leaderEpoch }) => {
         const held = brokers.partitions[partition];
@@ -252,9 +252,9 @@ function epochEnds(
 }
 
 /** Serves a fetch. An empty response is sent after the full wait, even if records arrive earlier. */
-function fetch(brokers: TestBrokers, nodeId: number, asked: RequestBodies['Fetch']): Answer {
+function fetch(brokers: TestBrokers, nodeId: number, requestBody: RequestBodies['Fetch']): ScriptedReply {
   let readable = false;
-  const responses = asked.topics.map((topic) => ({
+  const responses = requestBody.topics.map((topic) => ({
     topic: TOPIC,
     topicId: topic.topicId,
     partitions: topic.partitions.map(({ partition: partitionIndex, fetchOffset, currentLeaderEpoch }) => {
@@ -268,7 +268,7 @@ function fetch(brokers: TestBrokers, nodeId: number, asked: RequestBodies['Fetch
         error === null &&
         partition.closest !== null &&
         partition.leader === nodeId &&
-        asked.rackId !== ''
+        requestBody.rackId !== ''
       ) {
         readable = true;
         return fetchResponsePartitionData({
@@ -288,26 +288,30 @@ function fetch(brokers: TestBrokers, nodeId: number, asked: RequestBodies['Fetch
         highWatermark: error === null ? (partition?.highWatermark ?? -1) : -1,
         lastStableOffset: error === null ? (partition?.highWatermark ?? -1) : -1,
         logStartOffset: partition?.logStartOffset ?? -1,
-        abortedTransactions: asked.isolationLevel === 1 ? (partition?.aborted ?? []) : null,
+        abortedTransactions: requestBody.isolationLevel === 1 ? (partition?.aborted ?? []) : null,
         records: batches,
-        ...(partition === undefined || error === null ? {} : leaderToTell(brokers, partition)),
+        ...(partition === undefined || error === null ? {} : leaderHint(brokers, partition)),
       });
     }),
   }));
-  return body(fetchResponse({ responses, nodeEndpoints: endpoints(brokers) }), readable ? 0 : asked.maxWaitMs * 1000);
+  return body(
+    fetchResponse({ responses, nodeEndpoints: endpoints(brokers) }),
+    readable ? 0 : requestBody.maxWaitMs * 1000,
+  );
 }
 
 function fetchError(
   partition: TestPartition,
   nodeId: number,
-  asked: { readonly fetchOffset: number; readonly currentLeaderEpoch: number },
+  requestBody: { readonly fetchOffset: number; readonly currentLeaderEpoch: number },
 ): ErrorName | null {
   if (partition.fetchError !== null) return partition.fetchError;
   if (partition.closest?.brokerId === nodeId)
-    return asked.fetchOffset > partition.closest.endOffset ? 'OFFSET_OUT_OF_RANGE' : null;
+    return requestBody.fetchOffset > partition.closest.endOffset ? 'OFFSET_OUT_OF_RANGE' : null;
   if (partition.leader !== nodeId) return 'NOT_LEADER_OR_FOLLOWER';
-  if (asked.currentLeaderEpoch >= 0 && asked.currentLeaderEpoch < partition.leaderEpoch) return 'FENCED_LEADER_EPOCH';
-  return asked.fetchOffset < partition.logStartOffset || asked.fetchOffset > partition.highWatermark
+  if (requestBody.currentLeaderEpoch >= 0 && requestBody.currentLeaderEpoch < partition.leaderEpoch)
+    return 'FENCED_LEADER_EPOCH';
+  return requestBody.fetchOffset < partition.logStartOffset || requestBody.fetchOffset > partition.highWatermark
     ? 'OFFSET_OUT_OF_RANGE'
     : null;
 }

@@ -1,6 +1,6 @@
 import { NO_CODECS, type Codecs } from '../../kernel/codecs.ts';
 import { assert, required } from '../../kernel/assert.ts';
-import { SOUND_DISK, type Machine, type StepContext } from '../../kernel/machine-contract.ts';
+import { HEALTHY_DISK, type Machine, type StepContext } from '../../kernel/machine-contract.ts';
 import { drawAt, streamKey } from '../../kernel/random.ts';
 import type { ProcessStart, SystemEffect, SystemInput } from '../../kernel/system.ts';
 import { makeResponse } from '../../protocol/frames.ts';
@@ -14,12 +14,12 @@ export const LATENCY_US = 1000;
 export const EPOCH_MS = 1_700_000_000_000;
 
 /** A scripted broker's reaction to a request: respond now or later, never respond, or close the connection. */
-export type Answer =
+export type ScriptedReply =
   | { readonly kind: 'body'; readonly body: ResponseBodies[ApiName]; readonly afterUs?: number }
   | { readonly kind: 'silent' }
   | { readonly kind: 'close' };
 
-export type Handler = (request: ReceivedRequest) => Answer;
+export type Handler = (request: ReceivedRequest) => ScriptedReply;
 
 export interface ReceivedRequest {
   readonly nodeId: number;
@@ -66,7 +66,7 @@ interface Connection {
   readonly owner: string;
   open: boolean;
   /** The time of the last response, because a broker responds in order on each connection. */
-  answeredUs: number;
+  respondedUs: number;
 }
 
 type BrokerStatus = 'up' | 'dead' | 'silent';
@@ -105,7 +105,7 @@ export function newTestCluster<Config, State, Command>(
     allocate: (sizeBytes) => new Uint8Array(sizeBytes),
     codecs,
     nextConnection: () => ++connectionCount,
-    ...SOUND_DISK,
+    ...HEALTHY_DISK,
   });
   const deliver = (input: Input<Command>): void => {
     if (exits.length > 0) return;
@@ -125,7 +125,7 @@ export function newTestCluster<Config, State, Command>(
       nodeId: nodeIdOf(effect.host),
       owner: effect.owner,
       open: false,
-      answeredUs: 0,
+      respondedUs: 0,
     };
     connections.push(connection);
     at(nowUs + LATENCY_US, () => {
@@ -148,8 +148,8 @@ export function newTestCluster<Config, State, Command>(
       { api: frame.api, version: frame.version, correlationId: frame.correlationId },
       answer.body as never,
     ) as WireMessage;
-    connection.answeredUs = Math.max(connection.answeredUs, nowUs + (answer.afterUs ?? 0));
-    at(connection.answeredUs + LATENCY_US, () => {
+    connection.respondedUs = Math.max(connection.respondedUs, nowUs + (answer.afterUs ?? 0));
+    at(connection.respondedUs + LATENCY_US, () => {
       if (connection.open && (brokers[connection.nodeId] ?? 'up') === 'up')
         deliver({ type: 'received', owner: connection.owner, connection: connection.id, message });
     });

@@ -1,4 +1,4 @@
-import { changed } from '../../kernel/mutable.ts';
+import { assignFields } from '../../kernel/mutable.ts';
 import { assert } from '../../kernel/assert.ts';
 import { arrayFrom, arrayToList } from '../../kernel/persistent-array.ts';
 import { EMPTY_BYTES } from '../../kernel/bytes.ts';
@@ -9,7 +9,7 @@ import { bytesAt, lastOffsetAt, type BatchEntry } from '../batch-list.ts';
 import { CLEANED_SUFFIX, SWAP_SUFFIX } from '../file-names.ts';
 import type { LogScope } from '../log-scope.ts';
 import { copyLog, segmentList, type LogState } from '../log-state.ts';
-import { retireSegments, retireSegmentSnapshots } from '../retire.ts';
+import { markSegmentsDeleted, markSegmentSnapshotsDeleted } from '../delayed-deletion.ts';
 import {
   appendToSegment,
   copySegment,
@@ -29,10 +29,10 @@ import {
   addAborted,
   isDiscardable,
   newCleanedTransactions,
-  NO_TRANSACTIONS_UNDER_WAY,
-  transactionsUnderWay,
+  NO_ONGOING_TRANSACTIONS,
+  toOngoingTransactions,
   type CleanedTransactions,
-  type TransactionsUnderWay,
+  type OngoingTransactions,
 } from './cleaned-transactions.ts';
 import { filterBatch, type CleanerStats, type RecordFilter } from './filter-batches.ts';
 import { newOffsetMap, putOffset, type OffsetMap } from './offset-map.ts';
@@ -67,7 +67,7 @@ export interface CleanedGroup {
   readonly bases: readonly Offset[];
   readonly stats: CleaningStats;
   /** The transaction state to carry into the next group. */
-  readonly transactions: TransactionsUnderWay;
+  readonly transactions: OngoingTransactions;
 }
 
 /**
@@ -96,7 +96,7 @@ export function cleanLog(
   const plan = planCleaning(log, cleanable, config, scope);
   let next = log;
   let stats = NO_CLEANING_STATS;
-  let transactions = NO_TRANSACTIONS_UNDER_WAY;
+  let transactions = NO_ONGOING_TRANSACTIONS;
   for (const bases of plan.groups) {
     const cleaned = cleanGroup(next, bases, { plan, stats, config, transactions }, scope);
     ({ stats, transactions } = cleaned);
@@ -114,7 +114,7 @@ function mapOffsets(
 ): OffsetMap {
   const map = newOffsetMap(config.dedupeBufferBytes, config.loadFactor);
   const dirty = segmentsBetween(log, firstDirtyOffset, firstUncleanableOffset);
-  const transactions = newCleanedTransactions(NO_TRANSACTIONS_UNDER_WAY);
+  const transactions = newCleanedTransactions(NO_ONGOING_TRANSACTIONS);
   addAborted(transactions, abortedBetween(log, firstDirtyOffset, firstUncleanableOffset));
   for (const [i, segment] of dirty.entries()) {
     if (segment.damaged.length > 0) return { ...map, unreadable: true };
@@ -176,7 +176,7 @@ export interface CleaningPass {
   readonly stats: CleaningStats;
   readonly config: CleanerConfig;
   /** The transaction state after the previous group. */
-  readonly transactions: TransactionsUnderWay;
+  readonly transactions: OngoingTransactions;
 }
 
 /** Writes one group's `.cleaned` files (Cleaner.cleanSegments), appending once per I/O buffer as Kafka does. */
@@ -192,7 +192,7 @@ export function cleanGroup(log: LogState, bases: readonly Offset[], pass: Cleani
     segment,
     bases,
     stats: { ...stats, bytesBefore, bytesAfter },
-    transactions: transactionsUnderWay(transactions),
+    transactions: toOngoingTransactions(transactions),
   };
 }
 
@@ -227,7 +227,7 @@ function writeCleaned(
   };
   const opened = emptySegment(log.dir, first, log.config, scope.context);
   scope.effects.push({ type: 'append', path: `${opened.paths.log}${CLEANED_SUFFIX}`, bytes: EMPTY_BYTES });
-  let cleaned = preallocateIndexes(changed(copySegment(opened), { paths: cleanedPaths(opened) }), scope);
+  let cleaned = preallocateIndexes(assignFields(copySegment(opened), { paths: cleanedPaths(opened) }), scope);
   const all = segmentList(log);
   for (const segment of group) {
     stats.unreadable += segment.damaged.length;
@@ -256,11 +256,11 @@ function writeCleaned(
   }
   if (transactions.kept.length > 0) {
     scope.effects.push({ type: 'append', path: cleaned.paths.txnIndex, bytes: encodeTxnIndex(transactions.kept) });
-    cleaned = changed(copySegment(cleaned), { txnIndex: transactions.kept });
+    cleaned = assignFields(copySegment(cleaned), { txnIndex: transactions.kept });
   }
   const lastModifiedMs = group[group.length - 1]?.lastModifiedMs ?? cleaned.lastModifiedMs;
   scope.effects.push({ type: 'utimes', path: cleaned.paths.log, modifiedMs: lastModifiedMs });
-  return changed(copySegment(sealIndexes(cleaned, scope)), { lastModifiedMs });
+  return assignFields(copySegment(sealIndexes(cleaned, scope)), { lastModifiedMs });
 }
 
 function cleanedPaths(segment: Segment): Segment['paths'] {
@@ -302,14 +302,14 @@ export function replaceSegments(log: LogState, cleaned: CleanedGroup, scope: Log
   const files = filesOfSegment(segment);
   const stemOf = (path: string): string => path.slice(0, path.length - CLEANED_SUFFIX.length);
   for (const path of files) scope.effects.push({ type: 'rename', from: path, to: stemOf(path) + SWAP_SUFFIX });
-  const retired = retireSegments(log, group, scope);
+  const retired = markSegmentsDeleted(log, group, scope);
   for (const path of files) scope.effects.push({ type: 'rename', from: stemOf(path) + SWAP_SUFFIX, to: stemOf(path) });
   const { paths } = emptySegment(log.dir, segment.baseOffset, log.config, scope.context);
-  const settled = changed(copySegment(segment), { paths });
+  const settled = assignFields(copySegment(segment), { paths });
   const rolled = arrayToList(retired.rolled).flatMap((one) =>
     one === group[0] ? [settled] : group.includes(one) ? [] : [one],
   );
-  const replaced = changed(copyLog(retired), { rolled: arrayFrom(rolled) });
+  const replaced = assignFields(copyLog(retired), { rolled: arrayFrom(rolled) });
   const gone = bases.slice(1);
-  return gone.length === 0 ? replaced : retireSegmentSnapshots(replaced, gone, scope);
+  return gone.length === 0 ? replaced : markSegmentSnapshotsDeleted(replaced, gone, scope);
 }

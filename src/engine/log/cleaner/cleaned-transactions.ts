@@ -16,16 +16,16 @@ export interface CleanedTransactions {
 }
 
 /** The transaction state carried from one segment group to the next, as plain data. */
-export interface TransactionsUnderWay {
+export interface OngoingTransactions {
   readonly waiting: readonly AbortedTxn[];
   readonly aborted: readonly { readonly txn: AbortedTxn; readonly observed: boolean }[];
   /** The producers of committed transactions whose marker has not been reached. */
   readonly committed: readonly number[];
 }
 
-export const NO_TRANSACTIONS_UNDER_WAY: TransactionsUnderWay = { waiting: [], aborted: [], committed: [] };
+export const NO_ONGOING_TRANSACTIONS: OngoingTransactions = { waiting: [], aborted: [], committed: [] };
 
-export function newCleanedTransactions({ waiting, aborted, committed }: TransactionsUnderWay): CleanedTransactions {
+export function newCleanedTransactions({ waiting, aborted, committed }: OngoingTransactions): CleanedTransactions {
   return {
     waiting,
     aborted: new Map(aborted.map(({ txn, observed }) => [txn.producerId, { txn, observed }])),
@@ -34,7 +34,7 @@ export function newCleanedTransactions({ waiting, aborted, committed }: Transact
   };
 }
 
-export function transactionsUnderWay({ waiting, aborted, committed }: CleanedTransactions): TransactionsUnderWay {
+export function toOngoingTransactions({ waiting, aborted, committed }: CleanedTransactions): OngoingTransactions {
   return { waiting, aborted: [...aborted.values()], committed: [...committed] };
 }
 

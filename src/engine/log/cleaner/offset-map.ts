@@ -9,7 +9,7 @@ const SLOT_BYTES = 24;
  */
 export interface OffsetMap {
   readonly offsets: Map<string, Offset>;
-  readonly mostKeys: number;
+  readonly maxKeys: number;
   /** The last offset processed, initially -1. */
   latestOffset: Offset;
   /** True if a batch was unreadable. */
@@ -20,7 +20,7 @@ export interface OffsetMap {
 export function newOffsetMap(bufferBytes: number, loadFactor: number): OffsetMap {
   return {
     offsets: new Map(),
-    mostKeys: Math.floor(Math.floor(bufferBytes / SLOT_BYTES) * loadFactor),
+    maxKeys: Math.floor(Math.floor(bufferBytes / SLOT_BYTES) * loadFactor),
     latestOffset: -1,
     unreadable: false,
   };
@@ -28,7 +28,7 @@ export function newOffsetMap(bufferBytes: number, loadFactor: number): OffsetMap
 
 /** Records a key's offset, or returns false if the map is full. */
 export function putOffset(map: OffsetMap, key: Uint8Array, offset: Offset): boolean {
-  if (map.offsets.size >= map.mostKeys) return false;
+  if (map.offsets.size >= map.maxKeys) return false;
   map.offsets.set(keyText(key), offset);
   map.latestOffset = offset;
   return true;

@@ -26,7 +26,7 @@ export function messageFile(message: MessageSchema): string {
   collectStructs(context, message.fields);
   for (const common of message.commonStructs ?? []) collectStructs(context, common.fields);
   for (const field of [...message.fields, ...[...context.structs.values()].flat()])
-    noteTagged(context, field, field.tag !== undefined);
+    markTagged(context, field, field.tag !== undefined);
   const body: string[] = [];
   for (const [name, fields] of context.structs) body.push(structCode(context, `${message.name}${name}`, fields));
   body.push(structCode(context, message.name, message.fields));
@@ -40,8 +40,8 @@ function imports(text: string): string {
   const known = [
     'DecodeError',
     'ZERO_UUID',
-    'decodeWhole',
-    'encodeWhole',
+    'decodeExact',
+    'encodeExact',
     'notNull',
     'readTags',
     'readArrayLength',
@@ -72,11 +72,11 @@ function collectStructs(context: Context, fields: readonly FieldSchema[]): void 
 }
 
 /** Marks a tagged struct and its nested structs as needing a comparison with their defaults. */
-function noteTagged(context: Context, field: FieldSchema, tagged: boolean): void {
+function markTagged(context: Context, field: FieldSchema, tagged: boolean): void {
   const fields = context.structs.get(elementType(field));
   if (!tagged || fields === undefined || isArray(field)) return;
   context.tagged.add(`${context.message}${elementType(field)}`);
-  for (const inner of fields) noteTagged(context, inner, true);
+  for (const inner of fields) markTagged(context, inner, true);
 }
 
 function structCode(context: Context, name: string, fields: readonly FieldSchema[]): string {
@@ -131,8 +131,8 @@ function codecCode(context: Context): string {
     `  validVersions: [${context.valid.low}, ${context.valid.high}],`,
     `  flexibleFrom: ${flexibleFrom},`,
     `  size: size${name},`,
-    `  encode: (value, version) => encodeWhole(size${name}(value, version), (writer) => write${name}(writer, value, version)),`,
-    `  decode: (bytes, version) => decodeWhole(bytes, (reader) => read${name}(reader, version)),`,
+    `  encode: (value, version) => encodeExact(size${name}(value, version), (writer) => write${name}(writer, value, version)),`,
+    `  decode: (bytes, version) => decodeExact(bytes, (reader) => read${name}(reader, version)),`,
     '};',
     '',
   ].join('\n');

@@ -1,7 +1,7 @@
 import type { TimedCommand } from '../../../engine/world/scenario.ts';
 import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
-import { ranOn } from '../../format/ran-on.ts';
+import { keptRunning } from '../../format/kept-running.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 
 /** The names are short enough to fit in a client's box. */
@@ -9,7 +9,7 @@ const GROUPS = { eager: 'RangeAssignor', coop: 'CooperativeStickyAssignor' } as 
 type Group = keyof typeof GROUPS;
 
 const strategyOf = (group: Group): string => `org.apache.kafka.clients.consumer.${GROUPS[group]}`;
-const goesBy = (group: Group): string =>
+const usesAssignor = (group: Group): string =>
   `setting("${group}-1", "partition.assignment.strategy") == "${strategyOf(group)}"`;
 
 function member(group: Group, processingMs: number): ConsumerSpec {
@@ -35,9 +35,9 @@ const thirdOf = (group: Group): readonly TimedCommand[] => [
 
 /** The stage shows an assignment only after the members have received it. */
 const joined = (group: Group): string =>
-  `groupState("${group}") == "Stable" && members("${group}") - idle("${group}") >= 3 && quiet("GroupAssigned groupId=${group}") > 2 && ${ranOn(`${group}-1`)}`;
+  `groupState("${group}") == "Stable" && members("${group}") - idle("${group}") >= 3 && quiet("GroupAssigned groupId=${group}") > 2 && ${keptRunning(`${group}-1`)}`;
 const gaveUp = (client: string): string => `count("PartitionsRevoked client=${client}") > 0`;
-const STOOD_S = '{seconds("PartitionsRevoked client=eager-1", "PartitionsAssigned client=eager-1")}';
+const STALLED_S = '{seconds("PartitionsRevoked client=eager-1", "PartitionsAssigned client=eager-1")}';
 
 export const whoStops: Lesson = {
   format: 1,
@@ -64,7 +64,7 @@ export const whoStops: Lesson = {
     {
       en: 'They differ in one setting, partition.assignment.strategy. eager has RangeAssignor, coop has CooperativeStickyAssignor.',
       ko: '다른 것은 설정 partition.assignment.strategy 하나입니다. eager는 RangeAssignor, coop은 CooperativeStickyAssignor를 씁니다.',
-      holds: `${goesBy('eager')} && ${goesBy('coop')}`,
+      holds: `${usesAssignor('eager')} && ${usesAssignor('coop')}`,
       at: 'group:coop',
     },
   ],
@@ -90,8 +90,8 @@ export const whoStops: Lesson = {
         ko: '아무도 멈추지 않는다. 새 멤버만 기다린다',
         holds: `!(${gaveUp('eager-1')}) && !(${gaveUp('coop-1')})`,
         reply: {
-          en: `That holds for coop. In eager all partitions are given up first: eager-1 had none for ${STOOD_S} seconds.`,
-          ko: `coop과 달리 eager에서는 모두 파티션부터 내놓습니다. eager-1은 ${STOOD_S}초 동안 파티션이 하나도 없었습니다.`,
+          en: `That holds for coop. In eager all partitions are given up first: eager-1 had none for ${STALLED_S} seconds.`,
+          ko: `coop과 달리 eager에서는 모두 파티션부터 내놓습니다. eager-1은 ${STALLED_S}초 동안 파티션이 하나도 없었습니다.`,
           holds: gaveUp('eager-1'),
           at: 'eager-1',
         },
@@ -101,8 +101,8 @@ export const whoStops: Lesson = {
         ko: 'eager는 모든 멤버가 멈추고, coop은 거의 멈추지 않는다',
         holds: `${gaveUp('eager-1')} && !(${gaveUp('coop-1')})`,
         reply: {
-          en: `That is what happened. eager-1 stood still for ${STOOD_S} seconds, and coop-1 not at all.`,
-          ko: `그대로 되었습니다. eager-1은 ${STOOD_S}초 동안 멈췄고 coop-1은 전혀 멈추지 않았습니다.`,
+          en: `That is what happened. eager-1 stood still for ${STALLED_S} seconds, and coop-1 not at all.`,
+          ko: `그대로 되었습니다. eager-1은 ${STALLED_S}초 동안 멈췄고 coop-1은 전혀 멈추지 않았습니다.`,
           holds: `${gaveUp('eager-1')} && !(${gaveUp('coop-1')})`,
           at: 'eager-1',
         },
@@ -135,8 +135,8 @@ export const whoStops: Lesson = {
   solution: [{ command: { type: 'start', machine: 'eager-3' } }, { command: { type: 'start', machine: 'coop-3' } }],
   explanation: [
     {
-      en: `An eager assignor lets everybody give up everything, so that all can be shared out anew. eager-1 was ready at once, and waited ${STOOD_S} seconds for the slow eager-2.`,
-      ko: `eager 방식에서는 모두가 파티션을 다 내놓고 처음부터 다시 나눕니다. eager-1은 바로 준비됐지만 느린 eager-2를 ${STOOD_S}초 동안 기다렸습니다.`,
+      en: `An eager assignor lets everybody give up everything, so that all can be shared out anew. eager-1 was ready at once, and waited ${STALLED_S} seconds for the slow eager-2.`,
+      ko: `eager 방식에서는 모두가 파티션을 다 내놓고 처음부터 다시 나눕니다. eager-1은 바로 준비됐지만 느린 eager-2를 ${STALLED_S}초 동안 기다렸습니다.`,
       holds: 'seconds("PartitionsRevoked client=eager-1", "PartitionsAssigned client=eager-1") > 1',
       at: 'group:eager',
     },

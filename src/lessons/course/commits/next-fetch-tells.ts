@@ -1,4 +1,4 @@
-import { controllerFirst, producerByHand, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { controllerFirst, manualProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
@@ -24,7 +24,7 @@ export const nextFetchTells: Lesson = {
     cluster: threeBrokers({
       brokers: controllerFirst(1, 2),
       topics: [{ topic: 'orders', partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } }],
-      producers: [{ name: 'producer-1', config: producerByHand('orders', { acks: 'all' }) }],
+      producers: [{ name: 'producer-1', config: manualProducer('orders', { acks: 'all' }) }],
       consumers: [],
     }),
     commands: [

@@ -1,7 +1,7 @@
 import { controllerFirst, steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
-const WATER = 'checkpoint("orders-0", 2, "replication-offset-checkpoint")';
+const HIGH_WATERMARK = 'checkpoint("orders-0", 2, "replication-offset-checkpoint")';
 const FETCHED_FROM = 'first("RecordsAppended topic=orders partition=0 brokerId=2 role=follower", "baseOffset")';
 const RISES = 'HighWatermarkAdvanced topic=orders partition=0 brokerId=2 role=follower';
 
@@ -33,9 +33,9 @@ export const whatABrokerRemembers: Lesson = {
       at: 'orders-0@b2',
     },
     {
-      en: `Beside the log lies replication-offset-checkpoint. It says {${WATER}}: so high stood the water when the file was last written.`,
-      ko: `로그 옆에는 replication-offset-checkpoint 파일이 있습니다. 적힌 값은 {${WATER}}입니다. 이 파일을 마지막으로 썼을 때의 수면입니다.`,
-      holds: `${WATER} < logEndOffset("orders-0", 2) && ${WATER} > 0 && highWatermark("orders-0", 2) == ${WATER}`,
+      en: `Beside the log lies replication-offset-checkpoint. It says {${HIGH_WATERMARK}}: so high stood the water when the file was last written.`,
+      ko: `로그 옆에는 replication-offset-checkpoint 파일이 있습니다. 적힌 값은 {${HIGH_WATERMARK}}입니다. 이 파일을 마지막으로 썼을 때의 수면입니다.`,
+      holds: `${HIGH_WATERMARK} < logEndOffset("orders-0", 2) && ${HIGH_WATERMARK} > 0 && highWatermark("orders-0", 2) == ${HIGH_WATERMARK}`,
       at: 'orders-0@b2',
     },
     {
@@ -63,9 +63,9 @@ export const whatABrokerRemembers: Lesson = {
         },
       },
       {
-        en: `From {${WATER}}: what is above its water is cut off`,
-        ko: `{${WATER}}부터. 수면 위는 잘라 내니까`,
-        holds: `${FETCHED_FROM} > 0 && ${FETCHED_FROM} <= opening(${WATER})`,
+        en: `From {${HIGH_WATERMARK}}: what is above its water is cut off`,
+        ko: `{${HIGH_WATERMARK}}부터. 수면 위는 잘라 내니까`,
+        holds: `${FETCHED_FROM} > 0 && ${FETCHED_FROM} <= opening(${HIGH_WATERMARK})`,
         reply: {
           en: 'Your prediction was true before Kafka 0.11, and that lost records. Today a follower keeps them and compares leader epochs with the leader.',
           ko: '카프카 0.11 전에는 예상한 대로 잘라 냈고, 그래서 레코드를 잃기도 했습니다. 지금은 자르지 않고 리더와 리더에포크를 비교합니다.',
@@ -76,7 +76,7 @@ export const whatABrokerRemembers: Lesson = {
       {
         en: 'From {logEndOffset("orders-0", 2)}: from the end of its log',
         ko: '{logEndOffset("orders-0", 2)}부터. 자기 로그의 끝이니까',
-        holds: `${FETCHED_FROM} > opening(${WATER})`,
+        holds: `${FETCHED_FROM} > opening(${HIGH_WATERMARK})`,
         reply: {
           en: 'That is what happened. The log itself says where it ends; no other file is needed for that.',
           ko: '그대로 되었습니다. 어디까지 있는지는 로그 자체가 말해 주므로 다른 파일이 필요 없습니다.',
@@ -103,7 +103,7 @@ export const whatABrokerRemembers: Lesson = {
     {
       en: `The checkpoint only said where the water begins: at {first("${RISES}", "previous")}. The leader’s first response raised it.`,
       ko: `체크포인트는 수면이 어디서 시작하는지만 알려 주었습니다. {first("${RISES}", "previous")}에서 시작한 수면은 리더의 첫 응답을 받고 올랐습니다.`,
-      holds: `first("${RISES}", "previous") == opening(${WATER})`,
+      holds: `first("${RISES}", "previous") == opening(${HIGH_WATERMARK})`,
       at: 'orders-0@b2',
     },
     {

@@ -1,6 +1,6 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
-import { ranOn } from '../../format/ran-on.ts';
+import { keptRunning } from '../../format/kept-running.ts';
 
 /** At two records per second, this detects a pause of four seconds. */
 const FLOWED = 'acknowledged("producer-1") - opening(acknowledged("producer-1")) > 2 * now() - 8';
@@ -89,7 +89,7 @@ export const controller: Lesson = {
       {
         en: 'Another broker is the controller, while broker 2 and the producer run on',
         ko: '브로커 2와 프로듀서는 그대로인 채 다른 브로커가 컨트롤러가 된다',
-        when: `count("ControllerElected") > 0 && controller() >= 0 && controller() != opening(controller()) && ${ranOn('b2')} && ${ranOn('producer-1')}`,
+        when: `count("ControllerElected") > 0 && controller() >= 0 && controller() != opening(controller()) && ${keptRunning('b2')} && ${keptRunning('producer-1')}`,
       },
     ],
     hints: [

@@ -1,4 +1,4 @@
-import { consumerOf, ordersTopic, producerByHand, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { consumerOf, ordersTopic, manualProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const APPENDED = 'RecordsAppended topic=orders baseOffset=0';
@@ -19,7 +19,7 @@ export const oneRecord: Lesson = {
     cluster: threeBrokers({
       brokers: [{ brokerId: 1 }, { brokerId: 2, startMs: 400 }, { brokerId: 3, startMs: 800 }],
       topics: [ordersTopic(1)],
-      producers: [{ name: 'producer-1', config: producerByHand('orders', { acks: 'all' }) }],
+      producers: [{ name: 'producer-1', config: manualProducer('orders', { acks: 'all' }) }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [],

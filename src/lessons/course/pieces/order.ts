@@ -1,5 +1,5 @@
 import type { TimedCommand } from '../../../engine/world/scenario.ts';
-import { consumerOf, producerByHand, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { consumerOf, manualProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 /** The records are named A to F, because numbers would be mistaken for offsets. */
@@ -24,7 +24,7 @@ export const order: Lesson = {
       zookeeperServers: 1,
       brokers: [{ brokerId: 1 }, { brokerId: 2, startMs: 400 }],
       topics: [{ topic: 'orders', partitionCount: 2, replicationFactor: 1, assignment: { 0: [1], 1: [2] } }],
-      producers: [{ name: 'producer-1', config: producerByHand('orders', { acks: 'all' }) }],
+      producers: [{ name: 'producer-1', config: manualProducer('orders', { acks: 'all' }) }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     commands: [{ atMs: 9000, command: { type: 'stopProcess', machine: 'consumer-1' } }, ...written],

@@ -1,5 +1,5 @@
 import type { TimedCommand } from '../../../engine/world/scenario.ts';
-import { oneBroker, producerByHand } from '../../../scenario/format/building-blocks.ts';
+import { oneBroker, manualProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 
 const SEGMENT_BYTES = '400';
@@ -27,7 +27,7 @@ export const segments: Lesson = {
       topics: [
         { topic: 'orders', partitionCount: 1, replicationFactor: 1, configs: { 'segment.bytes': SEGMENT_BYTES } },
       ],
-      producers: [{ name: 'producer-1', config: producerByHand('orders', { acks: 'all' }) }],
+      producers: [{ name: 'producer-1', config: manualProducer('orders', { acks: 'all' }) }],
       consumers: [],
     }),
     commands: sent,

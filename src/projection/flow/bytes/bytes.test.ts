@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { NO_CODECS } from '../../../engine/kernel/codecs.ts';
 import type { WireMessage } from '../../../engine/protocol/wire.ts';
 import { killTheLeader } from '../../../scenario/built-in/kill-the-leader.ts';
-import { playedFlow } from '../../../testing/played-flow.ts';
+import { playReplayableRun } from '../../../testing/replayable-run.ts';
 import type { FileSpan } from '../../files/span.ts';
 import { FlowRecording } from '../recording.ts';
-import { spellMessage } from '../open-message.ts';
+import { encodeWithSpans } from '../open-message.ts';
 
 /** Collects one message of each kind from a run that covers cluster startup and a leader failure. */
 function messagesOfEachKind(): ReadonlyMap<string, WireMessage> {
-  const recording = new FlowRecording(playedFlow(killTheLeader, { keptMs: 0, untilMs: 50_000 }), 0);
+  const recording = new FlowRecording(playReplayableRun(killTheLeader, { keptMs: 0, untilMs: 50_000 }), 0);
   recording.extend(50_000_000);
   const kinds = new Map<string, WireMessage>();
   for (const { message } of recording.sent) {
@@ -44,7 +44,7 @@ describe('an encoded message', () => {
   test('has its declared size and one span for every byte, for each kind of message in a run', () => {
     expect(kinds.size).toBeGreaterThan(40);
     for (const [kind, message] of kinds) {
-      const { bytes, spans } = spellMessage(message, NO_CODECS);
+      const { bytes, spans } = encodeWithSpans(message, NO_CODECS);
       expect([kind, bytes.length]).toEqual([kind, message.sizeBytes]);
       let at = 0;
       for (const leaf of leavesOf(spans)) {
@@ -58,7 +58,7 @@ describe('an encoded message', () => {
   test("has spans whose values match the message's fields", () => {
     const message = kinds.get('LeaderAndIsr request');
     if (message?.kind !== 'request' || message.api !== 'LeaderAndIsr') throw new Error('a LeaderAndIsr');
-    const { spans } = spellMessage(message, NO_CODECS);
+    const { spans } = encodeWithSpans(message, NO_CODECS);
     const state = message.body.topicStates[0]?.partitionStates[0];
     expect(valueOf(spans, 'RequestApiKey')).toBe('4, LeaderAndIsr');
     expect(valueOf(spans, 'CorrelationId')).toBe(String(message.correlationId));
@@ -69,7 +69,7 @@ describe('an encoded message', () => {
   test('has spans for the records inside its batches', () => {
     const message = kinds.get('Produce request');
     if (message === undefined) throw new Error('a Produce');
-    const { spans } = spellMessage(message, NO_CODECS);
+    const { spans } = encodeWithSpans(message, NO_CODECS);
     const read = leavesOf(spans).filter((span) => span.field === 'value');
     expect(read.length).toBeGreaterThan(0);
     const whole = valueOf(spans, 'Length');

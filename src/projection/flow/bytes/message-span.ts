@@ -1,5 +1,5 @@
 import type { SpanKind } from '../../files/fields.ts';
-import { span, type FileSpan, type Place } from '../../files/span.ts';
+import { span, type FileSpan, type ByteRange } from '../../files/span.ts';
 
 /** Maps field names to the span colours used for files. The first match wins. */
 const KINDS: readonly (readonly [RegExp, SpanKind])[] = [
@@ -14,7 +14,7 @@ const KINDS: readonly (readonly [RegExp, SpanKind])[] = [
 ];
 
 /** Creates the span of one message field, under its Kafka or ZooKeeper name. */
-export function leaf(place: Place, name: string, text: string): FileSpan {
+export function leaf(place: ByteRange, name: string, text: string): FileSpan {
   return {
     ...span(place, 'messageField', { name, text }),
     kind: KINDS.find(([pattern]) => pattern.test(name))?.[1] ?? 'value',
@@ -23,7 +23,7 @@ export function leaf(place: Place, name: string, text: string): FileSpan {
 
 /** Creates the span of a struct, or of an array with `count` items. */
 export function group(
-  place: Place,
+  place: ByteRange,
   name: string,
   children: readonly FileSpan[],
   count: number | null = null,

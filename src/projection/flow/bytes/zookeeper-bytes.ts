@@ -1,5 +1,5 @@
 import { concatBytes } from '../../../engine/kernel/bytes.ts';
-import { encodeWhole } from '../../../engine/protocol/codec.ts';
+import { encodeExact } from '../../../engine/protocol/codec.ts';
 import { BOOLEAN, INT, LONG, SESSION, TEXT, ZNODE_DATA, type Jute } from '../../../engine/protocol/jute.ts';
 import type { ZooKeeperMessage } from '../../../engine/protocol/zookeeper-messages.ts';
 import { OP_CODES, OPEN_ACL, OWNER } from '../../../engine/protocol/zookeeper-operations.ts';
@@ -15,7 +15,7 @@ import {
 import type { FileSpan } from '../../files/span.ts';
 import { group, leaf } from './message-span.ts';
 
-export interface SpelledMessage {
+export interface AnnotatedBytes {
   readonly bytes: Uint8Array;
   readonly spans: readonly FileSpan[];
 }
@@ -56,14 +56,14 @@ const PROTOCOL_VERSION = 0x10000;
 const EPOCH_SPAN = 4294967296;
 
 /** Encodes a ZooKeeper message field by field. Client messages and election notifications have a length prefix. */
-export function zooKeeperBytes(message: ZooKeeperMessage): SpelledMessage {
+export function zooKeeperBytes(message: ZooKeeperMessage): AnnotatedBytes {
   const isFramed = message.kind.startsWith('zk') || message.kind === 'zabNotification';
-  const speller = new Speller(isFramed ? 4 : 0);
-  spell(speller, message);
+  const speller = new SpanWriter(isFramed ? 4 : 0);
+  writeMessage(speller, message);
   return isFramed ? speller.framed() : speller.written();
 }
 
-class Speller {
+class SpanWriter {
   private readonly parts: Uint8Array[] = [];
   private spans: FileSpan[] = [];
   private at: number;
@@ -77,7 +77,7 @@ class Speller {
   }
 
   put<T>(name: string, jute: Jute<T>, value: T, text = textOf(value)): void {
-    const bytes = encodeWhole(jute.size(value), (writer) => jute.write(writer, value));
+    const bytes = encodeExact(jute.size(value), (writer) => jute.write(writer, value));
     this.bytes(name, bytes, text);
   }
 
@@ -98,19 +98,19 @@ class Speller {
   }
 
   /** Appends the output of another writer as one field, unless it is empty. */
-  take(name: string, other: Speller): void {
+  take(name: string, other: SpanWriter): void {
     if (other.at === this.at) return;
     this.parts.push(...other.parts);
     this.spans.push(group({ from: this.at, to: other.at }, name, other.spans));
     this.at = other.at;
   }
 
-  written(): SpelledMessage {
+  written(): AnnotatedBytes {
     return { bytes: concatBytes(this.parts), spans: this.spans };
   }
 
-  framed(): SpelledMessage {
-    const length = encodeWhole(4, (writer) => INT.write(writer, this.at - 4));
+  framed(): AnnotatedBytes {
+    const length = encodeExact(4, (writer) => INT.write(writer, this.at - 4));
     return {
       bytes: concatBytes([length, ...this.parts]),
       spans: [leaf({ from: 0, to: 4 }, 'len', String(this.at - 4)), ...this.spans],
@@ -122,29 +122,29 @@ function textOf(value: unknown): string {
   return typeof value === 'string' ? JSON.stringify(value) : String(value);
 }
 
-function spell(to: Speller, message: ZooKeeperMessage): void {
+function writeMessage(to: SpanWriter, message: ZooKeeperMessage): void {
   switch (message.kind) {
     case 'zkConnect':
       to.put('protocolVersion', INT, 0);
       to.put('lastZxidSeen', LONG, message.lastZxidSeen, zxidText(message.lastZxidSeen));
-      return session(to, message);
+      return writeSession(to, message);
     case 'zkConnected':
       to.put('protocolVersion', INT, 0);
-      return session(to, message);
+      return writeSession(to, message);
     case 'zkRequest':
       to.put('xid', INT, message.xid);
       to.put('type', INT, OP_CODES[message.operation.op], `${OP_CODES[message.operation.op]}, ${message.operation.op}`);
-      return operation(to, message.operation);
+      return writeOperation(to, message.operation);
     case 'zkPing':
       to.put('xid', INT, PING_XID, `${PING_XID}, ping`);
       return to.put('type', INT, 11, '11, ping');
     case 'zkPong':
-      return replyHeader(to, PING_XID, message.zxid, null);
+      return writeReplyHeader(to, PING_XID, message.zxid, null);
     case 'zkReply':
-      replyHeader(to, message.xid, message.zxid, message.result);
-      return response(to, message.result);
+      writeReplyHeader(to, message.xid, message.zxid, message.result);
+      return writeResponse(to, message.result);
     case 'zkWatchEvent':
-      replyHeader(to, EVENT_XID, -1, null);
+      writeReplyHeader(to, EVENT_XID, -1, null);
       to.put('type', INT, WATCH_EVENTS[message.event], `${WATCH_EVENTS[message.event]}, ${message.event}`);
       to.put('state', INT, CONNECTED_STATE, `${CONNECTED_STATE}, SyncConnected`);
       return to.put('path', TEXT, message.path);
@@ -157,12 +157,12 @@ function spell(to: Speller, message: ZooKeeperMessage): void {
       to.put('version', INT, 2);
       return to.put('configLength', INT, 0);
     default:
-      return packet(to, message);
+      return writePacket(to, message);
   }
 }
 
-function session(
-  to: Speller,
+function writeSession(
+  to: SpanWriter,
   { timeoutMs, sessionId }: { readonly timeoutMs: number; readonly sessionId: string },
 ): void {
   to.put('timeOut', INT, timeoutMs);
@@ -172,50 +172,50 @@ function session(
   to.put('readOnly', BOOLEAN, false);
 }
 
-function replyHeader(to: Speller, xid: number, zxid: number, result: WireResult | null): void {
+function writeReplyHeader(to: SpanWriter, xid: number, zxid: number, result: WireResult | null): void {
   const code = result === null || result.error === null ? 0 : ZK_ERROR_CODES[result.error];
   to.put('xid', INT, xid);
   to.put('zxid', LONG, zxid, zxidText(zxid));
   to.put('err', INT, code, `${code}, ${result?.error ?? 'OK'}`);
 }
 
-function operation(to: Speller, asked: ForwardedOperation): void {
-  switch (asked.op) {
+function writeOperation(to: SpanWriter, requested: ForwardedOperation): void {
+  switch (requested.op) {
     case 'create':
-      to.put('path', TEXT, asked.path);
-      to.put('data', TEXT, asked.data);
+      to.put('path', TEXT, requested.path);
+      to.put('data', TEXT, requested.data);
       to.put('acl', OPEN_ACL, undefined, 'world:anyone, all');
-      return to.put('flags', INT, Number(asked.ephemeral) + 2 * Number(asked.sequential), flagsText(asked));
+      return to.put('flags', INT, Number(requested.ephemeral) + 2 * Number(requested.sequential), flagsText(requested));
     case 'setData':
-      to.put('path', TEXT, asked.path);
-      to.put('data', TEXT, asked.data);
-      return to.put('version', INT, asked.version);
+      to.put('path', TEXT, requested.path);
+      to.put('data', TEXT, requested.data);
+      return to.put('version', INT, requested.version);
     case 'delete':
     case 'check':
-      to.put('path', TEXT, asked.path);
-      return to.put('version', INT, asked.version);
+      to.put('path', TEXT, requested.path);
+      return to.put('version', INT, requested.version);
     case 'getData':
     case 'exists':
     case 'getChildren':
-      to.put('path', TEXT, asked.path);
-      return to.put('watch', BOOLEAN, asked.watch);
+      to.put('path', TEXT, requested.path);
+      return to.put('watch', BOOLEAN, requested.watch);
     case 'sync':
-      return to.put('path', TEXT, asked.path);
+      return to.put('path', TEXT, requested.path);
     case 'multi':
-      asked.operations.forEach((inner) =>
+      requested.operations.forEach((inner) =>
         to.group(inner.op, () => {
-          multiHeader(to, OP_CODES[inner.op], false);
-          operation(to, inner);
+          writeMultiHeader(to, OP_CODES[inner.op], false);
+          writeOperation(to, inner);
         }),
       );
-      return multiHeader(to, -1, true);
+      return writeMultiHeader(to, -1, true);
     case 'setWatches':
-      to.put('relativeZxid', LONG, asked.relativeZxid, zxidText(asked.relativeZxid));
-      texts(to, 'dataWatches', asked.data);
-      texts(to, 'existWatches', asked.exists);
-      return texts(to, 'childWatches', asked.children);
+      to.put('relativeZxid', LONG, requested.relativeZxid, zxidText(requested.relativeZxid));
+      writeStrings(to, 'dataWatches', requested.data);
+      writeStrings(to, 'existWatches', requested.exists);
+      return writeStrings(to, 'childWatches', requested.children);
     case 'createSession':
-      return to.put('timeOut', INT, asked.timeoutMs);
+      return to.put('timeOut', INT, requested.timeoutMs);
     case 'closeSession':
   }
 }
@@ -225,13 +225,13 @@ function flagsText({ ephemeral, sequential }: { readonly ephemeral: boolean; rea
   return names.length === 0 ? '0, persistent' : `${Number(ephemeral) + 2 * Number(sequential)}, ${names.join(' ')}`;
 }
 
-function multiHeader(to: Speller, type: number, done: boolean, err = -1): void {
+function writeMultiHeader(to: SpanWriter, type: number, done: boolean, err = -1): void {
   to.put('type', INT, type);
   to.put('done', BOOLEAN, done);
   to.put('err', INT, err);
 }
 
-function texts(to: Speller, name: string, items: readonly string[]): void {
+function writeStrings(to: SpanWriter, name: string, items: readonly string[]): void {
   to.group(
     name,
     () => {
@@ -242,28 +242,28 @@ function texts(to: Speller, name: string, items: readonly string[]): void {
   );
 }
 
-function response(to: Speller, result: WireResult): void {
+function writeResponse(to: SpanWriter, result: WireResult): void {
   if (result.results !== undefined) {
     for (const [i, inner] of result.results.entries()) {
       to.group(`[${i}]`, () => {
         // A failed multi has an error code for each operation.
         const code = inner.error === null ? 0 : ZK_ERROR_CODES[inner.error];
-        multiHeader(to, result.error === null ? 0 : -1, false, code);
-        if (result.error === null) response(to, inner);
+        writeMultiHeader(to, result.error === null ? 0 : -1, false, code);
+        if (result.error === null) writeResponse(to, inner);
         else to.put('err', INT, code, `${code}, ${inner.error ?? 'OK'}`);
       });
     }
-    return multiHeader(to, -1, true);
+    return writeMultiHeader(to, -1, true);
   }
   if (result.error !== null) return;
   if (result.path !== undefined) to.put('path', TEXT, result.path);
   if (result.data !== undefined) to.put('data', ZNODE_DATA, result.data);
-  if (result.children !== undefined) texts(to, 'children', result.children);
+  if (result.children !== undefined) writeStrings(to, 'children', result.children);
   const { stat } = result;
-  if (stat !== undefined) to.group('stat', () => statFields(to, stat));
+  if (stat !== undefined) to.group('stat', () => writeStat(to, stat));
 }
 
-function statFields(to: Speller, stat: WireStat): void {
+function writeStat(to: SpanWriter, stat: WireStat): void {
   to.put('czxid', LONG, stat.czxid, zxidText(stat.czxid));
   to.put('mzxid', LONG, stat.mzxid, zxidText(stat.mzxid));
   to.put('ctime', LONG, stat.ctimeMs);
@@ -282,13 +282,13 @@ type ServerMessage = Exclude<ZooKeeperMessage, { kind: `zk${string}` | 'zabNotif
 /**
  * Writes a server-to-server message as a QuorumPacket: type, zxid, data and auth info. A snapshot follows its packet.
  */
-function packet(to: Speller, message: ServerMessage): void {
+function writePacket(to: SpanWriter, message: ServerMessage): void {
   const type = PACKET_TYPES[message.kind] ?? 0;
   const zxid = zxidOf(message);
   to.put('type', INT, type, `${type}, ${message.kind.replace('zab', '').toUpperCase()}`);
   to.put('zxid', LONG, zxid, zxidText(zxid));
-  const data = new Speller(to.end + 4);
-  packetData(data, message);
+  const data = new SpanWriter(to.end + 4);
+  writePacketData(data, message);
   to.put('data length', INT, data.end - to.end - 4);
   to.take('data', data);
   to.put('authinfo', INT, -1, 'null');
@@ -297,7 +297,7 @@ function packet(to: Speller, message: ServerMessage): void {
   to.put('signature', TEXT, 'BenWasHere');
 }
 
-function packetData(to: Speller, message: ServerMessage): void {
+function writePacketData(to: SpanWriter, message: ServerMessage): void {
   switch (message.kind) {
     case 'zabFollowerInfo':
       to.put('serverid', LONG, message.from);
@@ -313,7 +313,7 @@ function packetData(to: Speller, message: ServerMessage): void {
       to.put('sessionId', SESSION, message.sessionId, `0x${message.sessionId}`);
       to.put('xid', INT, message.xid);
       to.put('type', INT, OP_CODES[message.operation.op], `${OP_CODES[message.operation.op]}, ${message.operation.op}`);
-      return operation(to, message.operation);
+      return writeOperation(to, message.operation);
     case 'zabPong':
       return message.touched.forEach((sessionId) => {
         to.put('sessionId', SESSION, sessionId, `0x${sessionId}`);

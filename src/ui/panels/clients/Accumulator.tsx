@@ -1,20 +1,20 @@
 import { useRef, type CSSProperties } from 'react';
-import type { AccumulatorView, BatchView, ProducerInsideView } from '../../../projection/producer/producer-view.ts';
-import { byteSize } from '../../../projection/narration/words.ts';
+import type { AccumulatorView, BatchView, ProducerInternalsView } from '../../../projection/producer/producer-view.ts';
+import { byteSize } from '../../../projection/narration/format.ts';
 import { useFrame } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 
 const US_PER_MS = 1000;
 /** The number of batches drawn per partition. Any more are only counted. */
-const GREATEST_SHOWN = 3;
+const MAX_SHOWN = 3;
 
 /**
  * Draws the producer's accumulator with a row per partition and a box per batch, filled by size. Records move from left
  * to right.
  */
-export function Accumulator({ inside }: { readonly inside: ProducerInsideView }) {
-  const words = usePanelWords();
+export function Accumulator({ inside }: { readonly inside: ProducerInternalsView }) {
+  const words = usePanelStrings();
   const { clients } = words;
   if (inside.partitions.length === 0) return <p className="dim">{clients.emptyAccumulator}</p>;
   return (
@@ -47,10 +47,10 @@ interface QueueProps {
 }
 
 function Queue({ partition, underWay, lingerMs }: QueueProps) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const { key, leader, batches } = partition;
   const records = (list: readonly BatchView[]): number => list.reduce((sum, batch) => sum + batch.recordCount, 0);
-  const waiting = batches.slice(0, GREATEST_SHOWN);
+  const waiting = batches.slice(0, MAX_SHOWN);
   return (
     <li aria-label={words.clients.queueAria({ key, waiting: records(batches), underWay: records(underWay), leader })}>
       <span className="mono">{key}</span>
@@ -59,16 +59,16 @@ function Queue({ partition, underWay, lingerMs }: QueueProps) {
           <Batch key={batch.id} batch={batch} place={place} lingerMs={batch === batches.at(-1) ? lingerMs : 0} />
         ))}
         {batches.length > waiting.length ? (
-          <small style={placed(GREATEST_SHOWN)}>+{batches.length - waiting.length}</small>
+          <small style={queueStyle(MAX_SHOWN)}>+{batches.length - waiting.length}</small>
         ) : null}
       </span>
       <span className="door" aria-hidden />
       <span className="batches under-way" aria-hidden>
-        {underWay.slice(0, GREATEST_SHOWN).map((batch, place) => (
+        {underWay.slice(0, MAX_SHOWN).map((batch, place) => (
           <Batch key={batch.id} batch={batch} place={place} lingerMs={0} />
         ))}
-        {underWay.length > GREATEST_SHOWN ? (
-          <small style={placed(GREATEST_SHOWN)}>+{underWay.length - GREATEST_SHOWN}</small>
+        {underWay.length > MAX_SHOWN ? (
+          <small style={queueStyle(MAX_SHOWN)}>+{underWay.length - MAX_SHOWN}</small>
         ) : null}
       </span>
       <span className="queue-leader" title={words.clients.leaderOf(key)}>
@@ -80,7 +80,7 @@ function Queue({ partition, underWay, lingerMs }: QueueProps) {
 }
 
 /** Positions a batch by its place in the queue. The style sheet animates the move. */
-function placed(place: number): CSSProperties {
+function queueStyle(place: number): CSSProperties {
   return { transform: `translateX(calc(${place} * var(--pitch)))` };
 }
 
@@ -94,7 +94,7 @@ function Batch({
   readonly place: number;
   readonly lingerMs: number;
 }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const linger = useRef<HTMLElement>(null);
   const { recordCount, sizeBytes, bufferBytes, createdUs, attempts } = batch;
   useFrame((nowUs) => {
@@ -105,7 +105,7 @@ function Batch({
   return (
     <span
       className={attempts > 0 ? 'batch again' : 'batch'}
-      style={placed(place)}
+      style={queueStyle(place)}
       title={words.clients.batch({
         records: recordCount,
         size: byteSize(sizeBytes),

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { GroupView } from '../../../projection/groups-view.ts';
 import { compareAssignors } from '../../../projection/groups/compare-assignors.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { useAlterGroup } from './use-alter-group.ts';
 
 /**
@@ -10,7 +10,7 @@ import { useAlterGroup } from './use-alter-group.ts';
  * applies it to all members.
  */
 export function AssignorTable({ group }: { readonly group: GroupView }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const alter = useAlterGroup(group.groupId);
   const topics = usePlayground((state) => state.view.topics);
   const { members, offsets } = group;

@@ -1,9 +1,9 @@
 import { useEffect, useMemo } from 'react';
-import { changeLook } from '../../../app/store/playground-store.ts';
-import { hasNoPicture } from '../../../app/store/selectors.ts';
+import { setUiState } from '../../../app/store/playground-store.ts';
+import { isAwaitingFirstView } from '../../../app/store/selectors.ts';
 import type { ShownClient } from '../../../scenario/links/view-state.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { ConsumerSection } from './ConsumerSection.tsx';
 import { FollowOffset } from './FollowOffset.tsx';
@@ -14,24 +14,24 @@ import { clientNames, shownClient } from './shown-client.ts';
 
 /** Shows one producer or consumer group at a time, and subscribes only while it is mounted. */
 export function ClientsPanel() {
-  return usePlayground(hasNoPicture) ? null : <Clients />;
+  return usePlayground(isAwaitingFirstView) ? null : <Clients />;
 }
 
 function Clients() {
   const { playground } = usePage();
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const names = usePlayground(clientNames);
   const shownName = usePlayground(shownClient);
   const record = usePlayground((state) => state.look.clients.record);
   // A client's state and size are unknown until the first update.
-  const isTold = usePlayground((state) => state.clients !== null);
+  const hasData = usePlayground((state) => state.clients !== null);
   const picks = useMemo(() => picksOf(names), [names]);
   const shown = picks.find((pick) => pick.name === shownName)?.client ?? null;
   const producer = shown?.kind === 'producer' ? shown.host : null;
   const group = shown?.kind === 'group' ? shown.group : null;
   useEffect(() => playground.watchClients({ producer, group, record }), [playground, producer, group, record]);
   useEffect(() => () => playground.watchClients(null), [playground]);
-  const pick = (client: ShownClient): void => changeLook(playground.store, { clients: { shown: client, record } });
+  const pick = (client: ShownClient): void => setUiState(playground.store, { clients: { shown: client, record } });
   return (
     <div className="stack clients">
       <div className="client-picks">
@@ -58,12 +58,12 @@ function Clients() {
           className="btn small icon"
           aria-label={words.stage.add(words.stage.producer)}
           title={words.stage.add(words.stage.producer)}
-          onClick={() => changeLook(playground.store, { dialog: 'addProducer' })}
+          onClick={() => setUiState(playground.store, { dialog: 'addProducer' })}
         >
           <Icon name="plus" size={12} />
         </button>
       </div>
-      {isTold ? (
+      {hasData ? (
         <>
           {shown === null ? <p className="empty">{words.clients.nobody}</p> : null}
           {record === null ? null : <JourneySection record={record} />}

@@ -1,9 +1,9 @@
-import { inForce } from '../../../projection/configs/in-force.ts';
-import { byteSize } from '../../../projection/narration/words.ts';
-import { remember } from '../../../projection/remember.ts';
+import { effectiveClientConfig } from '../../../projection/configs/effective-config.ts';
+import { byteSize } from '../../../projection/narration/format.ts';
+import { memoize } from '../../../projection/memoize.ts';
 import type { View } from '../../../projection/view.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
@@ -18,7 +18,7 @@ const SLIDERS = [
 
 /** Controls the fetch and poll configs of a group. Each change is a command to every member. */
 export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
-  const { clients } = usePanelWords();
+  const { clients } = usePanelStrings();
   const alter = useAlterGroup(groupId);
   const first = usePlayground(({ view }) => view.consumers.find((row) => row.group === groupId)?.host);
   const texts = usePlayground(({ view }) => view.configs.clients.find((row) => row.name === first)?.configs);
@@ -31,7 +31,7 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
         <StepSlider
           key={name}
           label={name}
-          value={Number(inForce('consumer', texts, name))}
+          value={Number(effectiveClientConfig('consumer', texts, name))}
           steps={steps}
           format={format}
           isMixed={mixed.includes(name)}
@@ -40,7 +40,7 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
       ))}
       <Choice
         label="isolation.level"
-        value={inForce('consumer', texts, 'isolation.level')}
+        value={effectiveClientConfig('consumer', texts, 'isolation.level')}
         options={['read_uncommitted', 'read_committed']}
         onPick={(level) => alter({ configs: { 'isolation.level': level } })}
       />
@@ -50,9 +50,9 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
 }
 
 /** Returns the configs on which a group's members differ. */
-const mixedIn = remember((clients: View['configs']['clients'], consumers: View['consumers'], groupId: string) => {
+const mixedIn = memoize((clients: View['configs']['clients'], consumers: View['consumers'], groupId: string) => {
   const own = clients.filter(({ name }) => consumers.some(({ host, group }) => host === name && group === groupId));
   return SLIDERS.flatMap(({ name }) =>
-    new Set(own.map(({ configs }) => inForce('consumer', configs, name))).size > 1 ? name : [],
+    new Set(own.map(({ configs }) => effectiveClientConfig('consumer', configs, name))).size > 1 ? name : [],
   );
 });

@@ -1,7 +1,7 @@
-import { leadingReplicaOf, unreadOf } from '../../../projection/leading-replica.ts';
-import { changeLook } from '../../../app/store/playground-store.ts';
+import { leadingReplicaOf, consumerLagOf } from '../../../projection/leading-replica.ts';
+import { setUiState } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { LagSection } from './LagSection.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
@@ -9,7 +9,7 @@ import { WhyButton } from '../why/WhyButton.tsx';
 /** Shows a consumer that assigns its own partitions. */
 export function ConsumerSection({ host }: { readonly host: string }) {
   const { playground } = usePage();
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const consumer = usePlayground((state) => state.view.consumers.find((row) => row.host === host));
   const brokers = usePlayground((state) => state.view.brokers);
   const partitions = usePlayground((state) => state.view.partitions);
@@ -55,14 +55,16 @@ export function ConsumerSection({ host }: { readonly host: string }) {
                       )}
                 </td>
                 <td className="num">
-                  {row.position === null ? '–' : unreadOf({ brokers, partitions }, { ...consumer, positions: [row] })}
+                  {row.position === null
+                    ? '–'
+                    : consumerLagOf({ brokers, partitions }, { ...consumer, positions: [row] })}
                 </td>
               </tr>
             ))}
           </tbody>
         </table>
         <div className="actions">
-          <button type="button" className="btn" onClick={() => changeLook(playground.store, { dialog: 'addConsumer' })}>
+          <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'addConsumer' })}>
             <Icon name="plus" size={12} />
             {stage.consumer}
           </button>

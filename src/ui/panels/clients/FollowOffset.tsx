@@ -1,20 +1,20 @@
 import { useState, type FormEvent } from 'react';
-import { changeLook } from '../../../app/store/playground-store.ts';
+import { setUiState } from '../../../app/store/playground-store.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 
 /** Lets the user follow a record of the focused partition by its offset. */
 export function FollowOffset() {
   const { playground } = usePage();
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const focus = usePlayground(focusKey);
   const shown = usePlayground((state) => state.look.clients.shown);
   const [offset, setOffset] = useState('');
   if (focus === null) return null;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    changeLook(playground.store, {
+    setUiState(playground.store, {
       clients: { shown, record: { kind: 'offset', key: focus, offset: Number(offset) } },
     });
   };

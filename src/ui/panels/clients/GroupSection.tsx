@@ -1,13 +1,13 @@
 import {
-  CONSUMER_GROUP_CHART,
-  GROUP_CHART,
+  CONSUMER_GROUP_TRANSITIONS,
+  GROUP_TRANSITIONS,
   type ConsumerGroupState,
   type GroupState,
   type GroupView,
 } from '../../../projection/groups-view.ts';
-import { changeLook } from '../../../app/store/playground-store.ts';
+import { setUiState } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { StateChart } from '../controller/StateChart.tsx';
 import { AssignorTable } from './AssignorTable.tsx';
@@ -21,7 +21,7 @@ import { RebalanceSection } from './RebalanceSection.tsx';
 /** Shows a consumer group's assignments, idle members, lag and last rebalance. */
 export function GroupSection({ groupId }: { readonly groupId: string }) {
   const { playground } = usePage();
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const group = usePlayground((state) => state.view.groups.find((row) => row.groupId === groupId) ?? null);
   const rebalance = usePlayground((state) => state.clients?.rebalance ?? null);
   const { clients } = words;
@@ -32,10 +32,10 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
           {groupId}
           <small key={group?.state}>{group === null ? clients.noGroupYet : clients.groupIs[group.state]}</small>
         </h3>
-        {group === null ? null : <GroupFacts group={group} />}
+        {group === null ? null : <GroupSummary group={group} />}
         <Members groupId={groupId} group={group} />
         <div className="actions">
-          <button type="button" className="btn" onClick={() => changeLook(playground.store, { dialog: 'addConsumer' })}>
+          <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'addConsumer' })}>
             <Icon name="plus" size={12} />
             {clients.addMember}
           </button>
@@ -43,7 +43,7 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
             type="button"
             className="btn"
             disabled={group === null}
-            onClick={() => changeLook(playground.store, { dialog: 'resetOffsets' })}
+            onClick={() => setUiState(playground.store, { dialog: 'resetOffsets' })}
           >
             <Icon name="previous" size={12} />
             {clients.resetOffsets}
@@ -63,8 +63,8 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
   );
 }
 
-function GroupFacts({ group }: { readonly group: GroupView }) {
-  const words = usePanelWords();
+function GroupSummary({ group }: { readonly group: GroupView }) {
+  const words = usePanelStrings();
   const { clients, details } = words;
   return (
     <>
@@ -98,7 +98,7 @@ const NO_STATES: Readonly<Record<GroupState, number>> = {
   Stable: 0,
   Dead: 0,
 };
-const NO_MODERN_STATES: Readonly<Record<ConsumerGroupState, number>> = {
+const NO_CONSUMER_GROUP_STATES: Readonly<Record<ConsumerGroupState, number>> = {
   Empty: 0,
   Assigning: 0,
   Reconciling: 0,
@@ -106,14 +106,19 @@ const NO_MODERN_STATES: Readonly<Record<ConsumerGroupState, number>> = {
 };
 
 function GroupChart({ group: { protocol, state } }: { readonly group: GroupView }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   return (
     <section className="sec">
       <h3>{words.clients.groupStates}</h3>
       {protocol === 'classic' ? (
-        <StateChart chart={GROUP_CHART} counts={{ ...NO_STATES, [state]: 1 }} ringed={{}} isOfOne />
+        <StateChart chart={GROUP_TRANSITIONS} counts={{ ...NO_STATES, [state]: 1 }} ringed={{}} isSingleItem />
       ) : (
-        <StateChart chart={CONSUMER_GROUP_CHART} counts={{ ...NO_MODERN_STATES, [state]: 1 }} ringed={{}} isOfOne />
+        <StateChart
+          chart={CONSUMER_GROUP_TRANSITIONS}
+          counts={{ ...NO_CONSUMER_GROUP_STATES, [state]: 1 }}
+          ringed={{}}
+          isSingleItem
+        />
       )}
     </section>
   );

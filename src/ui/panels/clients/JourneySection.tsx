@@ -1,11 +1,11 @@
 import { useEffect, useRef } from 'react';
 import type { JourneyStep, JourneyView, RecordWatch } from '../../../projection/clients/panel-view.ts';
-import { changeLook } from '../../../app/store/playground-store.ts';
+import { setUiState } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 import type { IconName } from '../../components/icons.ts';
-import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
+import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { brokerIdOf, type Servers } from '../../../engine/metadata/hosts.ts';
 
@@ -26,7 +26,7 @@ const ICONS: Readonly<Record<JourneyStep['type'], IconName>> = {
 /** Shows the steps of one record's journey with their durations. */
 export function JourneySection({ record }: { readonly record: RecordWatch }) {
   const { playground } = usePage();
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const journey = usePlayground((state) => state.clients?.journey ?? null);
   const shown = usePlayground((state) => state.look.clients.shown);
   const { clients } = words;
@@ -44,7 +44,7 @@ export function JourneySection({ record }: { readonly record: RecordWatch }) {
           type="button"
           className="btn icon ghost small"
           aria-label={clients.stopFollowing}
-          onClick={() => changeLook(playground.store, { clients: { shown, record: null } })}
+          onClick={() => setUiState(playground.store, { clients: { shown, record: null } })}
         >
           <Icon name="cross" size={12} />
         </button>
@@ -96,11 +96,11 @@ function Steps({ journey, words }: { readonly journey: JourneyView; readonly wor
   );
 }
 
-const GREATEST_IN_MS = 10_000;
+const MAX_SHOWN_AS_MS = 10_000;
 
 function sinceText(us: number): string {
   const ms = Math.round(us / US_PER_MS);
-  return ms < GREATEST_IN_MS ? `+${ms} ms` : `+${(ms / 1000).toFixed(1)} s`;
+  return ms < MAX_SHOWN_AS_MS ? `+${ms} ms` : `+${(ms / 1000).toFixed(1)} s`;
 }
 
 function stepText(servers: Servers, { clients, stage }: PanelDictionary, step: JourneyStep): string {

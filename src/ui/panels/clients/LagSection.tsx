@@ -1,31 +1,31 @@
 import { useMemo } from 'react';
 import { committedSeries, lagSeries, offsetSeries } from '../../../projection/metrics/jmx.ts';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { measure } from '../../interactions/measure.ts';
-import { fitNameAmong } from '../../layout/name-among.ts';
-import { lookOf } from '../metrics/line-looks.ts';
+import { fitDistinctName } from '../../layout/distinct-name.ts';
+import { lineStyleOf } from '../metrics/line-styles.ts';
 
 /**
  * The owner of a lag chart. A group's lag is what it has not committed, and a standalone consumer's is what it has not
  * read.
  */
-export type LagReader =
+export type LagOwner =
   | { readonly kind: 'group'; readonly groupId: string; readonly partitions: readonly string[] }
   | { readonly kind: 'consumer'; readonly host: string; readonly partitions: readonly string[] };
 
-const GREATEST_LINES = 6;
+const MAX_LINES = 6;
 const NAME_WIDTH = 52;
 
 /**
  * Charts lag per partition. For a group it is the high watermark minus the committed offset, as in Kafka's tools, and
  * for a standalone consumer it is `records-lag`.
  */
-export function LagSection({ reader }: { readonly reader: LagReader }) {
-  const words = usePanelWords();
+export function LagSection({ reader }: { readonly reader: LagOwner }) {
+  const words = usePanelStrings();
   const { clients } = words;
-  const shown = reader.partitions.slice(0, GREATEST_LINES);
+  const shown = reader.partitions.slice(0, MAX_LINES);
   const key = shown.join(' ');
   const group = reader.kind === 'group' ? reader.groupId : null;
   const host = reader.kind === 'consumer' ? reader.host : '';
@@ -45,13 +45,13 @@ export function LagSection({ reader }: { readonly reader: LagReader }) {
           id: partition,
           name:
             partition.length > 9
-              ? fitNameAmong(partition, all, { size: 11 }, { width: NAME_WIDTH, measure })
+              ? fitDistinctName(partition, all, { size: 11 }, { width: NAME_WIDTH, measure })
               : partition,
           values:
             group === null
               ? (series[lagSeries(partition, host)] ?? [])
               : ends.map((end, at) => Math.max(0, end - (committed[at] ?? Number.NaN))),
-          look: lookOf('var(--fetch)', i),
+          look: lineStyleOf('var(--fetch)', i),
           isStepped: true,
         };
       }),
@@ -70,8 +70,8 @@ export function LagSection({ reader }: { readonly reader: LagReader }) {
         <LineChart label={title} timesUs={timesUs} lines={lines} height={96} right={80} />
       )}
       {reader.kind === 'group' ? <p className="note">{clients.lagNote}</p> : null}
-      {reader.partitions.length > GREATEST_LINES ? (
-        <p className="note">{words.stage.more(reader.partitions.length - GREATEST_LINES)}</p>
+      {reader.partitions.length > MAX_LINES ? (
+        <p className="note">{words.stage.more(reader.partitions.length - MAX_LINES)}</p>
       ) : null}
     </section>
   );

@@ -1,9 +1,9 @@
 import { useState, type DragEvent, type FormEvent } from 'react';
 import type { Workload } from '../../../engine/client/producer/producer-state.ts';
-import type { GivenFile } from '../../../app/files/dropped-file.ts';
-import { LINE_LIMITS, readLines, readTextFile, type LinesRefusal } from '../../../app/files/read-lines.ts';
-import { byteSize } from '../../../projection/narration/words.ts';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import type { InputFile } from '../../../app/files/dropped-file.ts';
+import { LINE_LIMITS, readLines, readTextFile, type LinesError } from '../../../app/files/read-lines.ts';
+import { byteSize } from '../../../projection/narration/format.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { FileButton } from '../../components/FileButton.tsx';
 
 interface LinesControlsProps {
@@ -13,9 +13,9 @@ interface LinesControlsProps {
 
 /** Lets the producer send lines of pasted text or a file instead of generated records. */
 export function LinesControls({ workload, onChange }: LinesControlsProps) {
-  const { clients } = usePanelWords();
+  const { clients } = usePanelStrings();
   const [text, setText] = useState('');
-  const [refusedFile, setRefusedFile] = useState<LinesRefusal | null>(null);
+  const [refusedFile, setRefusedFile] = useState<LinesError | null>(null);
   const read = readLines(text);
   const refusal = refusedFile ?? (read.ok ? null : read.reason);
   const lineCount = read.ok ? read.lines.length : 0;
@@ -24,7 +24,7 @@ export function LinesControls({ workload, onChange }: LinesControlsProps) {
     setText(next);
     setRefusedFile(null);
   };
-  const open = (file: GivenFile): void => {
+  const open = (file: InputFile): void => {
     void readTextFile(file).then((given) => (given.ok ? write(given.text) : setRefusedFile(given.reason)));
   };
   const onDrop = (event: DragEvent): void => {

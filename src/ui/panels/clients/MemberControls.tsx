@@ -1,5 +1,5 @@
 import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
@@ -11,7 +11,7 @@ const COMMITS = ['auto', 'beforeProcessing', 'afterProcessing', 'never'] as cons
 
 /** Controls the members' processing time, failure rate and commit strategy. */
 export function MemberControls({ groupId }: { readonly groupId: string }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const alter = useAlterGroup(groupId);
   const consumers = usePlayground((state) => state.view.consumers);
   const delivery = usePlayground((state) => state.clients?.delivery ?? null);

@@ -1,15 +1,15 @@
 import type { GroupMemberView, GroupView } from '../../../projection/groups-view.ts';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
-import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
+import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { useSend } from '../../menus/use-send.ts';
 
 /** Lists the group's consumers with their assignments according to the coordinator. */
 export function Members({ groupId, group }: { readonly groupId: string; readonly group: GroupView | null }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const consumers = usePlayground((state) => state.view.consumers);
   const own = consumers.filter((row) => row.group === groupId);
   if (own.length === 0) return <p className="note">{words.clients.noMembers}</p>;
@@ -29,7 +29,7 @@ function isHandingOver({ offsets }: GroupView): boolean {
 }
 
 /** Explains why a member has no partitions. */
-function whyNothing(
+function unassignedReason(
   { waits, handedOver, idle }: PanelDictionary['clients'],
   { waitsFor }: GroupMemberView,
   group: GroupView | null,
@@ -40,7 +40,7 @@ function whyNothing(
 }
 
 function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly group: GroupView | null }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const send = useSend();
   const { clients, menu, stage } = words;
   const { host, process, application } = consumer;
@@ -94,7 +94,7 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
         ))}
         {assignment.length > 0 ? null : (
           <span className="idle">
-            {member === null ? (runs ? clients.joins : clients.notJoined) : whyNothing(clients, member, group)}
+            {member === null ? (runs ? clients.joins : clients.notJoined) : unassignedReason(clients, member, group)}
           </span>
         )}
         {member?.isLeader === true ? <span className="chip">{clients.assigns}</span> : null}

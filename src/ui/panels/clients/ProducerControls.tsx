@@ -1,14 +1,14 @@
 import type { Workload } from '../../../engine/client/producer/producer-state.ts';
-import { byteSize } from '../../../projection/narration/words.ts';
+import { byteSize } from '../../../projection/narration/format.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
-import type { Sent } from '../../components/sent.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import type { SentCommands } from '../../components/sent.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
-import { sendWatched } from '../../menus/use-send.ts';
+import { sendWithOutcome } from '../../menus/use-send.ts';
 import { Choice } from './Choice.tsx';
 import { LinesControls } from './LinesControls.tsx';
-import { RhythmControls } from './RhythmControls.tsx';
-import { inForce } from '../../../projection/configs/in-force.ts';
+import { ArrivalControls } from './ArrivalControls.tsx';
+import { effectiveClientConfig } from '../../../projection/configs/effective-config.ts';
 
 const RATES = [0, 0.5, 1, 2, 5, 10, 20, 50, 100, 200];
 const KEYS = [0, 1, 2, 6, 20, 100, 1000];
@@ -33,10 +33,10 @@ export function ProducerControls({ host }: { readonly host: string }) {
 }
 
 function WorkloadControls({ host, workload }: { readonly host: string; readonly workload: Workload }) {
-  const { clients } = usePanelWords();
+  const { clients } = usePanelStrings();
   const { playground } = usePage();
-  const make = (change: Partial<Workload>): Sent =>
-    sendWatched(playground, [{ type: 'alterProducer', client: host, workload: change }]);
+  const make = (change: Partial<Workload>): SentCommands =>
+    sendWithOutcome(playground, [{ type: 'alterProducer', client: host, workload: change }]);
   return (
     <section className="sec controls">
       <h3>{clients.workload}</h3>
@@ -47,7 +47,7 @@ function WorkloadControls({ host, workload }: { readonly host: string; readonly 
         format={(rate) => clients.perSecond(rate)}
         onChange={(recordsPerSecond) => make({ recordsPerSecond })}
       />
-      <RhythmControls workload={workload} onChange={(arrivals) => make({ arrivals })} />
+      <ArrivalControls workload={workload} onChange={(arrivals) => make({ arrivals })} />
       <StepSlider
         label={clients.keys}
         value={workload.keyCount}
@@ -79,13 +79,13 @@ function WorkloadControls({ host, workload }: { readonly host: string; readonly 
 }
 
 function ConfigControls({ host }: { readonly host: string }) {
-  const { clients } = usePanelWords();
+  const { clients } = usePanelStrings();
   const { playground } = usePage();
   const texts = usePlayground((state) => state.view.configs.clients.find((row) => row.name === host)?.configs);
-  const value = (name: string): string => inForce('producer', texts ?? {}, name);
+  const value = (name: string): string => effectiveClientConfig('producer', texts ?? {}, name);
   const number = (name: string): number => Number(value(name));
-  const configure = (configs: Readonly<Record<string, string | null>>): Sent =>
-    sendWatched(playground, [{ type: 'alterProducer', client: host, configs }]);
+  const configure = (configs: Readonly<Record<string, string | null>>): SentCommands =>
+    sendWithOutcome(playground, [{ type: 'alterProducer', client: host, configs }]);
   const inFlight = number('max.in.flight.requests.per.connection');
   return (
     <section className="sec controls">

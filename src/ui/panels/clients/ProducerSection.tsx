@@ -1,8 +1,8 @@
 import { METRICS, seriesOf, type Metric } from '../../../projection/metrics/jmx.ts';
-import type { ProducerInsideView } from '../../../projection/producer/producer-view.ts';
-import { byteSize } from '../../../projection/narration/words.ts';
+import type { ProducerInternalsView } from '../../../projection/producer/producer-view.ts';
+import { byteSize } from '../../../projection/narration/format.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { useSeries } from '../../charts/use-series.ts';
 import { MetricChart } from '../metrics/MetricsPanel.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
@@ -24,7 +24,7 @@ const CHARTS: readonly Metric[] = SHOWN.flatMap((id) => METRICS.producer.filter(
 
 /** Shows a producer's accumulator, controls and metrics, and a form to send a record. */
 export function ProducerSection({ host }: { readonly host: string }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const inside = usePlayground((state) => (state.clients?.producer?.host === host ? state.clients.producer : null));
   const process = usePlayground((state) => state.view.producers.find((row) => row.host === host)?.process ?? 'off');
   const { timesUs, series } = useSeries(CHARTS.map((metric) => seriesOf(host, metric.id)));
@@ -57,7 +57,10 @@ export function ProducerSection({ host }: { readonly host: string }) {
   );
 }
 
-function identityOf(words: ReturnType<typeof usePanelWords>['clients'], { producerId }: ProducerInsideView): string {
+function identityOf(
+  words: ReturnType<typeof usePanelStrings>['clients'],
+  { producerId }: ProducerInternalsView,
+): string {
   if (producerId === null) return words.notIdempotent;
   return producerId.producerId < 0
     ? words.noProducerId

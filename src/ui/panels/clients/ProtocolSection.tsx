@@ -1,7 +1,7 @@
 import type { GroupView } from '../../../projection/groups-view.ts';
 import { otherProtocolChoice } from '../../context/other-choices.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 
 /**
@@ -10,7 +10,7 @@ import { Icon } from '../../components/Icon.tsx';
  */
 export function ProtocolSection({ protocol }: Pick<GroupView, 'protocol'>) {
   const { playground } = usePage();
-  const { clients } = usePanelWords();
+  const { clients } = usePanelStrings();
   const isOurs = usePlayground(
     (state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true,
   );

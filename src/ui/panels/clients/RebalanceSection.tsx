@@ -2,7 +2,7 @@ import { scaleLinear } from 'd3-scale';
 import { useRef } from 'react';
 import type { RebalanceMember, RebalanceView } from '../../../projection/clients/panel-view.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { useSize } from '../../interactions/use-size.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
@@ -14,7 +14,7 @@ const US_PER_MS = 1000;
 
 /** Draws the latest rebalance as a timeline of joins and waits, with each member's partitions before and after. */
 export function RebalanceSection({ rebalance }: { readonly rebalance: RebalanceView }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const nowUs = usePlayground((state) => (rebalance.assignedUs === null ? state.view.nowUs : 0));
@@ -136,7 +136,7 @@ function MemberRow({ member, y, xOf, endUs }: MemberRowProps) {
 }
 
 function movedText(
-  clients: ReturnType<typeof usePanelWords>['clients'],
+  clients: ReturnType<typeof usePanelStrings>['clients'],
   { before, after, isGone }: RebalanceMember,
 ): string {
   if (isGone) return clients.gone(before.join(' '));

@@ -1,14 +1,14 @@
 import { useState, type FormEvent } from 'react';
-import { changeLook } from '../../../app/store/playground-store.ts';
+import { setUiState } from '../../../app/store/playground-store.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { showNotice } from '../../components/notices.ts';
 
 /** A form that sends one record with a key, headers and partition, and then follows it. */
 export function SendRecord({ host }: { readonly host: string }) {
   const { playground } = usePage();
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const { clients, dialog } = words;
   const topic = usePlayground((state) => state.view.producers.find((row) => row.host === host)?.topic ?? '');
   const partitions = usePlayground(
@@ -35,7 +35,7 @@ export function SendRecord({ host }: { readonly host: string }) {
       .then((outcome) => {
         if (!outcome.ok) return showNotice({ kind: 'refused', text: outcome.reason });
         const { shown } = playground.store.getState().look.clients;
-        changeLook(playground.store, {
+        setUiState(playground.store, {
           clients: { shown: shown ?? { kind: 'producer', host }, record: { kind: 'sent', client: host, value, atUs } },
         });
       });

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { Command } from '../../../engine/world/command.ts';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { useSend } from '../../menus/use-send.ts';
 
 type SendOffsets = Extract<Command, { type: 'sendOffsetsToTransaction' }>;
@@ -24,7 +24,7 @@ function offsetsOf(consumers: readonly ConsumerView[], client: string, group: st
 
 /** Adds a group's consumed offsets to the open transaction, as in consume-transform-produce. */
 export function TransactionOffsets({ host, isOpen }: { readonly host: string; readonly isOpen: boolean }) {
-  const { clients } = usePanelWords();
+  const { clients } = usePanelStrings();
   const send = useSend();
   const consumers = usePlayground((state) => state.view.consumers);
   const [chosen, setChosen] = useState<string | null>(null);

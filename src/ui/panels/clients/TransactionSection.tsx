@@ -1,5 +1,5 @@
 import type { TransactionView } from '../../../projection/producer/producer-view.ts';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Pairs, type Pair } from '../../components/Pairs.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { mayCall, TRANSACTION_CALLS } from './transaction-calls.ts';
@@ -14,7 +14,7 @@ export function TransactionSection({
   readonly host: string;
   readonly transaction: TransactionView;
 }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const send = useSend();
   const { clients, stage } = words;
   const { state, partitions, pendingPartitions, coordinator, lastError, request, transactionalId } = transaction;

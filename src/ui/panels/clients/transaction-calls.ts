@@ -3,7 +3,7 @@ import type { TransactionManagerState } from '../../../engine/client/producer/tr
 export const TRANSACTION_CALLS = ['begin', 'commit', 'abort'] as const;
 export type TransactionCall = (typeof TRANSACTION_CALLS)[number];
 
-const TAKEN_IN: Readonly<Record<TransactionCall, readonly TransactionManagerState[]>> = {
+const VALID_STATES: Readonly<Record<TransactionCall, readonly TransactionManagerState[]>> = {
   begin: ['READY'],
   commit: ['IN_TRANSACTION'],
   abort: ['IN_TRANSACTION', 'ABORTABLE_ERROR'],
@@ -11,5 +11,5 @@ const TAKEN_IN: Readonly<Record<TransactionCall, readonly TransactionManagerStat
 
 /** Returns whether a producer in this state accepts the call. */
 export function mayCall(state: TransactionManagerState, call: TransactionCall): boolean {
-  return TAKEN_IN[call].includes(state);
+  return VALID_STATES[call].includes(state);
 }

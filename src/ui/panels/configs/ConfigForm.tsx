@@ -1,12 +1,12 @@
 import { useState, type FormEvent } from 'react';
 import {
-  alterationOf,
+  alterConfigCommand,
   choicesOf,
   isSetHere,
   type ConfigRow,
   type ConfigSubject,
 } from '../../../projection/configs/config-rows.ts';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Progress } from '../../commands/Progress.tsx';
 import { useCommand } from '../../commands/use-command.ts';
 
@@ -18,7 +18,7 @@ interface ConfigFormProps {
 
 /** Edits one config. Kafka validates the value and errors are shown inline. */
 export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const [value, setValue] = useState(row.value ?? '');
   const { progress, give } = useCommand('byKafka', () => {
     onClose();
@@ -28,7 +28,7 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
   const isWaiting = progress.step === 'waiting';
   const apply = (event: FormEvent): void => {
     event.preventDefault();
-    give(alterationOf(subject, row.name, value));
+    give(alterConfigCommand(subject, row.name, value));
   };
   return (
     <form
@@ -69,7 +69,7 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
             type="button"
             className="btn low"
             disabled={isWaiting}
-            onClick={() => give(alterationOf(subject, row.name, null))}
+            onClick={() => give(alterConfigCommand(subject, row.name, null))}
           >
             {words.configs.takeBack}
           </button>

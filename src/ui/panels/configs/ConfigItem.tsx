@@ -2,14 +2,14 @@ import { Fragment, useState, type ReactNode } from 'react';
 import type { ConfigRow, ConfigSubject } from '../../../projection/configs/config-rows.ts';
 import { readableAmount } from '../../../projection/configs/readable-amount.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Prose } from '../../glossary/Prose.tsx';
 import { ConfigForm } from './ConfigForm.tsx';
-import { meaningOf } from './meaning.ts';
+import { describeConfig } from './config-description.ts';
 
 /** Shows a config's effective value, description, source and Kafka default. Dynamic configs can be edited in place. */
 export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly subject: ConfigSubject }) {
-  const words = usePanelWords().configs;
+  const words = usePanelStrings().configs;
   const language = usePlayground((state) => state.preferences.language);
   const [isOpen, setOpen] = useState(false);
   const { name, value, kafkaDefault, source, from } = row;
@@ -22,7 +22,7 @@ export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly
         <Amount row={row} />
       </output>
       <p>
-        <Prose text={meaningOf(row, words, language)} within="control" />
+        <Prose text={describeConfig(row, words, language)} within="control" />
       </p>
       <p className="config-facts">
         <span className="config-source">
@@ -46,7 +46,7 @@ export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly
 
 /** Shows the value in readable units, such as days or megabytes. */
 function Amount({ row }: { readonly row: ConfigRow }) {
-  const { amounts } = usePanelWords().configs;
+  const { amounts } = usePanelStrings().configs;
   const amount = row.value === null ? null : readableAmount(row.name, row.value);
   return amount === null ? null : <small>{amounts[amount.unit](amount.count)}</small>;
 }

@@ -1,5 +1,5 @@
 import type { ConfigSubject } from '../../../projection/configs/config-rows.ts';
-import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
+import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 
 /** Returns the subject's key in the UI state. */
 export function keyOf(subject: ConfigSubject): string {

@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
 import {
-  PARTITION_CHART,
-  REPLICA_CHART,
+  PARTITION_TRANSITIONS,
+  REPLICA_TRANSITIONS,
   type ChannelView,
   type ControllerView,
 } from '../../../projection/controller/controller-view.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
@@ -16,7 +16,7 @@ import { StateChart } from './StateChart.tsx';
 /** Shows the controller's current event and queues, and subscribes only while it is mounted. */
 export function ControllerPanel() {
   const { playground } = usePage();
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const focus = usePlayground(focusKey);
   const controllers = usePlayground((state) => state.controllers);
   const [picked, setPicked] = useState<string | null>(null);
@@ -69,14 +69,14 @@ export function ControllerPanel() {
           {shown.focus === null ? null : <small>{words.controller.focusHas(shown.focus.key)}</small>}
         </h3>
         <StateChart
-          chart={PARTITION_CHART}
+          chart={PARTITION_TRANSITIONS}
           counts={shown.partitionCounts}
           ringed={shown.focus === null ? {} : { [shown.focus.partition]: '' }}
         />
       </section>
       <section className="sec">
         <h3>{words.controller.replicaStates}</h3>
-        <StateChart chart={REPLICA_CHART} counts={shown.replicaCounts} ringed={ringedReplicas(shown)} />
+        <StateChart chart={REPLICA_TRANSITIONS} counts={shown.replicaCounts} ringed={ringedReplicas(shown)} />
       </section>
     </div>
   );
@@ -91,7 +91,7 @@ function ringedReplicas({ focus }: ControllerView): Readonly<Record<string, stri
 }
 
 function Now({ controller: { current } }: { readonly controller: ControllerView }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const section = useRef<HTMLElement>(null);
   useTallest(section);
   return (
@@ -122,7 +122,7 @@ function Now({ controller: { current } }: { readonly controller: ControllerView 
                 <p className="mono">{current.awaits.operation}</p>
                 <p className="dim">
                   {current.awaits.isConnected
-                    ? words.controller.answered(current.awaits.answeredCount, current.awaits.askedCount)
+                    ? words.controller.answered(current.awaits.responseCount, current.awaits.askedCount)
                     : words.controller.noConnection}
                 </p>
               </div>
@@ -145,7 +145,7 @@ function Now({ controller: { current } }: { readonly controller: ControllerView 
 }
 
 function Queue({ controller: { queue, queuedCount } }: { readonly controller: ControllerView }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const section = useRef<HTMLElement>(null);
   useTallest(section);
   return (
@@ -174,7 +174,7 @@ function Queue({ controller: { queue, queuedCount } }: { readonly controller: Co
 }
 
 function Channels({ channels }: { readonly channels: readonly ChannelView[] }) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   return (
     <section className="sec">
       <h3>{words.controller.channels}</h3>

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
-import type { Chart } from '../../../projection/controller/controller-view.ts';
-import { usePanelWords } from '../../context/use-panel-words.ts';
-import { layoutChart, type PlacedEdge, type PlacedState } from '../../layout/chart-layout.ts';
+import type { TransitionTable } from '../../../projection/controller/controller-view.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { layoutStatechart, type PlacedEdge, type PlacedState } from '../../layout/statechart-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
 
 interface StateChartProps<State extends string> {
   /** True if the chart tracks a single item, so counts are hidden. */
-  readonly isOfOne?: boolean;
-  readonly chart: Chart<State>;
+  readonly isSingleItem?: boolean;
+  readonly chart: TransitionTable<State>;
   readonly counts: Readonly<Record<State, number>>;
   /** The states of the focused partition, with the brokers whose replicas are in each. */
   readonly ringed: Readonly<Record<string, string>>;
@@ -22,11 +22,11 @@ export function StateChart<State extends string>({
   chart,
   counts,
   ringed,
-  isOfOne = false,
+  isSingleItem = false,
   last = null,
 }: StateChartProps<State>) {
-  const words = usePanelWords();
-  const layout = useMemo(() => layoutChart(chart, WIDTH), [chart]);
+  const words = usePanelStrings();
+  const layout = useMemo(() => layoutStatechart(chart, WIDTH), [chart]);
   const isLast = (edge: PlacedEdge): boolean => edge.from === last?.from && edge.to === last.to;
   // Arrows share lanes, so the highlighted one is drawn last.
   const edges = layout.edges.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)));
@@ -67,7 +67,7 @@ export function StateChart<State extends string>({
           key={state.name}
           state={state}
           count={counts[state.name as State]}
-          isOfOne={isOfOne}
+          isSingleItem={isSingleItem}
           brokers={ringed[state.name] ?? null}
         />
       ))}
@@ -82,13 +82,13 @@ function pathOf({ points }: PlacedEdge): string {
 interface StateProps {
   readonly state: PlacedState;
   readonly count: number;
-  readonly isOfOne: boolean;
+  readonly isSingleItem: boolean;
   readonly brokers: string | null;
 }
 
-function State({ state, count, isOfOne, brokers }: StateProps) {
-  const words = usePanelWords();
-  const isLit = count > 0;
+function State({ state, count, isSingleItem, brokers }: StateProps) {
+  const words = usePanelStrings();
+  const isOccupied = count > 0;
   return (
     <g>
       <title>{state.name}</title>
@@ -98,18 +98,18 @@ function State({ state, count, isOfOne, brokers }: StateProps) {
         width={state.width}
         height={state.height}
         rx={8}
-        fill={isLit ? 'var(--control-soft)' : 'var(--bg-2)'}
-        stroke={brokers !== null ? 'var(--focus)' : isLit ? 'var(--control)' : 'var(--line)'}
+        fill={isOccupied ? 'var(--control-soft)' : 'var(--bg-2)'}
+        stroke={brokers !== null ? 'var(--focus)' : isOccupied ? 'var(--control)' : 'var(--line)'}
         strokeWidth={brokers !== null ? 2 : 1}
       />
       <SvgText
-        x={state.x + (isOfOne ? 6 : 9)}
+        x={state.x + (isSingleItem ? 6 : 9)}
         y={state.y + (brokers === null || brokers === '' ? 22 : 15)}
         text={shortName(state.name)}
         size={11}
-        bold={isLit}
-        color={isLit ? 'var(--ink)' : 'var(--ink-3)'}
-        room={state.width - (isOfOne ? 8 : isLit ? 34 : 14)}
+        bold={isOccupied}
+        color={isOccupied ? 'var(--ink)' : 'var(--ink-3)'}
+        room={state.width - (isSingleItem ? 8 : isOccupied ? 34 : 14)}
       />
       {brokers === null || brokers === '' ? null : (
         <SvgText
@@ -124,7 +124,7 @@ function State({ state, count, isOfOne, brokers }: StateProps) {
       <SvgText
         x={state.x + state.width - 8}
         y={state.y + 22}
-        text={isLit && !isOfOne ? String(count) : ''}
+        text={isOccupied && !isSingleItem ? String(count) : ''}
         size={13}
         bold
         anchor="end"

@@ -1,19 +1,19 @@
 import type { MachineActionId } from '../../menus/machine-actions.ts';
-import { actionText, keepsFiles, machineActions } from '../../menus/machine-actions.ts';
+import { actionText, storesFiles, machineActions } from '../../menus/machine-actions.ts';
 import { ACTION_ICONS, hintOf } from '../../menus/MachineActions.tsx';
 import { useSend } from '../../menus/use-send.ts';
-import { usePlayground, useWords } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
-import { useKeptFocus } from '../../interactions/use-kept-focus.ts';
+import { usePreservedFocus } from '../../interactions/use-preserved-focus.ts';
 
 /** The actions that affect the disk. */
 const SHOWN: readonly MachineActionId[] = ['kill', 'powerOff', 'tearPages', 'start', 'stop'];
 
 /** Buttons that stop or restart a machine in ways that can lose unflushed data. */
 export function DiskActions({ host }: { readonly host: string }) {
-  const words = useWords();
+  const words = useStrings();
   const send = useSend();
-  const keptFocus = useKeptFocus();
+  const keptFocus = usePreservedFocus();
   const view = usePlayground((state) => state.view);
   const actions = machineActions(view, host).filter((action) => SHOWN.includes(action.id));
   return (
@@ -23,7 +23,7 @@ export function DiskActions({ host }: { readonly host: string }) {
           key={action.id + (action.dir ?? '')}
           type="button"
           className="btn slim"
-          title={hintOf(words, action.id, !keepsFiles(view, host))}
+          title={hintOf(words, action.id, !storesFiles(view, host))}
           onClick={() => send(action.commands)}
         >
           <Icon name={ACTION_ICONS[action.id]} size={12} />

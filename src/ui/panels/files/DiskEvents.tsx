@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
-import type { ToldEvent } from '../../../projection/view.ts';
-import { byteSize } from '../../../projection/narration/words.ts';
+import type { DisplayEvent } from '../../../projection/view.ts';
+import { byteSize } from '../../../projection/narration/format.ts';
 import { narrate } from '../../../projection/narration/narrate.ts';
-import { usePlayground, useWords } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';
-import { Told } from '../../narrator/Narrator.tsx';
+import { NarratedSentence } from '../../narrator/Narrator.tsx';
 import { FileName } from './FileName.tsx';
 
-const ABOUT_DISKS: readonly ToldEvent['type'][] = [
+const ABOUT_DISKS: readonly DisplayEvent['type'][] = [
   'ProcessKilled',
   'PoweredOff',
   'PoweredOn',
@@ -34,7 +34,7 @@ const SHOWN = 6;
 /** Lists the disk's recent events, newest first, such as power cuts and log recovery. */
 export function DiskEvents({ host }: { readonly host: string }) {
   const servers = usePlayground((state) => state.view.run.servers);
-  const words = useWords();
+  const words = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const events = usePlayground((state) => state.view.events);
   const told = useMemo(() => {
@@ -53,7 +53,7 @@ export function DiskEvents({ host }: { readonly host: string }) {
           <li key={one.id}>
             <span className="mono">{clockText(one.atUs, 'millis')}</span>
             <p>
-              <Told sentence={sentence} />
+              <NarratedSentence sentence={sentence} />
             </p>
             <Details event={one.event} />
           </li>
@@ -64,8 +64,8 @@ export function DiskEvents({ host }: { readonly host: string }) {
 }
 
 /** Shows the bytes lost per file in a power cut, or the details of a recovery. */
-function Details({ event }: { readonly event: ToldEvent }) {
-  const { files } = useWords();
+function Details({ event }: { readonly event: DisplayEvent }) {
+  const { files } = useStrings();
   switch (event.type) {
     case 'PoweredOff':
       return event.lostFiles.length === 0 ? null : (

@@ -1,10 +1,10 @@
 import type { DiskView } from '../../../projection/view.ts';
-import { useWords } from '../../context/playground-context.tsx';
+import { useStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 
 /** Describes the disk's current faults. */
 export function DiskNote({ faults }: { readonly faults: DiskView['faults'] }) {
-  const { diskNotes } = useWords().files;
+  const { diskNotes } = useStrings().files;
   if (faults === null) return null;
   const notes = [
     ...faults.failedDirs.map((dir) => diskNotes.broken(dir)),

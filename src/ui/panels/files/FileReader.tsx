@@ -1,26 +1,26 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Codecs } from '../../../engine/protocol/compression.ts';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import { CODECS_ON_THE_WAY, fileCodecs } from '../../../app/files/file-codecs.ts';
-import { changeLook, type FilesLook } from '../../../app/store/playground-store.ts';
+import { PLACEHOLDER_CODECS, fileCodecs } from '../../../app/files/file-codecs.ts';
+import { setUiState, type FilesUiState } from '../../../app/store/playground-store.ts';
 import { cutPart, type FilePart } from '../../../projection/disk/files-view.ts';
 import { decodeFile, fileKindOf } from '../../../projection/files/decode-file.ts';
-import type { FileProblem, FileSpan } from '../../../projection/files/span.ts';
-import { byteSize } from '../../../projection/narration/words.ts';
+import type { FileDecodeError, FileSpan } from '../../../projection/files/span.ts';
+import { byteSize } from '../../../projection/narration/format.ts';
 import { usePage } from '../../context/playground-context.tsx';
-import { usePort } from '../../context/ports.ts';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePaletteHandle } from '../../context/palette-handles.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 import { useSize } from '../../interactions/use-size.ts';
-import { FileHead } from './FileHead.tsx';
+import { FileHeader } from './FileHeader.tsx';
 import { HexView } from './HexView.tsx';
-import { MeaningView } from './MeaningView.tsx';
+import { DecodedView } from './DecodedView.tsx';
 import { nameOf, reasonText, valueOf } from './span-text.ts';
-import { useLitSpans } from './use-lit-spans.ts';
+import { useHighlightedSpans } from './use-highlighted-spans.ts';
 
 interface FileReaderProps {
-  readonly look: FilesLook;
+  readonly look: FilesUiState;
   /** The status of a machine's file, or null for a dropped file. */
   readonly status: FileStatus | null;
   /** The loaded part of the file, or null while it is loading. */
@@ -31,13 +31,13 @@ interface FileReaderProps {
 type ReadPart = Pick<FilePart, 'from' | 'bytes' | 'previous' | 'next'>;
 
 /** Below this width, sixteen bytes per line would leave no space for the decoded view. */
-const LEAST_WIDTH_FOR_SIXTEEN = 1000;
+const MIN_WIDTH_FOR_16_COLUMNS = 1000;
 
 /** Shows a file's bytes on the left and their decoded fields on the right. */
 export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const reader = useRef<HTMLDivElement>(null);
-  const isNarrow = (useSize(reader)?.width ?? 0) < LEAST_WIDTH_FOR_SIXTEEN;
-  const words = usePanelWords();
+  const isNarrow = (useSize(reader)?.width ?? 0) < MIN_WIDTH_FOR_16_COLUMNS;
+  const words = usePanelStrings();
   const codecs = useCodecs();
   const { dropped } = look;
   const shown: ReadPart | null = useMemo(
@@ -51,8 +51,8 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
     () => (bytes === null ? null : decodeFile(name, bytes, codecs, origin)),
     [name, bytes, codecs, origin],
   );
-  const reading = useLitSpans(decoded?.spans ?? []);
-  usePort('meaningRows', reading.foldAll);
+  const reading = useHighlightedSpans(decoded?.spans ?? []);
+  usePaletteHandle('meaningRows', reading.collapseAll);
   // A link may point to any byte, but a part starts at a batch boundary.
   const linked = bytes !== null && look.from > origin && look.from < origin + bytes.length ? look.from : null;
   const [followed, setFollowed] = useState<number | null>(null);
@@ -69,8 +69,8 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const totalBytes = dropped?.bytes.length ?? status?.dataEnd ?? 0;
   return (
     <div ref={reader} className="file-reader">
-      <FileHead look={look} status={status} name={name} totalBytes={totalBytes} picked={reading.cursor} />
-      {decoded === null || decoded.problem === null ? null : <ProblemNote problem={decoded.problem} />}
+      <FileHeader look={look} status={status} name={name} totalBytes={totalBytes} picked={reading.cursor} />
+      {decoded === null || decoded.problem === null ? null : <FileErrorNote problem={decoded.problem} />}
       {shown === null ? (
         <p className="empty">{words.files.reading}</p>
       ) : totalBytes === 0 ? (
@@ -107,10 +107,10 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
               />
             )}
             {isPhone && side !== 'meaning' ? null : (
-              <MeaningView
+              <DecodedView
                 rows={reading.rows}
                 lit={reading.lit}
-                litKey={reading.litKey}
+                highlightedKey={reading.highlightedKey}
                 current={reading.current}
                 onHover={reading.hoverRow}
                 onPick={reading.pickRow}
@@ -118,7 +118,7 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
               />
             )}
           </div>
-          {isPhone && reading.lit === null ? null : <ReadingLine lit={reading.lit} />}
+          {isPhone && reading.lit === null ? null : <FieldDescription lit={reading.lit} />}
         </>
       )}
       {status !== null && status.sizeBytes > status.dataEnd ? (
@@ -137,7 +137,7 @@ function whyEmpty({ files }: Dictionary, name: string): string {
 }
 
 function useCodecs(): Codecs {
-  const [codecs, setCodecs] = useState<Codecs>(CODECS_ON_THE_WAY);
+  const [codecs, setCodecs] = useState<Codecs>(PLACEHOLDER_CODECS);
   useEffect(() => {
     let isWanted = true;
     void fileCodecs().then((loaded) => (isWanted ? setCodecs(loaded) : undefined));
@@ -149,22 +149,22 @@ function useCodecs(): Codecs {
 }
 
 /** Shows a file's error with Kafka's name for it, the reason and Kafka's log message. */
-function ProblemNote({ problem }: { readonly problem: FileProblem }) {
-  const words = usePanelWords();
+function FileErrorNote({ problem }: { readonly problem: FileDecodeError }) {
+  const words = usePanelStrings();
   return (
     <div className="file-problem" role="alert">
       <Icon name="warning" size={14} />
       <p>
         <b>{problem.error}</b> {words.files.problemAt(problem.at, reasonText(words.fields, problem.reason))}
-        {problem.kafkaSays === null ? null : <code>{problem.kafkaSays}</code>}
+        {problem.kafkaMessage === null ? null : <code>{problem.kafkaMessage}</code>}
       </p>
     </div>
   );
 }
 
 /** Shows the highlighted field's full value and description. */
-function ReadingLine({ lit }: { readonly lit: FileSpan | null }) {
-  const words = usePanelWords();
+function FieldDescription({ lit }: { readonly lit: FileSpan | null }) {
+  const words = usePanelStrings();
   return (
     <div className="byte-read" id="byte-read" aria-live="polite">
       {lit === null ? (
@@ -189,14 +189,14 @@ function PartBar({
   part,
   totalBytes,
 }: {
-  readonly look: FilesLook;
+  readonly look: FilesUiState;
   readonly part: ReadPart;
   readonly totalBytes: number;
 }) {
   const { playground } = usePage();
-  const words = usePanelWords();
+  const words = usePanelStrings();
   if (part.previous === null && part.next === null) return null;
-  const go = (from: number): void => changeLook(playground.store, { files: { ...look, from } });
+  const go = (from: number): void => setUiState(playground.store, { files: { ...look, from } });
   return (
     <div className="part-bar">
       <button

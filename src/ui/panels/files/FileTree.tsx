@@ -1,8 +1,8 @@
 import { useState, type KeyboardEvent } from 'react';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import { byteSize } from '../../../projection/narration/words.ts';
-import { useWords } from '../../context/playground-context.tsx';
-import { usePort } from '../../context/ports.ts';
+import { byteSize } from '../../../projection/narration/format.ts';
+import { useStrings } from '../../context/playground-context.tsx';
+import { usePaletteHandle } from '../../context/palette-handles.ts';
 import { CacheBar } from '../../components/CacheBar.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 import { FileName } from './FileName.tsx';
@@ -18,7 +18,7 @@ interface FileTreeProps {
 
 /** Shows the directory tree, with a bar for each file's flushed share. */
 export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps) {
-  const words = useWords();
+  const words = useStrings();
   const fails = (row: TreeRow): boolean =>
     failedDirs.some((dir) => dir === '' || row.path === dir || row.path.startsWith(`${dir}/`));
   const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
@@ -28,7 +28,7 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
     rows.find((row) => row.path === focused)?.path ?? rows.find((row) => row.path === chosen)?.path ?? rows[0]?.path;
   const toggle = (path: string): void =>
     setClosed((before) => new Set(before.has(path) ? [...before].filter((one) => one !== path) : [...before, path]));
-  usePort('fileRows', (way) =>
+  usePaletteHandle('fileRows', (way) =>
     setClosed(new Set(way === 'fold' ? rows.filter(({ kind }) => kind === 'folder').map(({ path }) => path) : [])),
   );
   const press = (row: TreeRow): void => {

@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import { dockOf } from '../../../app/store/panels.ts';
-import { changeLook, type FilesLook } from '../../../app/store/playground-store.ts';
+import { setUiState, type FilesUiState } from '../../../app/store/playground-store.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
-import { byteSize } from '../../../projection/narration/words.ts';
-import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
+import { byteSize } from '../../../projection/narration/format.ts';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import { firstFile, unwrittenBytes } from './file-tree.ts';
@@ -21,9 +21,9 @@ import { brokerIdOf } from '../../../engine/metadata/hosts.ts';
 const NONE: readonly string[] = [];
 
 /** Shows a machine's disk or a dropped file as a tree, a hex view and decoded fields. */
-export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readonly isPhone: boolean }) {
+export function FilesPanel({ look, isPhone }: { readonly look: FilesUiState; readonly isPhone: boolean }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const panel = useRef<HTMLElement>(null);
   const files = usePlayground((state) => state.files);
   const focus = usePlayground(focusKey);
@@ -37,9 +37,9 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
   const status = all.find((file) => file.path === look.path) ?? null;
   const part = isThere && files.chosen?.path === look.path ? files.chosen : null;
   const wanted = look.path === null && look.dropped === null && all.length > 0 ? firstFile(all, focus) : null;
-  const close = (): void => changeLook(playground.store, { files: null });
+  const close = (): void => setUiState(playground.store, { files: null });
   useEffect(() => {
-    if (wanted !== null) changeLook(playground.store, { files: { ...look, path: wanted, from: 0 } });
+    if (wanted !== null) setUiState(playground.store, { files: { ...look, path: wanted, from: 0 } });
   }, [wanted, look, playground]);
   useEffect(() => {
     const before = document.activeElement;
@@ -72,7 +72,7 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesLook; readon
                   files={all}
                   chosen={look.path}
                   failedDirs={faults?.failedDirs ?? NONE}
-                  onChoose={(path) => changeLook(playground.store, { files: { ...look, path, from: 0 } })}
+                  onChoose={(path) => setUiState(playground.store, { files: { ...look, path, from: 0 } })}
                 />
                 <PageKey files={all} />
               </>
@@ -102,13 +102,13 @@ function PanelHead({
   files,
   onClose,
 }: {
-  readonly look: FilesLook;
+  readonly look: FilesUiState;
   readonly files: readonly FileStatus[];
   readonly onClose: (() => void) | null;
 }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const brokers = usePlayground((state) => state.view.brokers);
   const members = usePlayground((state) => state.view.quorum.servers);
   const download = useDownload();
@@ -128,7 +128,7 @@ function PanelHead({
             aria-label={words.files.machine}
             value={look.dropped === null ? look.host : ''}
             onChange={(event) =>
-              changeLook(playground.store, {
+              setUiState(playground.store, {
                 files: { host: event.currentTarget.value, path: null, from: 0, dropped: null },
               })
             }

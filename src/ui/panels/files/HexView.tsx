@@ -2,7 +2,7 @@ import { memo, useEffect, useRef, type KeyboardEvent, type PointerEvent } from '
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import type { SpanKind } from '../../../projection/files/fields.ts';
 import type { FileSpan } from '../../../projection/files/span.ts';
-import { useWords } from '../../context/playground-context.tsx';
+import { useStrings } from '../../context/playground-context.tsx';
 import { revealRow, useVirtual } from '../../interactions/use-virtual.ts';
 import { PAGE_BYTES, pageState } from './pages.ts';
 import { pathToByte } from './span-rows.ts';
@@ -10,7 +10,7 @@ import { pathToByte } from './span-rows.ts';
 export const HEX_ROW_PX = 20;
 
 /** A byte range that is highlighted in both views. */
-export interface Lit {
+export interface HighlightRange {
   readonly from: number;
   readonly to: number;
 }
@@ -22,12 +22,12 @@ interface HexViewProps {
   readonly spans: readonly FileSpan[];
   /** Null for a dropped file. */
   readonly file: FileStatus | null;
-  readonly lit: Lit | null;
+  readonly lit: HighlightRange | null;
   /** The byte with the keyboard cursor. */
   readonly cursor: number | null;
   readonly columns: 8 | 16;
   /** The number of hex digits in the offset column. */
-  readonly placeDigits?: number;
+  readonly offsetDigits?: number;
   readonly onHover: (byte: number | null) => void;
   readonly onPick: (byte: number) => void;
 }
@@ -41,11 +41,11 @@ export function HexView({
   lit,
   cursor,
   columns,
-  placeDigits = 8,
+  offsetDigits = 8,
   onHover,
   onPick,
 }: HexViewProps) {
-  const words = useWords();
+  const words = useStrings();
   const box = useRef<HTMLDivElement>(null);
   const first = Math.floor(origin / columns);
   const lineCount = Math.ceil((origin + bytes.length) / columns) - first;
@@ -92,13 +92,13 @@ export function HexView({
         top={line * HEX_ROW_PX}
         from={from}
         indent={from - (first + line) * columns}
-        placeDigits={placeDigits}
+        offsetDigits={offsetDigits}
         text={hexText(bytes, from - origin, to - origin)}
         kinds={kindsOf(spans, from, to)}
         state={file === null ? null : pageState(file, Math.floor(from / PAGE_BYTES))}
         unwrittenFrom={file === null ? to : Math.min(to, Math.max(from, file.onDeviceUpTo))}
-        litFrom={lit === null ? to : Math.min(to, Math.max(from, lit.from))}
-        litTo={lit === null ? to : Math.min(to, Math.max(from, lit.to))}
+        highlightFrom={lit === null ? to : Math.min(to, Math.max(from, lit.from))}
+        highlightTo={lit === null ? to : Math.min(to, Math.max(from, lit.to))}
         cursor={cursor !== null && cursor >= from && cursor < to ? cursor : null}
       />,
     );
@@ -160,13 +160,13 @@ interface HexLineProps {
   readonly top: number;
   readonly from: number;
   readonly indent: number;
-  readonly placeDigits: number;
+  readonly offsetDigits: number;
   readonly text: string;
   readonly kinds: string;
   readonly state: string | null;
   readonly unwrittenFrom: number;
-  readonly litFrom: number;
-  readonly litTo: number;
+  readonly highlightFrom: number;
+  readonly highlightTo: number;
   readonly cursor: number | null;
 }
 
@@ -174,13 +174,13 @@ const HexLine = memo(function HexLine({
   top,
   from,
   indent,
-  placeDigits,
+  offsetDigits,
   text,
   kinds,
   state,
   unwrittenFrom,
-  litFrom,
-  litTo,
+  highlightFrom,
+  highlightTo,
   cursor,
 }: HexLineProps) {
   const kind = kinds.split(' ');
@@ -189,7 +189,7 @@ const HexLine = memo(function HexLine({
   for (let i = 0; i < text.length / 2; i++) {
     const at = from + i;
     const pair = text.slice(2 * i, 2 * i + 2);
-    const marks = `${at >= litFrom && at < litTo ? ' lit' : ''}${at >= unwrittenFrom ? ' unwritten' : ''}${at === cursor ? ' at-cursor' : ''}`;
+    const marks = `${at >= highlightFrom && at < highlightTo ? ' lit' : ''}${at >= unwrittenFrom ? ' unwritten' : ''}${at === cursor ? ' at-cursor' : ''}`;
     const place = { '--col': indent + i } as React.CSSProperties;
     cells.push(
       <i key={i} data-at={at} className={`k-${kind[i] ?? 'text'}${marks}`} style={place}>
@@ -205,7 +205,7 @@ const HexLine = memo(function HexLine({
   return (
     <div className={`hex-line${state === null ? '' : ` page-${state}`}`} style={{ top }} aria-hidden="true">
       <span className="hex-page" />
-      <span className="hex-at">{(from - indent).toString(16).padStart(placeDigits, '0')}</span>
+      <span className="hex-at">{(from - indent).toString(16).padStart(offsetDigits, '0')}</span>
       <span className="hex-cells">{cells}</span>
       <span className="hex-letters">{letters}</span>
     </div>

@@ -1,15 +1,15 @@
-import { usePage, useWords } from '../../context/playground-context.tsx';
+import { usePage, useStrings } from '../../context/playground-context.tsx';
 import { FileButton } from '../../components/FileButton.tsx';
-import { openGivenFile } from './open-given-file.ts';
+import { openDroppedFile } from './open-dropped-file.ts';
 
 export function OpenFileButton() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   return (
     <FileButton
       icon="search"
       text={words.files.openFile}
-      onFile={(file) => void openGivenFile(file, playground, words)}
+      onFile={(file) => void openDroppedFile(file, playground, words)}
     />
   );
 }

@@ -1,9 +1,9 @@
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import { useWords } from '../../context/playground-context.tsx';
+import { useStrings } from '../../context/playground-context.tsx';
 
 /** The legend for page states. Cold pages are listed only if there are any. */
 export function PageKey({ files }: { readonly files: readonly FileStatus[] }) {
-  const { pageKey } = useWords().files;
+  const { pageKey } = useStrings().files;
   const hasCold = files.some((file) => file.coldPages.length > 0);
   return (
     <ul className="page-key" aria-label={pageKey.label}>

@@ -1,13 +1,13 @@
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import { useWords } from '../../context/playground-context.tsx';
+import { useStrings } from '../../context/playground-context.tsx';
 import { pageTiles } from './pages.ts';
 
-const MOST = 64;
+const MAX_TILES = 64;
 
 /** Draws a tile per 4 KiB page: solid if clean, hatched if dirty, and outlined if it is not cached. */
 export function PageStrip({ file }: { readonly file: FileStatus }) {
-  const words = useWords();
-  const { tiles, hidden } = pageTiles(file, MOST);
+  const words = useStrings();
+  const { tiles, hidden } = pageTiles(file, MAX_TILES);
   if (tiles.length === 0) return null;
   const dirty = tiles.filter((tile) => tile.state === 'dirty').length;
   return (

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { codecs } from '../../../runtime/compression/loaded-codecs.ts';
 import { decodeFile } from '../../../projection/files/decode-file.ts';
 import type { FileSpan } from '../../../projection/files/span.ts';
-import { panelWordsEn as en } from '../../i18n/panel-words-en.ts';
-import { panelWordsKo as ko } from '../../i18n/panel-words-ko.ts';
+import { panelStringsEn as en } from '../../i18n/panel-strings-en.ts';
+import { panelStringsKo as ko } from '../../i18n/panel-strings-ko.ts';
 import { nameOf, reasonText, valueOf } from './span-text.ts';
 
 const SEGMENTS = fileURLToPath(new URL('../../../testing/goldens/segments/', import.meta.url));
@@ -90,6 +90,6 @@ describe('field descriptions', () => {
     if (problem === null) throw new Error('a problem expected');
     expect(reasonText(en.fields, problem.reason)).toBe('An entry has 8 bytes, and at the end only 1 are left.');
     expect(reasonText(ko.fields, problem.reason)).toBe('항목 하나는 8바이트인데 끝에 1바이트만 남았습니다.');
-    expect(problem.kafkaSays).toBe('found 9 bytes which is neither positive nor a multiple of 8');
+    expect(problem.kafkaMessage).toBe('found 9 bytes which is neither positive nor a multiple of 8');
   });
 });

@@ -7,37 +7,37 @@ import {
   type Reason,
   type ReasonId,
 } from '../../../projection/files/fields.ts';
-import type { Told } from '../../../projection/files/span.ts';
-import type { FieldWords, Plain } from '../../i18n/field-words.ts';
+import type { FieldWithValue } from '../../../projection/files/span.ts';
+import type { FieldStrings, Plain } from '../../i18n/field-strings.ts';
 
 /** Returns Kafka's name for a field, or a translated one if it has none. */
-export function nameOf(words: FieldWords, told: Told): string {
-  return FIELDS[told.field].name ?? namelessText(words, told as Told<NamelessField>);
+export function nameOf(words: FieldStrings, decoded: FieldWithValue): string {
+  return FIELDS[decoded.field].name ?? namelessText(words, decoded as FieldWithValue<NamelessField>);
 }
 
-function namelessText<F extends NamelessField>(words: FieldWords, told: Told<F>): string {
-  return words.names[told.field](told.value);
+function namelessText<F extends NamelessField>(words: FieldStrings, decoded: FieldWithValue<F>): string {
+  return words.names[decoded.field](decoded.value);
 }
 
 /** Formats a field's value in the user's language. */
-export function valueOf(words: FieldWords, told: Told): string {
-  if (told.field === 'record') return recordText(words, told.value);
-  if (told.field === 'broken') return reasonText(words, told.value);
-  const { value } = told;
-  return isPlain(value) ? plainText(words, value) : saidText(words, told as Told<SaidField>);
+export function valueOf(words: FieldStrings, decoded: FieldWithValue): string {
+  if (decoded.field === 'record') return recordText(words, decoded.value);
+  if (decoded.field === 'broken') return reasonText(words, decoded.value);
+  const { value } = decoded;
+  return isPlain(value) ? plainText(words, value) : translatedText(words, decoded as FieldWithValue<TranslatedField>);
 }
 
-type SaidField = keyof FieldWords['values'];
+type TranslatedField = keyof FieldStrings['values'];
 
-function saidText<F extends SaidField>(words: FieldWords, told: Told<F>): string {
-  return words.values[told.field](told.value);
+function translatedText<F extends TranslatedField>(words: FieldStrings, decoded: FieldWithValue<F>): string {
+  return words.values[decoded.field](decoded.value);
 }
 
-export function reasonText<R extends ReasonId>(words: FieldWords, reason: Reason<R>): string {
+export function reasonText<R extends ReasonId>(words: FieldStrings, reason: Reason<R>): string {
   return words.reasons[reason.reason](reason.values);
 }
 
-function recordText(words: FieldWords, { text }: FieldValues['record']): string {
+function recordText(words: FieldStrings, { text }: FieldValues['record']): string {
   if ('control' in text) return text.control;
   const value = text.value.is === 'null' && text.key.is !== 'null' ? words.tombstone : contentText(words, text.value);
   return text.key.is === 'null' ? value : `${contentText(words, text.key)}: ${value}`;
@@ -48,12 +48,12 @@ function isPlain(value: FieldValues[FieldId]): value is Plain {
   return 'is' in value || ('epochMs' in value && Object.keys(value).length === 1);
 }
 
-function plainText(words: FieldWords, value: Plain): string {
+function plainText(words: FieldStrings, value: Plain): string {
   if (typeof value !== 'object') return String(value);
   return 'epochMs' in value ? timeText(value) : contentText(words, value);
 }
 
-function contentText(words: FieldWords, content: Content): string {
+function contentText(words: FieldStrings, content: Content): string {
   if (content.is === 'null') return 'null';
   if (content.sizeBytes === 0) return words.emptyContent;
   return content.isCut ? words.cutContent(content.shown, content.sizeBytes) : content.shown;

@@ -1,6 +1,6 @@
 import { fileDownload, folderDownload, type Download } from '../../../app/files/download.ts';
 import type { Playground } from '../../../app/playground.ts';
-import { usePage, useWords } from '../../context/playground-context.tsx';
+import { usePage, useStrings } from '../../context/playground-context.tsx';
 import { showNotice } from '../../components/notices.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import { saveFile } from '../../interactions/save-file.ts';
@@ -11,7 +11,7 @@ interface Downloads {
 }
 
 export function useDownload(): Downloads {
-  return downloads(usePage().playground, useWords());
+  return downloads(usePage().playground, useStrings());
 }
 
 /** Returns functions that download a machine's files. */

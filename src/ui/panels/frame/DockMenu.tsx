@@ -1,6 +1,6 @@
 import { dockOf, dockPanel } from '../../../app/store/panels.ts';
 import { DOCKS, type PanelName } from '../../../app/store/playground-store.ts';
-import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { MenuButton } from '../../components/MenuButton.tsx';
 import { panelText } from './panel-text.ts';
@@ -10,7 +10,7 @@ const ICONS = { right: 'panel', below: 'panelBelow', full: 'panelFull' } as cons
 /** The menu that selects a panel's dock. */
 export function DockMenu({ panel }: { readonly panel: PanelName }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const dock = usePlayground((state) =>
     panel === 'flow' && state.look.view === 'flow' ? 'full' : dockOf(state.look, panel),
   );

@@ -1,15 +1,15 @@
 import { Tabs } from '@base-ui/react/tabs';
 import { openPanels } from '../../../app/store/panels.ts';
-import { usePlayground, useWords } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { WhyPanel } from './parts.ts';
 import { PanelContent } from './PanelContent.tsx';
-import { PanelEdge } from './PanelEdge.tsx';
+import { PanelSplitter } from './PanelSplitter.tsx';
 import { PanelStrip } from './PanelStrip.tsx';
 import { useIsPanelOpen, useOpenPanel } from './use-docking.ts';
 
 /** The side panel and its tabs. Only the open panel is rendered, and an open explanation replaces it. */
 export function Inspector() {
-  const words = useWords();
+  const words = useStrings();
   const openPanel = useOpenPanel();
   const panel = usePlayground((state) => openPanels(state.look).beside);
   const isAsked = usePlayground((state) => state.why !== null);
@@ -24,7 +24,7 @@ export function Inspector() {
       aria-label={words.panel.label}
       style={width === null ? undefined : { width }}
     >
-      <PanelEdge of="width" />
+      <PanelSplitter of="width" />
       <PanelStrip isCovered={isAsked} />
       {isAsked ? (
         <WhyPanel />

@@ -1,5 +1,5 @@
 import { useEffect, type ReactNode } from 'react';
-import { changeLook } from '../../../app/store/playground-store.ts';
+import { setUiState } from '../../../app/store/playground-store.ts';
 import { usePage } from '../../context/playground-context.tsx';
 
 /**
@@ -9,8 +9,8 @@ import { usePage } from '../../context/playground-context.tsx';
 export function LeftDock({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   const { playground } = usePage();
   useEffect(() => {
-    changeLook(playground.store, { hasLeft: true, panelOpen: null });
-    return () => changeLook(playground.store, { hasLeft: false, panelOpen: null });
+    setUiState(playground.store, { hasLeft: true, panelOpen: null });
+    return () => setUiState(playground.store, { hasLeft: false, panelOpen: null });
   }, [playground]);
   return (
     <aside className="left-dock" aria-label={label}>

@@ -1,15 +1,15 @@
 import { closeLower, openPanels } from '../../../app/store/panels.ts';
-import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import { PanelContent } from './PanelContent.tsx';
 import { DockMenu } from './DockMenu.tsx';
-import { PanelEdge } from './PanelEdge.tsx';
+import { PanelSplitter } from './PanelSplitter.tsx';
 import { panelText } from './panel-text.ts';
 
 /** The panel below the stage or replacing it. */
 export function LowerPanel() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const panel = usePlayground((state) => openPanels(state.look).lower);
   const isFull = usePlayground((state) => openPanels(state.look).isFull);
   const height = usePlayground((state) => state.look.docking.height);
@@ -21,7 +21,7 @@ export function LowerPanel() {
       aria-label={name}
       style={isFull || height === null ? undefined : { height }}
     >
-      {isFull ? null : <PanelEdge of="height" />}
+      {isFull ? null : <PanelSplitter of="height" />}
       <header className="lower-head">
         <h2>{name}</h2>
         <span className="spacer" />

@@ -13,7 +13,7 @@ import {
   ZnodesPanel,
 } from './parts.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { LensPanel } from '../LensPanel.tsx';
+import { PartitionPanel } from '../PartitionPanel.tsx';
 
 /** Renders a panel's content in any dock. */
 export function PanelContent({ panel, isPhone = false }: { readonly panel: PanelName; readonly isPhone?: boolean }) {
@@ -21,7 +21,7 @@ export function PanelContent({ panel, isPhone = false }: { readonly panel: Panel
   const isNarrow = usePlayground((state) => isPhone || dockOf(state.look, 'files') === 'right');
   switch (panel) {
     case 'lens':
-      return <LensPanel />;
+      return <PartitionPanel />;
     case 'events':
       return <EventsPanel />;
     case 'clients':

@@ -2,7 +2,7 @@ import { Tabs } from '@base-ui/react/tabs';
 import { useMemo, useRef } from 'react';
 import { dockOf, openPanels } from '../../../app/store/panels.ts';
 import type { PanelName } from '../../../app/store/playground-store.ts';
-import { usePlayground, useWords } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { MenuButton } from '../../components/MenuButton.tsx';
 import { measure } from '../../interactions/measure.ts';
@@ -22,23 +22,23 @@ const CHEVRON = 15;
  * tabs.
  */
 export function PanelStrip({ isCovered }: { readonly isCovered: boolean }) {
-  const words = useWords();
+  const words = useStrings();
   const row = useRef<HTMLDivElement>(null);
   const size = useSize(row);
   const docking = usePlayground((state) => state.look.docking);
-  const isLow = usePlayground((state) => state.look.isLow);
+  const isShortViewport = usePlayground((state) => state.look.isShortViewport);
   const open = usePlayground((state) => openPanels(state.look).beside);
   const lower = usePlayground((state) => openPanels(state.look).lower);
   const openPanel = useOpenPanel();
   const all = useMemo(() => {
-    const isTab = (name: PanelName): boolean => dockOf({ docking, isLow }, name) === 'right';
+    const isTab = (name: PanelName): boolean => dockOf({ docking, isShortViewport }, name) === 'right';
     return [...PANEL_ORDER.filter(isTab), ...PANEL_ORDER.filter((name) => !isTab(name))];
-  }, [docking, isLow]);
+  }, [docking, isShortViewport]);
   const widths = useMemo(() => all.map((name) => measure(panelText(words, name), TAB) + TAB_PADDING), [all, words]);
   const more = measure(words.panels.more, TAB) + TAB_PADDING + CHEVRON;
   const width = size === null || size.width === 0 ? Infinity : size.width;
   const shown = fittingTabs(widths, { width, more, open: all.indexOf(open) }).flatMap((i) => all[i] ?? []);
-  const tabs = shown.filter((name) => dockOf({ docking, isLow }, name) === 'right');
+  const tabs = shown.filter((name) => dockOf({ docking, isShortViewport }, name) === 'right');
   const hidden = all.filter((name) => !shown.includes(name));
   return (
     <div className="tabs">

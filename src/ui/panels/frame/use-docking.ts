@@ -1,10 +1,10 @@
 import { useLayoutEffect } from 'react';
-import { becomeLow, openPanels, showFiles, showPanel } from '../../../app/store/panels.ts';
-import { changeLook, type PanelName, type PlaygroundState } from '../../../app/store/playground-store.ts';
+import { enterShortViewport, openPanels, showFiles, showPanel } from '../../../app/store/panels.ts';
+import { setUiState, type PanelName, type PlaygroundState } from '../../../app/store/playground-store.ts';
 import { focusPartition } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { useMedia } from '../../interactions/use-media.ts';
-import { keepsFiles } from '../../menus/machine-actions.ts';
+import { storesFiles } from '../../menus/machine-actions.ts';
 
 /** The tab order, with the most used panels first. */
 export const PANEL_ORDER: readonly PanelName[] = [
@@ -22,31 +22,35 @@ export const PANEL_ORDER: readonly PanelName[] = [
 ];
 
 /** The viewport widths from which the side panel is open by default. */
-const ROOMY = { alone: 1121, withLeft: 1700 } as const;
+const MIN_WIDTH = { alone: 1121, withLeft: 1700 } as const;
 /** Projector mode enlarges the stage, so it needs more width. */
-const ROOMY_ENLARGED = { alone: 1600, withLeft: 2125 } as const;
+const MIN_WIDTH_PROJECTOR = { alone: 1600, withLeft: 2125 } as const;
 
 export function useIsPanelOpen(): boolean {
   const hasLeft = usePlayground((state) => state.look.hasLeft);
-  const { alone, withLeft } = usePlayground((state) => (state.preferences.projector === true ? ROOMY_ENLARGED : ROOMY));
+  const { alone, withLeft } = usePlayground((state) =>
+    state.preferences.projector === true ? MIN_WIDTH_PROJECTOR : MIN_WIDTH,
+  );
   const isRoomy = useMedia(`(min-width: ${hasLeft ? withLeft : alone}px)`);
   const hasFiles = usePlayground((state) => openPanels(state.look).beside === 'files');
   return usePlayground((state) => state.look.panelOpen) ?? (isRoomy || hasFiles);
 }
 
 /** The minimum viewport height for the stage with a panel below it. */
-const HIGH = { usual: 700, enlarged: 800 } as const;
+const MIN_HEIGHT = { usual: 700, enlarged: 800 } as const;
 
 /** Keeps the store's short viewport flag up to date while the wide layout is mounted. */
-export function useLowWindow(): void {
+export function useShortViewport(): void {
   const { store } = usePage().playground;
-  const least = usePlayground((state) => (state.preferences.projector === true ? HIGH.enlarged : HIGH.usual));
-  const isLow = useMedia(`(max-height: ${least - 1}px)`);
+  const least = usePlayground((state) =>
+    state.preferences.projector === true ? MIN_HEIGHT.enlarged : MIN_HEIGHT.usual,
+  );
+  const isShortViewport = useMedia(`(max-height: ${least - 1}px)`);
   useLayoutEffect(() => {
-    if (!isLow) return undefined;
-    becomeLow(store);
-    return () => changeLook(store, { isLow: false });
-  }, [store, isLow]);
+    if (!isShortViewport) return undefined;
+    enterShortViewport(store);
+    return () => setUiState(store, { isShortViewport: false });
+  }, [store, isShortViewport]);
 }
 
 /** Returns a function that opens a panel in its dock. */
@@ -67,7 +71,7 @@ export function useOpenPanel(): (panel: PanelName) => void {
 /** Returns the selected machine, or else the focused partition's leader. */
 function hostOfFiles(state: PlaygroundState): string | null {
   const { view, look } = state;
-  if (look.selected?.kind === 'machine' && keepsFiles(view, look.selected.host)) return look.selected.host;
+  if (look.selected?.kind === 'machine' && storesFiles(view, look.selected.host)) return look.selected.host;
   const leader = focusPartition(state)?.leader;
   return (view.brokers.find((broker) => broker.brokerId === leader) ?? view.brokers[0])?.host ?? null;
 }

@@ -1,10 +1,10 @@
-import { usePlayground, useWords } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
-import { Unbroken } from '../../components/Unbroken.tsx';
+import { NoWrapNames } from '../../components/NoWrapNames.tsx';
 
 /** Shows that a topic is being deleted and what the deletion waits for. */
 export function DeletionNotice({ topic }: { readonly topic: string }) {
-  const words = useWords();
+  const words = useStrings();
   const deletion = usePlayground((state) => state.view.topics.find((row) => row.topic === topic)?.deletion ?? null);
   if (deletion === null) return null;
   const { operator } = words;
@@ -19,10 +19,10 @@ export function DeletionNotice({ topic }: { readonly topic: string }) {
       <Icon name="warning" size={15} />
       <div>
         <b>
-          <Unbroken text={operator.beingDeleted(topic)} />
+          <NoWrapNames text={operator.beingDeleted(topic)} />
         </b>
         <p>
-          <Unbroken text={text} />
+          <NoWrapNames text={text} />
         </p>
       </div>
     </section>

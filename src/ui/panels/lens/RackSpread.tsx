@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import { brokerOutlines } from '../../../app/store/selectors.ts';
 import { rackSpread } from '../../../projection/topics/rack-spread.ts';
-import { usePlayground, useWords } from '../../context/playground-context.tsx';
-import { Unbroken } from '../../components/Unbroken.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { NoWrapNames } from '../../components/NoWrapNames.tsx';
 
 /** The maximum number of partitions listed. */
 const SHOWN = 12;
 
 /** Shows the racks of a topic's replicas, if brokers have racks. */
 export function RackSpread({ topic }: { readonly topic: string }) {
-  const words = useWords();
+  const words = useStrings();
   const brokers = usePlayground(brokerOutlines);
   const partitions = usePlayground((state) => state.view.partitions);
   const spread = useMemo(() => rackSpread(brokers, partitions, topic), [brokers, partitions, topic]);
@@ -49,11 +49,11 @@ export function RackSpread({ topic }: { readonly topic: string }) {
       {rows.length > SHOWN ? <p className="note">{words.stage.more(rows.length - SHOWN)}</p> : null}
       {poor.length > 0 ? (
         <p className="outlook bad">
-          <Unbroken text={words.operator.spreadPoor(poor.slice(0, SHOWN).join(', '))} />
+          <NoWrapNames text={words.operator.spreadPoor(poor.slice(0, SHOWN).join(', '))} />
         </p>
       ) : null}
-      {poor.length === 0 && spread.leastRacks > 1 ? (
-        <p className="note">{words.operator.spreadGood(spread.leastRacks)}</p>
+      {poor.length === 0 && spread.minRacks > 1 ? (
+        <p className="note">{words.operator.spreadGood(spread.minRacks)}</p>
       ) : null}
     </section>
   );

@@ -1,33 +1,33 @@
 import { useMemo, type ReactNode } from 'react';
 import type { OpenedMessage } from '../../../projection/flow/open-message.ts';
 import type { FileSpan } from '../../../projection/files/span.ts';
-import { tellFact } from '../../../projection/why/tell-why.ts';
+import { formatFact } from '../../../projection/why/format-why.ts';
 import type { WhyStep } from '../../../projection/why/why-view.ts';
 import { selectMessage, showInFlow } from '../../../app/show-message.ts';
 import { showView } from '../../../app/store/panels.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePort } from '../../context/ports.ts';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePaletteHandle } from '../../context/palette-handles.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import { useMedia } from '../../interactions/use-media.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
-import { Told } from '../../narrator/Narrator.tsx';
+import { NarratedSentence } from '../../narrator/Narrator.tsx';
 import { PacketShape } from '../../stage/PacketShape.tsx';
 import { HEX_ROW_PX, HexView } from '../files/HexView.tsx';
-import { MeaningView } from '../files/MeaningView.tsx';
+import { DecodedView } from '../files/DecodedView.tsx';
 import { spanKey } from '../files/span-rows.ts';
 import { nameOf } from '../files/span-text.ts';
-import { useLitSpans } from '../files/use-lit-spans.ts';
+import { useHighlightedSpans } from '../files/use-highlighted-spans.ts';
 import { showEvent, showMessage } from '../why/show-step.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { brokerIdOf, type Servers } from '../../../engine/metadata/hosts.ts';
 
 /** Shows one message's route, times, fields and bytes. */
 export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
-  const words = usePanelWords();
-  const first = useMemo(() => partsOf(opened.spans), [opened.spans]);
-  const reading = useLitSpans(opened.spans, first);
-  usePort('messageRows', reading.foldAll);
+  const words = usePanelStrings();
+  const first = useMemo(() => initiallyExpanded(opened.spans), [opened.spans]);
+  const reading = useHighlightedSpans(opened.spans, first);
+  usePaletteHandle('messageRows', reading.collapseAll);
   const columns = useMedia('(min-width: 1800px)') ? 16 : 8;
   const lineCount = Math.ceil(opened.bytes.length / columns);
   const { message: text } = words.flow;
@@ -37,10 +37,10 @@ export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
       style={{ gridTemplateRows: `auto ${heightOf(reading.rows.length, FIELDS)} auto ${heightOf(lineCount, LINES)}` }}
     >
       <MessageHead opened={opened} />
-      <MeaningView
+      <DecodedView
         rows={reading.rows}
         lit={reading.lit}
-        litKey={reading.litKey}
+        highlightedKey={reading.highlightedKey}
         current={reading.current}
         withSizes
         onHover={reading.hoverRow}
@@ -59,7 +59,7 @@ export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
         lit={reading.lit}
         cursor={reading.cursor}
         columns={columns}
-        placeDigits={opened.bytes.length > 0xffff ? 5 : 4}
+        offsetDigits={opened.bytes.length > 0xffff ? 5 : 4}
         onHover={reading.hoverByte}
         onPick={reading.pickByte}
       />
@@ -68,25 +68,25 @@ export function MessagePanel({ opened }: { readonly opened: OpenedMessage }) {
 }
 
 /** A longer list scrolls within this height. */
-const FIELDS = { rowPixels: 24, mostRows: 17 } as const;
-const LINES = { rowPixels: HEX_ROW_PX, mostRows: 16 } as const;
+const FIELDS = { rowPixels: 24, maxRows: 17 } as const;
+const LINES = { rowPixels: HEX_ROW_PX, maxRows: 16 } as const;
 
 function heightOf(
   rows: number,
-  { rowPixels, mostRows }: { readonly rowPixels: number; readonly mostRows: number },
+  { rowPixels, maxRows }: { readonly rowPixels: number; readonly maxRows: number },
 ): string {
-  return `${Math.min(rows, mostRows) * rowPixels + 10}px`;
+  return `${Math.min(rows, maxRows) * rowPixels + 10}px`;
 }
 
 /** Rows beyond this count start collapsed. */
-const MOST_OPEN_ROWS = 80;
+const MAX_OPEN_ROWS = 80;
 
 /** Returns the initially expanded rows: all parts of a message, but not its records. */
-function partsOf(spans: readonly FileSpan[]): ReadonlySet<string> {
+function initiallyExpanded(spans: readonly FileSpan[]): ReadonlySet<string> {
   const open = new Set<string>();
   let count = spans.length;
   let level = spans.map((span, i) => ({ span, key: spanKey(span, '', i) }));
-  while (level.length > 0 && count < MOST_OPEN_ROWS) {
+  while (level.length > 0 && count < MAX_OPEN_ROWS) {
     const parts = level.filter(({ span }) => span.field === 'messagePart');
     parts.forEach(({ key }) => open.add(key));
     level = parts.flatMap(({ span, key }) =>
@@ -100,7 +100,7 @@ function partsOf(spans: readonly FileSpan[]): ReadonlySet<string> {
 function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const view = usePlayground((state) => state.look.view);
   const { message, requestId, answerId } = opened;
   const { message: text } = words.flow;
@@ -131,10 +131,14 @@ function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
       </dl>
       <p className="message-ways">
         <WhyButton question={{ kind: 'message', id: message.id }} about={message.api} />
-        {requestId === null ? null : <Way text={text.toRequest} onPress={() => selectMessage(playground, requestId)} />}
-        {answerId === null ? null : <Way text={text.toAnswer} onPress={() => selectMessage(playground, answerId)} />}
+        {requestId === null ? null : (
+          <LinkButton text={text.toRequest} onPress={() => selectMessage(playground, requestId)} />
+        )}
+        {answerId === null ? null : (
+          <LinkButton text={text.toAnswer} onPress={() => selectMessage(playground, answerId)} />
+        )}
         {view === 'flow' ? (
-          <Way
+          <LinkButton
             text={text.onStage}
             onPress={() => {
               showView(playground.store, 'stage');
@@ -142,7 +146,7 @@ function MessageHead({ opened }: { readonly opened: OpenedMessage }) {
             }}
           />
         ) : (
-          <Way text={text.inFlow} onPress={() => showInFlow(playground, message)} />
+          <LinkButton text={text.inFlow} onPress={() => showInFlow(playground, message)} />
         )}
       </p>
     </header>
@@ -156,7 +160,7 @@ function Cause({ step }: { readonly step: WhyStep }) {
   const language = usePlayground((state) => state.preferences.language);
   return (
     <button type="button" className="message-cause" onClick={() => showEvent(playground, step)}>
-      <Told sentence={tellFact(servers, language, step.fact)} />
+      <NarratedSentence sentence={formatFact(servers, language, step.fact)} />
     </button>
   );
 }
@@ -170,7 +174,7 @@ function Row({ name, children }: { readonly name: string; readonly children: Rea
   );
 }
 
-function Way({ text, onPress }: { readonly text: string; readonly onPress: () => void }) {
+function LinkButton({ text, onPress }: { readonly text: string; readonly onPress: () => void }) {
   return (
     <button type="button" className="btn slim" onClick={onPress}>
       {text}

@@ -1,14 +1,14 @@
 import { useMemo, useState } from 'react';
 import { METRICS, partitionMetrics, seriesOf, type Metric, type MetricOwner } from '../../../projection/metrics/jmx.ts';
-import { focusKey, hasNoPicture } from '../../../app/store/selectors.ts';
+import { focusKey, isAwaitingFirstView } from '../../../app/store/selectors.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { usePort } from '../../context/ports.ts';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePaletteHandle } from '../../context/palette-handles.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { Icon } from '../../components/Icon.tsx';
-import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
-import { consumerName, lookOf, shortName } from './line-looks.ts';
+import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
+import { consumerName, lineStyleOf, shortName } from './line-styles.ts';
 import { offsetLines, offsetSeriesNames, useReaders } from './offset-lines.ts';
 
 const OWNERS: readonly MetricOwner[] = ['broker', 'producer', 'consumer'];
@@ -18,10 +18,10 @@ const COLORS: Readonly<Record<MetricOwner, string>> = {
   consumer: 'var(--fetch)',
 };
 /** The number of lines that are distinguishable in a small chart. */
-const GREATEST_HOSTS = 5;
+const MAX_HOSTS = 5;
 
 /** Groups the metrics by MBean type, in table order. */
-function grouped(metrics: readonly Metric[]): readonly MetricGroup[] {
+function groupByMBean(metrics: readonly Metric[]): readonly MetricGroup[] {
   const groups: { readonly name: string; readonly metrics: Metric[] }[] = [];
   for (const metric of metrics) {
     const name = metric.mbean.replace(/,name=.*$/, '').replace(/,client-id=[^,]*/, '');
@@ -39,27 +39,27 @@ interface MetricGroup {
 
 /** Charts Kafka's JMX metrics over virtual time. */
 export function MetricsPanel() {
-  return usePlayground(hasNoPicture) ? null : <Metrics />;
+  return usePlayground(isAwaitingFirstView) ? null : <Metrics />;
 }
 
 function Metrics() {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const focus = usePlayground(focusKey);
   const [owner, setOwner] = useState<MetricOwner>('broker');
   const [closed, setClosed] = useState<readonly string[]>([]);
   const hosts = useHosts(owner);
   const readers = useReaders(focus);
   const groups = useMemo(
-    () => grouped([...METRICS[owner], ...(owner === 'consumer' && focus !== null ? partitionMetrics(focus) : [])]),
+    () => groupByMBean([...METRICS[owner], ...(owner === 'consumer' && focus !== null ? partitionMetrics(focus) : [])]),
     [owner, focus],
   );
   const first = groups[0]?.name;
   const isOpen = (name: string): boolean => (name === first) !== closed.includes(name);
-  usePort('metricRows', (way) =>
+  usePaletteHandle('metricRows', (way) =>
     setClosed(groups.map(({ name }) => name).filter((name) => (name === first) === (way === 'fold'))),
   );
   const open = groups.flatMap(({ name, metrics }) => (isOpen(name) ? metrics : []));
-  const shown = hosts.slice(0, GREATEST_HOSTS);
+  const shown = hosts.slice(0, MAX_HOSTS);
   const { timesUs, series } = useSeries([
     ...offsetSeriesNames(focus, readers),
     ...open.flatMap((metric) => shown.map((host) => seriesOf(host, metric.id))),
@@ -93,9 +93,7 @@ function Metrics() {
         </div>
         <p className="note">{words.metrics.windows[owner === 'broker' ? 'broker' : 'client']}</p>
         {hosts.length === 0 ? <p className="note">{words.metrics.nobody[owner]}</p> : null}
-        {hosts.length > GREATEST_HOSTS ? (
-          <p className="note">{words.metrics.firstOf(GREATEST_HOSTS, hosts.length)}</p>
-        ) : null}
+        {hosts.length > MAX_HOSTS ? <p className="note">{words.metrics.firstOf(MAX_HOSTS, hosts.length)}</p> : null}
       </section>
       {hosts.length === 0
         ? null
@@ -156,7 +154,7 @@ export function MetricChart({ metric, hosts, words, timesUs, series }: MetricCha
         id: host,
         name: metric.owner === 'consumer' ? consumerName(i) : shortName(host),
         values: series[seriesOf(host, metric.id)] ?? [],
-        look: lookOf(COLORS[metric.owner], i),
+        look: lineStyleOf(COLORS[metric.owner], i),
         isStepped: metric.unit === 'count' && metric.from.kind === 'gauge',
       })),
     [hosts, series, metric],

@@ -2,8 +2,8 @@ import { useMemo } from 'react';
 import { committedSeries, offsetSeries, positionSeries } from '../../../projection/metrics/jmx.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
 import type { NamedLine } from '../../charts/LineChart.tsx';
-import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
-import { consumerName, lookOf } from './line-looks.ts';
+import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
+import { consumerName, lineStyleOf } from './line-styles.ts';
 
 /** The consumers of a partition and the groups with committed offsets in it. */
 export interface Readers {
@@ -86,14 +86,14 @@ export function offsetLines(
       id: host,
       name,
       values: of(positionSeries(key, host)),
-      look: lookOf('var(--fetch)', i),
+      look: lineStyleOf('var(--fetch)', i),
       isStepped: true,
     })),
     ...readers.groups.map((group, i): NamedLine => ({
       id: `committed ${group}`,
       name: words.metrics.committed,
       values: of(committedSeries(key, group)),
-      look: lookOf('var(--control)', i + 1),
+      look: lineStyleOf('var(--control)', i + 1),
       isStepped: true,
     })),
   ];

@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import type { Chart } from '../../../projection/states/machine-charts.ts';
-import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
+import type { TransitionTable } from '../../../projection/states/machine-charts.ts';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { StateChart } from '../controller/StateChart.tsx';
 
 interface StateCardProps<State extends string> {
   readonly title: string;
-  readonly chart: Chart<State>;
+  readonly chart: TransitionTable<State>;
   readonly state: State;
   /** The last transition, if known. Otherwise the last one observed while mounted is used. */
   readonly last?: StateChange | null;
@@ -21,7 +21,7 @@ export interface StateChange {
 /** Shows one item's state machine, highlighting its current state and last transition. */
 export function StateCard<State extends string>({ title, chart, state, last }: StateCardProps<State>) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const seen = useLastChange(state);
   const change = last ?? seen;
   const counts = Object.fromEntries(Object.keys(chart.states).map((name) => [name, name === state ? 1 : 0])) as Record<
@@ -36,7 +36,7 @@ export function StateCard<State extends string>({ title, chart, state, last }: S
           {state}
         </small>
       </h3>
-      <StateChart chart={chart} counts={counts} ringed={{}} isOfOne last={change} />
+      <StateChart chart={chart} counts={counts} ringed={{}} isSingleItem last={change} />
       {change === null ? (
         <p className="note state-change">{words.charts.noChange}</p>
       ) : (

@@ -1,21 +1,21 @@
 import { useEffect } from 'react';
 import {
-  CONSUMER_GROUP_CHART,
-  GROUP_CHART,
-  MEMBER_CHART,
-  PARTITION_CHART,
+  CONSUMER_GROUP_TRANSITIONS,
+  GROUP_TRANSITIONS,
+  MEMBER_TRANSITIONS,
+  PARTITION_TRANSITIONS,
   PROCESS_CHART,
-  REPLICA_CHART,
+  REPLICA_TRANSITIONS,
   SESSION_CHART,
 } from '../../../projection/states/machine-charts.ts';
 import type { GroupView } from '../../../projection/groups-view.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
-import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { StateCard } from './StateCard.tsx';
 
 /** Shows the engine's state machines for the selected machine and the focused partition. */
 export function StatesPanel() {
-  const words = useWords();
+  const words = useStrings();
   const host = usePlayground(({ look }) => (look.selected?.kind === 'machine' ? look.selected.host : null));
   return (
     <div className="stack">
@@ -27,7 +27,7 @@ export function StatesPanel() {
 }
 
 function MachineStates({ host }: { readonly host: string }) {
-  const words = useWords();
+  const words = useStrings();
   const broker = usePlayground((state) => state.view.brokers.find((row) => row.host === host) ?? null);
   const client = usePlayground(
     ({ view }) =>
@@ -49,7 +49,7 @@ function MachineStates({ host }: { readonly host: string }) {
         <StateCard title={words.charts.session(name)} chart={SESSION_CHART} state={broker.session} />
       )}
       {member === null ? null : (
-        <StateCard title={words.charts.member(name)} chart={MEMBER_CHART} state={member.state} />
+        <StateCard title={words.charts.member(name)} chart={MEMBER_TRANSITIONS} state={member.state} />
       )}
       {group === null ? null : <GroupStates group={group} />}
     </>
@@ -57,19 +57,23 @@ function MachineStates({ host }: { readonly host: string }) {
 }
 
 function GroupStates({ group: { groupId, protocol, state } }: { readonly group: GroupView }) {
-  const words = useWords();
+  const words = useStrings();
   const title = words.charts.group(groupId);
-  if (protocol === 'classic' && state in GROUP_CHART.states)
-    return <StateCard title={title} chart={GROUP_CHART} state={state as keyof typeof GROUP_CHART.states} />;
+  if (protocol === 'classic' && state in GROUP_TRANSITIONS.states)
+    return <StateCard title={title} chart={GROUP_TRANSITIONS} state={state as keyof typeof GROUP_TRANSITIONS.states} />;
   return (
-    <StateCard title={title} chart={CONSUMER_GROUP_CHART} state={state as keyof typeof CONSUMER_GROUP_CHART.states} />
+    <StateCard
+      title={title}
+      chart={CONSUMER_GROUP_TRANSITIONS}
+      state={state as keyof typeof CONSUMER_GROUP_TRANSITIONS.states}
+    />
   );
 }
 
 /** Shows the partition and replica states as the controller tracks them. */
 function PartitionStates() {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const focus = usePlayground(focusKey);
   const states = usePlayground(
     ({ controllers }) => (controllers?.find((one) => one.isElected) ?? controllers?.[0])?.focus ?? null,
@@ -81,14 +85,14 @@ function PartitionStates() {
       <StateCard
         key={states.key}
         title={words.charts.partition(states.key)}
-        chart={PARTITION_CHART}
+        chart={PARTITION_TRANSITIONS}
         state={states.partition}
       />
       {states.replicas.map(({ brokerId, state }) => (
         <StateCard
           key={`${states.key} ${brokerId}`}
           title={words.charts.replica(states.key, brokerId)}
-          chart={REPLICA_CHART}
+          chart={REPLICA_TRANSITIONS}
           state={state}
         />
       ))}

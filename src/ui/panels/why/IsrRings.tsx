@@ -1,12 +1,12 @@
 import type { PartitionView } from '../../../projection/view.ts';
-import { usePage, useWords } from '../../context/playground-context.tsx';
+import { usePage, useStrings } from '../../context/playground-context.tsx';
 
 const PITCH = 24;
 
 /** Shows a partition's replicas in fixed positions. Clicking one explains why it is in or out of the ISR. */
 export function IsrRings({ partition }: { readonly partition: PartitionView }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const { key, isr, replicas, adding } = partition;
   return [...new Set([...isr, ...replicas])]
     .toSorted((a, b) => a - b)

@@ -1,5 +1,5 @@
 import type { WhyQuestion } from '../../../projection/why/why-view.ts';
-import { usePage, useWords } from '../../context/playground-context.tsx';
+import { usePage, useStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 
 /** A Why? button. `about` names its subject for screen readers. */
@@ -13,7 +13,7 @@ export function WhyButton({
   readonly text?: string;
 }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const asked = text ?? words.why.ask;
   const label = `${asked} ${about}`;
   return (

@@ -1,18 +1,18 @@
 import { useEffect, useRef } from 'react';
-import { tellFact, tellSubject } from '../../../projection/why/tell-why.ts';
+import { formatFact, formatSubject } from '../../../projection/why/format-why.ts';
 import type { WhyAnswer, WhyStep } from '../../../projection/why/why-view.ts';
-import { usePage, usePlayground, useWords } from '../../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
-import { Unbroken } from '../../components/Unbroken.tsx';
+import { NoWrapNames } from '../../components/NoWrapNames.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';
-import { Told } from '../../narrator/Narrator.tsx';
+import { NarratedSentence } from '../../narrator/Narrator.tsx';
 import { showEvent, showMessage } from './show-step.ts';
 
 /** Shows an explanation as a chain of sentences from effect back to cause. Each links to its event and message. */
 export function WhyPanel() {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const why = usePlayground((state) => state.why);
   const heading = useRef<HTMLHeadingElement>(null);
   const language = usePlayground((state) => state.preferences.language);
@@ -34,7 +34,11 @@ export function WhyPanel() {
         <Icon name="search" size={15} />
         <h2 ref={heading} tabIndex={-1}>
           {answer?.subject.type === 'event' ? <small>{words.why.label}</small> : null}
-          {answer === null ? words.why.label : <Told sentence={tellSubject(servers, language, answer.subject)} />}
+          {answer === null ? (
+            words.why.label
+          ) : (
+            <NarratedSentence sentence={formatSubject(servers, language, answer.subject)} />
+          )}
         </h2>
         <button type="button" className="btn icon ghost small" aria-label={words.why.close} onClick={close}>
           <Icon name="cross" size={13} />
@@ -61,7 +65,7 @@ export function WhyPanel() {
 /** Lets the user choose a loss to explain if a partition has had several. */
 function Losses({ answer: { question, losses } }: { readonly answer: WhyAnswer }) {
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   if (question.kind !== 'lost' || losses === undefined || losses.length < 2) return null;
   return (
     <div className="why-losses" role="group" aria-label={words.why.eachLoss}>
@@ -82,7 +86,7 @@ function Losses({ answer: { question, losses } }: { readonly answer: WhyAnswer }
 }
 
 function Answer({ answer }: { readonly answer: WhyAnswer }) {
-  const words = useWords();
+  const words = useStrings();
   if (answer.steps.length === 0) return <p className="empty">{words.why.nothing}</p>;
   return (
     <ol className="why links">
@@ -96,9 +100,9 @@ function Answer({ answer }: { readonly answer: WhyAnswer }) {
 function Step({ step, isLast }: { readonly step: WhyStep; readonly isLast: boolean }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const words = useWords();
+  const words = useStrings();
   const language = usePlayground((state) => state.preferences.language);
-  const sentence = tellFact(servers, language, step.fact);
+  const sentence = formatFact(servers, language, step.fact);
   const { event, message } = step;
   return (
     <li className={isLast ? 'now' : undefined}>
@@ -109,7 +113,7 @@ function Step({ step, isLast }: { readonly step: WhyStep; readonly isLast: boole
         onClick={() => showEvent(playground, step)}
       >
         <span>
-          <Told sentence={sentence} />
+          <NarratedSentence sentence={sentence} />
         </span>
         {event === null ? null : <span className="mono">{clockText(event.atUs, 'millis')}</span>}
       </button>
@@ -123,7 +127,7 @@ function Step({ step, isLast }: { readonly step: WhyStep; readonly isLast: boole
           <Icon name="next" size={10} />
           {message.kind === 'zk' ? message.label : message.api}{' '}
           <span>
-            <Unbroken text={`${message.from} → ${message.to}`} />
+            <NoWrapNames text={`${message.from} → ${message.to}`} />
           </span>
         </button>
       )}

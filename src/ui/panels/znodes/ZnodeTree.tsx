@@ -1,5 +1,5 @@
 import { memo, useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
-import { briefsOf, briefText } from '../../../projection/znodes/znode-text.ts';
+import { truncationsOf, briefText } from '../../../projection/znodes/znode-text.ts';
 import {
   parentPath,
   rowAt,
@@ -9,8 +9,8 @@ import {
 } from '../../../projection/znodes/znodes-state.ts';
 import type { ZnodeRow } from '../../../projection/znodes/znodes-view.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { usePort } from '../../context/ports.ts';
-import { usePanelWords } from '../../context/use-panel-words.ts';
+import { usePaletteHandle } from '../../context/palette-handles.ts';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { measure } from '../../interactions/measure.ts';
 import { useMedia } from '../../interactions/use-media.ts';
@@ -32,7 +32,7 @@ const OPEN_AT_FIRST: ReadonlySet<string> = new Set(['/brokers', '/brokers/ids', 
  * Shows the znode tree. Only visible rows are rendered, and they are recomputed only when znodes are added or removed.
  */
 export function ZnodeTree({ znodes, chosen, onChoose }: ZnodeTreeProps) {
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const box = useRef<HTMLDivElement>(null);
   const rowHeight = useMedia('(max-width: 899px)') ? PHONE_ROW : ROW;
   const [open, setOpen] = useState(() => withAncestors(OPEN_AT_FIRST, chosen));
@@ -46,7 +46,7 @@ export function ZnodeTree({ znodes, chosen, onChoose }: ZnodeTreeProps) {
     if (at >= 0) revealRow(box.current, at, rowHeight);
   }, [at, rowHeight]);
 
-  usePort('znodeRows', (way) =>
+  usePaletteHandle('znodeRows', (way) =>
     setOpen(
       new Set(
         way === 'fold'
@@ -132,7 +132,7 @@ interface LineProps {
 
 const Line = memo(
   function Line({ line, row, isChosen, top, height, onPress }: LineProps) {
-    const words = usePanelWords();
+    const words = usePanelStrings();
     const changedAtUs = row?.changedAtUs ?? null;
     const isFresh = usePlayground((state) => changedAtUs !== null && state.view.nowUs - changedAtUs < FRESH_US);
     if (row === null) return null;
@@ -202,7 +202,7 @@ function Brief({ text }: { readonly text: string }) {
   const width = useSize(box)?.width ?? 0;
   return (
     <span ref={box} className="znode-brief">
-      {briefsOf(text).find((one) => measure(one, BRIEF) < width)}
+      {truncationsOf(text).find((one) => measure(one, BRIEF) < width)}
     </span>
   );
 }

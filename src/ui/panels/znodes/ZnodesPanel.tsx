@@ -1,20 +1,20 @@
 import { useEffect } from 'react';
 import { rowAt } from '../../../projection/znodes/znodes-state.ts';
 import type { ZnodesHead } from '../../../projection/znodes/znodes-view.ts';
-import { changeLook } from '../../../app/store/playground-store.ts';
+import { setUiState } from '../../../app/store/playground-store.ts';
 import { focusPartition } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelWords } from '../../context/use-panel-words.ts';
-import type { PanelDictionary } from '../../i18n/panel-words-en.ts';
-import { zxidText } from './znode-words.ts';
-import { ZnodeAbout } from './ZnodeAbout.tsx';
+import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
+import { zxidText } from './znode-text.ts';
+import { ZnodeDetails } from './ZnodeDetails.tsx';
 import { ZnodeTree } from './ZnodeTree.tsx';
 
 /** Shows one ZooKeeper server's tree, and subscribes only while it is mounted. */
 export function ZnodesPanel() {
   const { playground } = usePage();
-  const words = usePanelWords();
-  const host = usePlayground((state) => state.look.znodes.host ?? firstToAsk(state.view.quorum.servers));
+  const words = usePanelStrings();
+  const host = usePlayground((state) => state.look.znodes.host ?? defaultServer(state.view.quorum.servers));
   const chosen = usePlayground((state) => state.look.znodes.path);
   const partition = usePlayground(focusPartition);
   const znodes = usePlayground((state) => (state.znodes?.head.host === host ? state.znodes : null));
@@ -27,7 +27,7 @@ export function ZnodesPanel() {
   const path =
     chosen ??
     (partition === null ? '/controller' : `/brokers/topics/${partition.topic}/partitions/${partition.partition}/state`);
-  const choose = (to: string): void => changeLook(playground.store, { znodes: { host, path: to } });
+  const choose = (to: string): void => setUiState(playground.store, { znodes: { host, path: to } });
   return (
     <div className="znodes">
       <ServerPicks host={host} />
@@ -37,9 +37,9 @@ export function ZnodesPanel() {
         <p className="empty">{words.znodes.down(znodes.head.host)}</p>
       ) : (
         <>
-          <Level head={znodes.head} />
+          <SyncStatus head={znodes.head} />
           <ZnodeTree znodes={znodes} chosen={path} onChoose={choose} />
-          <ZnodeAbout head={znodes.head} path={path} row={rowAt(znodes, path)} onChoose={choose} />
+          <ZnodeDetails head={znodes.head} path={path} row={rowAt(znodes, path)} onChoose={choose} />
         </>
       )}
     </div>
@@ -47,13 +47,13 @@ export function ZnodesPanel() {
 }
 
 /** Returns the default server, preferring one that is up. */
-function firstToAsk(servers: readonly { readonly host: string; readonly process: string }[]): string | null {
+function defaultServer(servers: readonly { readonly host: string; readonly process: string }[]): string | null {
   return (servers.find(({ process }) => process === 'running' || process === 'paused') ?? servers[0])?.host ?? null;
 }
 
 function ServerPicks({ host }: { readonly host: string | null }) {
   const { playground } = usePage();
-  const words = usePanelWords();
+  const words = usePanelStrings();
   const servers = usePlayground((state) => state.view.quorum.servers);
   return (
     <div className="seg znode-servers" role="radiogroup" aria-label={words.znodes.servers}>
@@ -65,7 +65,7 @@ function ServerPicks({ host }: { readonly host: string | null }) {
           aria-checked={server.host === host}
           className={server.role === 'leading' ? 'leads' : undefined}
           onClick={() =>
-            changeLook(playground.store, { znodes: { ...playground.store.getState().look.znodes, host: server.host } })
+            setUiState(playground.store, { znodes: { ...playground.store.getState().look.znodes, host: server.host } })
           }
         >
           {server.host}
@@ -79,9 +79,9 @@ function ServerPicks({ host }: { readonly host: string | null }) {
 }
 
 /** Shows how far this server is behind the leader. */
-function Level({ head }: { readonly head: ZnodesHead }) {
-  const words = usePanelWords();
-  const { text, isStale } = levelOf(words, head);
+function SyncStatus({ head }: { readonly head: ZnodesHead }) {
+  const words = usePanelStrings();
+  const { text, isStale } = syncStatusOf(words, head);
   return (
     <p className={isStale ? 'znode-level stale' : 'znode-level'}>
       <span>{text}</span>
@@ -92,7 +92,7 @@ function Level({ head }: { readonly head: ZnodesHead }) {
   );
 }
 
-function levelOf(
+function syncStatusOf(
   { znodes }: PanelDictionary,
   { host, leader, isServing, lastZxid }: ZnodesHead,
 ): { readonly text: string; readonly isStale: boolean } {

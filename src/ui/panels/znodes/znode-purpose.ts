@@ -1,6 +1,6 @@
-import type { ZnodesWords } from '../../i18n/znodes-en.ts';
+import type { ZnodesStrings } from '../../i18n/znodes-en.ts';
 
-type Purpose = keyof ZnodesWords['purposes'];
+type Purpose = keyof ZnodesStrings['purposes'];
 
 /** Kafka's paths (kafka.zk.ZkData) and ZooKeeper's own. `*` matches one path segment. */
 const PATHS: Readonly<Record<string, Purpose>> = {
@@ -46,7 +46,7 @@ const PATHS: Readonly<Record<string, Purpose>> = {
 };
 
 /** The path segments that `*` replaces: a topic, broker, partition or notification. */
-const VARIABLE_PLACES = [
+const VARIABLE_SEGMENTS = [
   [2, /^\/(admin\/delete_topics|brokers\/ids|brokers\/topics|config\/\w+)\/./],
   [1, /^\/(isr_change|log_dir_event)_notification\/./],
   [4, /^\/brokers\/topics\/[^/]+\/partitions\/./],
@@ -57,6 +57,6 @@ export function purposeOf(path: string): Purpose {
   const known = PATHS[path];
   if (known !== undefined) return known;
   const names = path.split('/').slice(1);
-  for (const [place, pattern] of VARIABLE_PLACES) if (pattern.test(path)) names[place] = '*';
+  for (const [place, pattern] of VARIABLE_SEGMENTS) if (pattern.test(path)) names[place] = '*';
   return PATHS[`/${names.join('/')}`] ?? 'other';
 }

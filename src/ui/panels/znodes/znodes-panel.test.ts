@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { mapKeys } from '../../../engine/kernel/persistent-map.ts';
 import { newPlayer, playUntil } from '../../../runtime/in-process/player.ts';
 import { firstLook } from '../../../scenario/built-in/first-look.ts';
-import { briefsOf, briefText, formattedText } from '../../../projection/znodes/znode-text.ts';
-import { PARTITION_CHART, REPLICA_CHART } from '../../../projection/controller/controller-view.ts';
-import { layoutChart } from '../../layout/chart-layout.ts';
-import { panelWordsEn as en } from '../../i18n/panel-words-en.ts';
-import { panelWordsKo as ko } from '../../i18n/panel-words-ko.ts';
+import { truncationsOf, briefText, formattedText } from '../../../projection/znodes/znode-text.ts';
+import { PARTITION_TRANSITIONS, REPLICA_TRANSITIONS } from '../../../projection/controller/controller-view.ts';
+import { layoutStatechart } from '../../layout/statechart-layout.ts';
+import { panelStringsEn as en } from '../../i18n/panel-strings-en.ts';
+import { panelStringsKo as ko } from '../../i18n/panel-strings-ko.ts';
 import { purposeOf } from './znode-purpose.ts';
 import { committedTree } from '../../../engine/world/cluster-image.ts';
 
@@ -39,18 +39,20 @@ describe('znodes', () => {
     expect(briefText('{"controller_epoch":3,"isr":[1,2],"version":1,"leader":2}')).toBe(
       'leader 2, isr [1,2], controller_epoch 3',
     );
-    expect(briefsOf('leader 2, isr [1,2]')).toEqual(['leader 2, isr [1,2]', 'leader 2, …', 'leader …', '…']);
+    expect(truncationsOf('leader 2, isr [1,2]')).toEqual(['leader 2, isr [1,2]', 'leader 2, …', 'leader …', '…']);
   });
 
   test("keeps a partition's ISR and a topic's first replicas in a short summary", () => {
-    expect(briefsOf(briefText('{"leader":1,"leader_epoch":0,"isr":[1,2,3]}'))).toContain('leader 1, isr [1,2,3], …');
-    expect(briefsOf(briefText('{"partitions":{"0":[1,2],"1":[2,3]}}'))).toContain('partitions {0:[1,2],…');
+    expect(truncationsOf(briefText('{"leader":1,"leader_epoch":0,"isr":[1,2,3]}'))).toContain(
+      'leader 1, isr [1,2,3], …',
+    );
+    expect(truncationsOf(briefText('{"partitions":{"0":[1,2],"1":[2,3]}}'))).toContain('partitions {0:[1,2],…');
   });
 });
 
 test("lays out every state and transition of the engine's state machines without overlap", () => {
-  for (const chart of [PARTITION_CHART, REPLICA_CHART]) {
-    const layout = layoutChart<string>(chart, 292);
+  for (const chart of [PARTITION_TRANSITIONS, REPLICA_TRANSITIONS]) {
+    const layout = layoutStatechart<string>(chart, 292);
     expect(layout.states.map((state) => state.name)).toEqual(Object.keys(chart.states));
     expect(new Set(layout.states.map((state) => `${state.x} ${state.y}`)).size).toBe(layout.states.length);
     for (const state of layout.states) expect(state.x + state.width).toBeLessThanOrEqual(layout.width);

@@ -1,5 +1,5 @@
 import { isRetriable, type ErrorName } from '../../../protocol/errors.ts';
-import { memberFacts, retryUs, traceMember } from './ask-coordinator.ts';
+import { memberTraceFields, retryUs, traceMember } from './coordinator-requests.ts';
 import { changeMember, type Commit, type MemberWork } from '../state/group-member.ts';
 
 /**
@@ -7,31 +7,31 @@ import { changeMember, type Commit, type MemberWork } from '../state/group-membe
  * that the application sees.
  */
 export function failCommit(work: MemberWork, commit: Commit, error: ErrorName, thrown: string = error): void {
-  traceMember(work, { type: 'CommitFailed', ...memberFacts(work), error: thrown });
+  traceMember(work, { type: 'CommitFailed', ...memberTraceFields(work), error: thrown });
   endCommit(work, commit, error);
 }
 
 /** Reports a commit's result to the operation that waits for it. */
 export function endCommit(work: MemberWork, { by }: Commit, error: ErrorName | null): void {
   const { step, settings, nextAutoCommitUs, next } = work.state.group;
-  const isToRetry =
-    error !== null && (by === 'rebalance' && next !== null ? isToRetryBeforeRevocation(error) : isRetriable(error));
+  const shouldRetry =
+    error !== null && (by === 'rebalance' && next !== null ? shouldRetryBeforeRevocation(error) : isRetriable(error));
   switch (by) {
     case 'interval':
-      if (isToRetry && settings.autoCommitIntervalMs !== null)
+      if (shouldRetry && settings.autoCommitIntervalMs !== null)
         changeMember(work, { nextAutoCommitUs: Math.min(nextAutoCommitUs, retryUs(work, 0)) });
       return;
     case 'rebalance':
       if (step.type !== 'committing') return;
       // Retry until the rebalance timeout. The partitions are revoked even if the commit fails.
       changeMember(work, {
-        step: { ...step, state: isToRetry ? 'toSend' : 'done' },
-        notBeforeUs: isToRetry ? retryUs(work, 0) : 0,
+        step: { ...step, state: shouldRetry ? 'toSend' : 'done' },
+        notBeforeUs: shouldRetry ? retryUs(work, 0) : 0,
       });
       return;
     case 'application': {
       const { application } = work.state;
-      if (isToRetry) work.state.application = { ...application, commit: 'toSend', doneUs: retryUs(work, 0) };
+      if (shouldRetry) work.state.application = { ...application, commit: 'toSend', doneUs: retryUs(work, 0) };
       else work.state.application = { ...application, commit: error === null ? 'committed' : 'refused' };
       return;
     }
@@ -43,6 +43,6 @@ export function endCommit(work: MemberWork, { by }: Commit, error: ErrorName | n
  * (CommitRequestManager.autoCommitSyncBeforeRevocationWithRetries). A stale member epoch is retried, but a deleted
  * topic must not block the revocation.
  */
-function isToRetryBeforeRevocation(error: ErrorName): boolean {
+function shouldRetryBeforeRevocation(error: ErrorName): boolean {
   return error === 'STALE_MEMBER_EPOCH' || (isRetriable(error) && error !== 'UNKNOWN_TOPIC_OR_PARTITION');
 }

@@ -1,4 +1,4 @@
-import { changed } from '../../../kernel/mutable.ts';
+import { assignFields } from '../../../kernel/mutable.ts';
 import { mapGet, mapValues } from '../../../kernel/persistent-map.ts';
 import { msToUs } from '../../../kernel/units.ts';
 import { errorName, type ErrorName } from '../../../protocol/errors.ts';
@@ -11,7 +11,13 @@ import type { OffsetCommitResponse } from '../../../protocol/generated/offset-co
 import { partitionKey } from '../../assignors/assignor.ts';
 import { copyConsumed } from '../state/consumer-state.ts';
 import { putPartition } from '../state/put-partition.ts';
-import { askCoordinator, failConsumer, generationTag, memberFacts, traceMember } from './ask-coordinator.ts';
+import {
+  sendToCoordinator,
+  failConsumer,
+  generationTag,
+  memberTraceFields,
+  traceMember,
+} from './coordinator-requests.ts';
 import {
   changeMember,
   isSameGeneration,
@@ -20,7 +26,7 @@ import {
   type MemberWork,
 } from '../state/group-member.ts';
 import { endCommit, failCommit } from './commit-outcome.ts';
-import { loseCoordinator, onExpelled, requestRejoin } from './membership.ts';
+import { loseCoordinator, onGenerationLost, requestRejoin } from './membership.ts';
 
 /** Returns the position of each partition that has a valid one (SubscriptionState.allConsumed). */
 export function allConsumed(work: MemberWork): CommittedOffset[] {
@@ -43,7 +49,7 @@ export function sendCommit(
     // This is the exception that commitSync() throws and that an auto-commit logs.
     traceMember(work, {
       type: 'CommitFailed',
-      ...memberFacts(work),
+      ...memberTraceFields(work),
       error: state === 'UNJOINED' ? 'CommitFailedException' : 'RebalanceInProgressException',
     });
     return 'noGeneration';
@@ -59,7 +65,7 @@ export function sendCommit(
     groupInstanceId: settings.instanceId,
     topics: byTopic(offsets),
   });
-  askCoordinator(work, { api: 'OffsetCommit', body, tag });
+  sendToCoordinator(work, { api: 'OffsetCommit', body, tag });
   return 'sent';
 }
 
@@ -98,23 +104,23 @@ export function onCommitted(work: MemberWork, tag: string, response: OffsetCommi
   const commit = work.state.group.commits.find((each) => each.tag === tag);
   if (commit === undefined) return;
   changeMember(work, { commits: work.state.group.commits.filter((each) => each !== commit) });
-  const refused = response.topics.flatMap(({ partitions }) => partitions).find(({ errorCode }) => errorCode !== 0);
-  if (refused !== undefined) return onCommitRefused(work, commit, errorName(refused.errorCode));
+  const rejected = response.topics.flatMap(({ partitions }) => partitions).find(({ errorCode }) => errorCode !== 0);
+  if (rejected !== undefined) return onCommitRejected(work, commit, errorName(rejected.errorCode));
   for (const committed of commit.offsets) {
     const part = mapGet(work.state.partitions, partitionKey(committed));
-    if (part !== undefined) putPartition(work, changed(copyConsumed(part), { committed: committed.offset }));
+    if (part !== undefined) putPartition(work, assignFields(copyConsumed(part), { committed: committed.offset }));
   }
   traceMember(work, {
     type: 'PositionsCommitted',
     when: work.state.config.commit ?? 'auto',
-    ...memberFacts(work),
+    ...memberTraceFields(work),
     offsets: commit.offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset })),
   });
   endCommit(work, commit, null);
 }
 
 /** Handles a rejected commit (ConsumerCoordinator.OffsetCommitResponseHandler). */
-function onCommitRefused(work: MemberWork, commit: Commit, error: ErrorName): void {
+function onCommitRejected(work: MemberWork, commit: Commit, error: ErrorName): void {
   const { generation, state, next } = work.state.group;
   const isPresent = isSameGeneration(commit.generation, generation);
   if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR' || error === 'REQUEST_TIMED_OUT')
@@ -126,7 +132,7 @@ function onCommitRefused(work: MemberWork, commit: Commit, error: ErrorName): vo
   const isOut = error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION';
   // A member that is already rejoining does not need to reset its generation.
   const isExpelled = isOut && (isPresent || state !== 'PREPARING_REBALANCE');
-  if (isExpelled) onExpelled(work, error, 'OFFSET_COMMIT');
+  if (isExpelled) onGenerationLost(work, error, 'OFFSET_COMMIT');
   if (error === 'FENCED_INSTANCE_ID' && isPresent) return failConsumer(work, error);
   const thrown = isExpelled
     ? 'CommitFailedException'

@@ -1,5 +1,5 @@
-import { changed } from '../../../kernel/mutable.ts';
-import { mapGet, mapLeast, mapValues } from '../../../kernel/persistent-map.ts';
+import { assignFields } from '../../../kernel/mutable.ts';
+import { mapGet, mapMin, mapValues } from '../../../kernel/persistent-map.ts';
 import { errorName, isRetriable, type ErrorName } from '../../../protocol/errors.ts';
 import {
   offsetFetchRequest,
@@ -11,10 +11,10 @@ import type {
   OffsetFetchResponseOffsetFetchResponsePartitions,
 } from '../../../protocol/generated/offset-fetch-response.ts';
 import { copyConsumed, type ConsumedPartition } from '../state/consumer-state.ts';
-import { askCoordinator, failConsumer, retryUs } from './ask-coordinator.ts';
+import { sendToCoordinator, failConsumer, retryUs } from './coordinator-requests.ts';
 import type { MemberWork } from '../state/group-member.ts';
 import { loseCoordinator } from './membership.ts';
-import { takeEpoch } from '../../shared/client-network.ts';
+import { applySeenEpoch } from '../../shared/client-network.ts';
 import { partitionOf } from '../../shared/metadata.ts';
 import { putPartition } from '../state/put-partition.ts';
 
@@ -22,63 +22,64 @@ import { putPartition } from '../state/put-partition.ts';
  * Requests the group's committed offsets for newly assigned partitions
  * (ConsumerCoordinator.initWithCommittedOffsetsIfNeeded).
  */
-export function askCommittedOffsets(work: MemberWork): void {
+export function requestCommittedOffsets(work: MemberWork): void {
   const { nowUs } = work.scope.context;
   const { coordinator, settings } = work.state.group;
   const isDue = (part: ConsumedPartition): boolean => part.status === 'needsCommitted' && part.notBeforeUs <= nowUs;
-  if (coordinator.node === null || mapLeast(work.state.partitions, (part) => (isDue(part) ? 0 : Infinity)) > 0) return;
+  if (coordinator.node === null || mapMin(work.state.partitions, (part) => (isDue(part) ? 0 : Infinity)) > 0) return;
   const topics: (OffsetFetchRequestOffsetFetchRequestTopics & { partitionIndexes: number[] })[] = [];
   for (const part of mapValues(work.state.partitions)) {
     if (!isDue(part)) continue;
     const last = topics.find(({ name }) => name === part.topic);
     if (last === undefined) topics.push({ name: part.topic, partitionIndexes: [part.partition] });
     else last.partitionIndexes.push(part.partition);
-    putPartition(work, changed(copyConsumed(part), { status: 'askingCommitted' }));
+    putPartition(work, assignFields(copyConsumed(part), { status: 'askingCommitted' }));
   }
   // Wait for the offsets of undecided transactions.
   const body = offsetFetchRequest({
     groups: [offsetFetchRequestOffsetFetchRequestGroup({ groupId: settings.groupId, topics })],
     requireStable: true,
   });
-  askCoordinator(work, { api: 'OffsetFetch', body, tag: 'committed' });
+  sendToCoordinator(work, { api: 'OffsetFetch', body, tag: 'committed' });
 }
 
 export function onCommittedOffsets(work: MemberWork, response: OffsetFetchResponse): void {
   const group = response.groups.find(({ groupId }) => groupId === work.state.group.settings.groupId);
   const error = errorName(group?.errorCode ?? response.errorCode);
   if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR') return loseCoordinator(work, error);
-  if (error !== 'NONE') return isRetriable(error) ? askAgain(work) : failConsumer(work, error);
+  if (error !== 'NONE') return isRetriable(error) ? scheduleRetry(work) : failConsumer(work, error);
   for (const topic of group?.topics ?? []) {
-    for (const answer of topic.partitions) {
-      const part = mapGet(work.state.partitions, `${topic.name}-${answer.partitionIndex}`);
-      if (part?.status === 'askingCommitted') onCommittedOffset(work, part, answer);
+    for (const partitionResponse of topic.partitions) {
+      const part = mapGet(work.state.partitions, `${topic.name}-${partitionResponse.partitionIndex}`);
+      if (part?.status === 'askingCommitted') onCommittedOffset(work, part, partitionResponse);
     }
   }
 }
 
-function askAgain(work: MemberWork): void {
+function scheduleRetry(work: MemberWork): void {
   for (const part of mapValues(work.state.partitions))
     if (part.status === 'askingCommitted')
-      putPartition(work, changed(copyConsumed(part), { status: 'needsCommitted', notBeforeUs: retryUs(work, 0) }));
+      putPartition(work, assignFields(copyConsumed(part), { status: 'needsCommitted', notBeforeUs: retryUs(work, 0) }));
 }
 
 function onCommittedOffset(
   work: MemberWork,
   part: ConsumedPartition,
-  answer: OffsetFetchResponseOffsetFetchResponsePartitions,
+  partitionResponse: OffsetFetchResponseOffsetFetchResponsePartitions,
 ): void {
-  const error: ErrorName = errorName(answer.errorCode);
-  if (error !== 'NONE') return isRetriable(error) ? askAgain(work) : failConsumer(work, error);
+  const error: ErrorName = errorName(partitionResponse.errorCode);
+  if (error !== 'NONE') return isRetriable(error) ? scheduleRetry(work) : failConsumer(work, error);
   // The group has no committed offset, so the reset policy applies.
-  if (answer.committedOffset < 0) return putPartition(work, changed(copyConsumed(part), { status: 'needsOffset' }));
+  if (partitionResponse.committedOffset < 0)
+    return putPartition(work, assignFields(copyConsumed(part), { status: 'needsOffset' }));
   const { topic, partition } = part;
-  const { committedOffset: offset, committedLeaderEpoch: epoch } = answer;
+  const { committedOffset: offset, committedLeaderEpoch: epoch } = partitionResponse;
   // Record the epoch, because an older leader would not know it and its response would reset the position.
-  takeEpoch(work, { topic, partition, leaderEpoch: epoch });
+  applySeenEpoch(work, { topic, partition, leaderEpoch: epoch });
   const leaderEpoch = partitionOf(work.state.metadata, topic, partition)?.leaderEpoch ?? -1;
   putPartition(
     work,
-    changed(copyConsumed(part), {
+    assignFields(copyConsumed(part), {
       // The log may have been truncated below the committed offset (KIP-320).
       status: epoch >= 0 ? 'needsValidation' : 'fetching',
       position: offset,

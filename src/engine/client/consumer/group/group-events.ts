@@ -3,13 +3,13 @@ import type { ResponseFrame } from '../../../protocol/wire.ts';
 import type { RequestEvent } from '../../shared/client-network.ts';
 import { COORDINATOR_TAG, onCoordinatorFound, onCoordinatorNotFound } from '../state/coordinator-lookup.ts';
 import { onCommittedOffsets } from './committed-offsets.ts';
-import { memberFacts, traceMember } from './ask-coordinator.ts';
+import { memberTraceFields, traceMember } from './coordinator-requests.ts';
 import { onCommitted } from './commits.ts';
 import { changeMember, type MemberWork } from '../state/group-member.ts';
 import { nextHeartbeatWorkUs, onHeartbeat, renewSession } from './heartbeats.ts';
 import { onJoined, onSynced } from './join-group.ts';
 import { loseCoordinator } from './membership.ts';
-import { isOfNextGeneration, onNextHeartbeat } from './next-generation.ts';
+import { usesConsumerProtocol, onConsumerGroupHeartbeatResponse } from './consumer-membership.ts';
 import { nextCoordinatorWorkUs } from './poll-coordinator.ts';
 
 /** Handles a group-related response. Returns false for any other response. */
@@ -20,7 +20,7 @@ export function onGroupResponse(work: MemberWork, tag: string, frame: ResponseFr
       changeMember(work, { coordinator });
       if (coordinator.node !== null) {
         renewSession(work);
-        traceMember(work, { type: 'CoordinatorFound', ...memberFacts(work), host: coordinator.node.host });
+        traceMember(work, { type: 'CoordinatorFound', ...memberTraceFields(work), host: coordinator.node.host });
       }
       return true;
     }
@@ -40,7 +40,7 @@ export function onGroupResponse(work: MemberWork, tag: string, frame: ResponseFr
       onCommittedOffsets(work, frame.body);
       return true;
     case 'ConsumerGroupHeartbeat':
-      if (isOfNextGeneration(work)) onNextHeartbeat(work, tag, frame.body);
+      if (usesConsumerProtocol(work)) onConsumerGroupHeartbeatResponse(work, tag, frame.body);
       return true;
     case 'LeaveGroup':
       return true;

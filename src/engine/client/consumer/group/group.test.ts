@@ -58,7 +58,7 @@ function traced<Type extends ClientTrace['type']>(
   return cluster.events.flatMap(({ event }) => (isWanted(event) ? [event] : []));
 }
 
-function asked<Api extends keyof RequestBodies>(cluster: Cluster, api: Api): RequestBodies[Api][] {
+function sentBodies<Api extends keyof RequestBodies>(cluster: Cluster, api: Api): RequestBodies[Api][] {
   return cluster.requests.flatMap(({ frame }) => (frame.api === api ? [frame.body as RequestBodies[Api]] : []));
 }
 
@@ -66,7 +66,7 @@ function consumed(cluster: Cluster): string[] {
   return traced(cluster, 'RecordsConsumed').flatMap((event) => event.values);
 }
 
-function another(memberId: string, owned: readonly { topic: string; partition: number }[] = []) {
+function otherMember(memberId: string, owned: readonly { topic: string; partition: number }[] = []) {
   const metadata = encodeSubscription('range', { topics: [TOPIC], owned, generation: -1, rackId: '', last: null });
   return { memberId, groupInstanceId: null, metadata };
 }
@@ -76,7 +76,7 @@ describe('joining', () => {
     const { cluster } = start(brokersWith([['a', 'b', 'c'], ['x']]), {
       coordinator: ({ committed }) => void committed.set(`${TOPIC}-0`, 2),
     });
-    expect(asked(cluster, 'JoinGroup').map(({ memberId }) => memberId)).toEqual(['', 'member-1']);
+    expect(sentBodies(cluster, 'JoinGroup').map(({ memberId }) => memberId)).toEqual(['', 'member-1']);
     expect(traced(cluster, 'PartitionsAssigned')).toMatchObject([
       { generation: 1, partitions: ['orders-0', 'orders-1'] },
     ]);
@@ -95,7 +95,7 @@ describe('joining', () => {
     const { cluster } = start(brokers, {
       coordinator: (it) => void Object.assign(it, { committedEpoch: 1 }).committed.set(`${TOPIC}-0`, 3),
     });
-    expect(asked(cluster, 'OffsetForLeaderEpoch')).toEqual([]);
+    expect(sentBodies(cluster, 'OffsetForLeaderEpoch')).toEqual([]);
     Object.assign(partition, { leader: 2, leaderEpoch: 1, epochEnd: null });
     appendValues(partition, ['c', 'd']);
     cluster.runUntilMs(3000);
@@ -105,11 +105,11 @@ describe('joining', () => {
   test('the leader assigns partitions to all members and reassigns when the topic grows', () => {
     const brokers = brokersWith([[], [], [], []]);
     const { cluster } = start(brokers, {
-      coordinator: (it) => void it.others.push(another('member-2')),
+      coordinator: (it) => void it.others.push(otherMember('member-2')),
       configs: { 'metadata.max.age.ms': '2000' },
     });
     const given = (at: number) =>
-      asked(cluster, 'SyncGroup')[at]?.assignments.map((each) =>
+      sentBodies(cluster, 'SyncGroup')[at]?.assignments.map((each) =>
         decodeAssignment(each.assignment).map(({ partition }) => partition),
       );
     expect(given(0)).toEqual([
@@ -122,7 +122,7 @@ describe('joining', () => {
       [0, 1, 2],
       [3, 4],
     ]);
-    expect(asked(cluster, 'JoinGroup').at(-1)?.reason).toBe('cached metadata has changed');
+    expect(sentBodies(cluster, 'JoinGroup').at(-1)?.reason).toBe('cached metadata has changed');
   });
 
   test('a follower receives its assignment through SyncGroup', () => {
@@ -130,7 +130,7 @@ describe('joining', () => {
     const { cluster } = start(brokersWith([['a'], ['x']]), {
       coordinator: (it) => void Object.assign(it, { leader: 'member-0', assignment }),
     });
-    expect(asked(cluster, 'SyncGroup')).toMatchObject([{ assignments: [], protocolName: 'range' }]);
+    expect(sentBodies(cluster, 'SyncGroup')).toMatchObject([{ assignments: [], protocolName: 'range' }]);
     expect(consumed(cluster)).toEqual(['x']);
   });
 });
@@ -143,7 +143,7 @@ describe('rebalances', () => {
   test('eager: commits and revokes all partitions before rejoining', () => {
     const { cluster, coordinator } = start(brokersWith([['a', 'b'], ['x']]));
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
-    coordinator.others.push(another('member-2'));
+    coordinator.others.push(otherMember('member-2'));
     cluster.runUntilMs(5000);
     const order = cluster.events.map(({ event }) => event.type).filter((type) => /^(Positions|Partitions)/.test(type));
     expect(order).toEqual(['PartitionsAssigned', 'PositionsCommitted', 'PartitionsRevoked', 'PartitionsAssigned']);
@@ -157,7 +157,7 @@ describe('rebalances', () => {
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
     coordinator.commitAfterUs = 3_000_000;
     cluster.runUntilMs(4000);
-    expect(asked(cluster, 'OffsetCommit')).toHaveLength(1);
+    expect(sentBodies(cluster, 'OffsetCommit')).toHaveLength(1);
     expect(traced(cluster, 'PartitionsRevoked')).toEqual([]);
     appendValues(brokers.partitions[0] as TestPartition, ['c']);
     cluster.runUntilMs(5500);
@@ -170,7 +170,7 @@ describe('rebalances', () => {
     const brokers = brokersWith([['a'], ['x']]);
     const { cluster, coordinator } = start(brokers, { configs: cooperative });
     coordinator.errors.Heartbeat = ['REBALANCE_IN_PROGRESS'];
-    coordinator.others.push(another('member-2'));
+    coordinator.others.push(otherMember('member-2'));
     coordinator.joinAfterUs = 2_000_000;
     cluster.runUntilMs(3500);
     expect(cluster.state().group?.state).toBe('PREPARING_REBALANCE');
@@ -180,7 +180,7 @@ describe('rebalances', () => {
     expect(traced(cluster, 'PartitionsRevoked')).toEqual([]);
     cluster.runUntilMs(10_000);
     expect(traced(cluster, 'PartitionsRevoked')).toMatchObject([{ partitions: ['orders-1'] }]);
-    expect(asked(cluster, 'JoinGroup').at(-1)?.reason).toBe('need to revoke partitions and re-join');
+    expect(sentBodies(cluster, 'JoinGroup').at(-1)?.reason).toBe('need to revoke partitions and re-join');
   });
 
   test.each(['member-1', 'member-0'])(
@@ -198,7 +198,7 @@ describe('rebalances', () => {
       expect(consumed(cluster)).toEqual(['a', 'b']);
       expect(cluster.requests.at(-1)?.frame.api).toBe('JoinGroup');
       cluster.runUntilMs(21_000);
-      expect(asked(cluster, 'SyncGroup')).toHaveLength(2);
+      expect(sentBodies(cluster, 'SyncGroup')).toHaveLength(2);
       expect(cluster.state().group).toMatchObject({ state: 'STABLE', generation: { id: 2 } });
     },
   );
@@ -208,7 +208,7 @@ describe('liveness', () => {
   test('sends heartbeats while processing and leaves after max.poll.interval.ms', () => {
     const configs = { 'max.poll.interval.ms': '10000', 'heartbeat.interval.ms': '1000' };
     const { cluster } = start(brokersWith([['a', 'b']]), { configs, processingMs: 8000, untilMs: 8000 });
-    expect(asked(cluster, 'Heartbeat').length).toBeGreaterThan(5);
+    expect(sentBodies(cluster, 'Heartbeat').length).toBeGreaterThan(5);
     expect(traced(cluster, 'GroupLeft')).toEqual([]);
     cluster.runUntilMs(11_000);
     expect(traced(cluster, 'GroupLeft')).toMatchObject([{ reason: 'consumer poll timeout has expired.' }]);
@@ -262,7 +262,7 @@ describe('liveness', () => {
     const { cluster, coordinator } = start(brokersWith([['a']]), { configs: { 'heartbeat.interval.ms': '500' } });
     coordinator.nodeId = 2;
     cluster.runUntilMs(4000);
-    expect(asked(cluster, 'FindCoordinator')).toHaveLength(2);
+    expect(sentBodies(cluster, 'FindCoordinator')).toHaveLength(2);
     cluster.kill(2);
     coordinator.nodeId = 1;
     cluster.runUntilMs(6000);
@@ -278,7 +278,7 @@ describe('liveness', () => {
     expect(traced(cluster, 'GenerationLost')).toMatchObject([{ error, generation: 1 }]);
     expect(traced(cluster, 'PartitionsLost')).toHaveLength(1);
     expect(cluster.state().group?.generation.id).toBe(2);
-    expect(asked(cluster, 'JoinGroup')[2]?.memberId).toBe(error === 'ILLEGAL_GENERATION' ? 'member-1' : '');
+    expect(sentBodies(cluster, 'JoinGroup')[2]?.memberId).toBe(error === 'ILLEGAL_GENERATION' ? 'member-1' : '');
   });
 
   test('exits when its instance id is fenced', () => {
@@ -308,7 +308,7 @@ describe('commits and shutdown', () => {
     cluster.terminate();
     cluster.runUntilMs(3000);
     expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(2);
-    expect(asked(cluster, 'LeaveGroup')).toMatchObject([{ members: [{ memberId: 'member-1' }] }]);
+    expect(sentBodies(cluster, 'LeaveGroup')).toMatchObject([{ members: [{ memberId: 'member-1' }] }]);
     expect(cluster.exits).toEqual([{ code: 143, reason: 'SIGTERM' }]);
   });
 
@@ -347,10 +347,10 @@ describe('commits and shutdown', () => {
 
   test('a static member exits without sending LeaveGroup', () => {
     const { cluster } = start(brokersWith([['a']]), { configs: { 'group.instance.id': 'i1' } });
-    expect(asked(cluster, 'JoinGroup')).toMatchObject([{ memberId: '', groupInstanceId: 'i1' }]);
+    expect(sentBodies(cluster, 'JoinGroup')).toMatchObject([{ memberId: '', groupInstanceId: 'i1' }]);
     cluster.terminate();
     cluster.runUntilMs(3000);
-    expect(asked(cluster, 'LeaveGroup')).toEqual([]);
+    expect(sentBodies(cluster, 'LeaveGroup')).toEqual([]);
     expect(cluster.exits).toHaveLength(1);
   });
 });

@@ -3,18 +3,18 @@ import { errorName, type ErrorName } from '../../../protocol/errors.ts';
 import { heartbeatRequest } from '../../../protocol/generated/heartbeat-request.ts';
 import type { HeartbeatResponse } from '../../../protocol/generated/heartbeat-response.ts';
 import { lookUpCoordinator, nextLookupUs } from '../state/coordinator-lookup.ts';
-import { askCoordinator, failConsumer, generationTag, retryUs } from './ask-coordinator.ts';
+import { sendToCoordinator, failConsumer, generationTag, retryUs } from './coordinator-requests.ts';
 import { changeMember, hasJoined, type GroupMember, type MemberWork } from '../state/group-member.ts';
 import { leaveGroup } from './leave-group.ts';
-import { loseCoordinator, onExpelled, requestRejoin } from './membership.ts';
-import { isOfNextGeneration, keepMembership, nextMembershipWorkUs } from './next-generation.ts';
+import { loseCoordinator, onGenerationLost, requestRejoin } from './membership.ts';
+import { usesConsumerProtocol, runMembership, nextMembershipWorkUs } from './consumer-membership.ts';
 
 /**
  * Does the work of AbstractCoordinator's heartbeat thread, independently of the application. It sends heartbeats, drops
  * an unresponsive coordinator and leaves the group once `max.poll.interval.ms` is exceeded.
  */
-export function keepHeartbeats(work: MemberWork): void {
-  if (isOfNextGeneration(work)) return keepMembership(work);
+export function runHeartbeats(work: MemberWork): void {
+  if (usesConsumerProtocol(work)) return runMembership(work);
   const { group } = work.state;
   const { nowUs } = work.scope.context;
   if (!hasJoined(group) || nextHeartbeatWorkUs(work) > nowUs) return;
@@ -32,7 +32,7 @@ function pollEndUs({ state }: MemberWork): InstantUs {
 }
 
 export function nextHeartbeatWorkUs(work: MemberWork): InstantUs {
-  if (isOfNextGeneration(work)) return nextMembershipWorkUs(work);
+  if (usesConsumerProtocol(work)) return nextMembershipWorkUs(work);
   const { group } = work.state;
   if (!hasJoined(group)) return Infinity;
   if (group.coordinator.node === null) return nextLookupUs(group.coordinator);
@@ -47,7 +47,7 @@ function sendHeartbeat(work: MemberWork, { settings, generation, heartbeats }: G
     memberId: generation.memberId,
     groupInstanceId: instanceId,
   });
-  askCoordinator(work, { api: 'Heartbeat', body, tag: generationTag(generation) });
+  sendToCoordinator(work, { api: 'Heartbeat', body, tag: generationTag(generation) });
   changeMember(work, { heartbeats: { ...heartbeats, nextUs: work.scope.context.nowUs + msToUs(heartbeatIntervalMs) } });
 }
 
@@ -89,14 +89,14 @@ export function onHeartbeat(work: MemberWork, tag: string, response: HeartbeatRe
     loseCoordinator(work, error);
     return failHeartbeat(work);
   }
-  if (!isAboutGeneration(error)) return failConsumer(work, error);
+  if (!isGenerationError(error)) return failConsumer(work, error);
   // Ignore an error for an older generation.
   if (tag !== generationTag(generation)) return renewSession(work);
-  onExpelled(work, error, 'HEARTBEAT');
+  onGenerationLost(work, error, 'HEARTBEAT');
   if (error === 'FENCED_INSTANCE_ID') failConsumer(work, error);
 }
 
-function isAboutGeneration(error: ErrorName): boolean {
+function isGenerationError(error: ErrorName): boolean {
   return error === 'ILLEGAL_GENERATION' || error === 'UNKNOWN_MEMBER_ID' || error === 'FENCED_INSTANCE_ID';
 }
 

@@ -11,11 +11,17 @@ import type { Subscription } from '../../assignors/assignor.ts';
 import { ASSIGNORS } from '../../assignors/assignors.ts';
 import { wantTopic } from '../../shared/metadata.ts';
 import { subscribedTopics } from '../state/subscription.ts';
-import { askCoordinator, failConsumer, generationTag, memberFacts, traceMember } from './ask-coordinator.ts';
+import {
+  sendToCoordinator,
+  failConsumer,
+  generationTag,
+  memberTraceFields,
+  traceMember,
+} from './coordinator-requests.ts';
 import { decodeSubscription, encodeAssignment, encodeSubscription } from '../state/consumer-protocol.ts';
-import { changeMember, enter, type MemberWork } from '../state/group-member.ts';
+import { changeMember, transitionMemberTo, type MemberWork } from '../state/group-member.ts';
 import { beginHeartbeats } from './heartbeats.ts';
-import { loseCoordinator, onExpelled, requestRejoin, retryRebalance } from './membership.ts';
+import { loseCoordinator, onGenerationLost, requestRejoin, retryRebalance } from './membership.ts';
 import { ownedPartitions } from './partitions.ts';
 
 const PROTOCOL_TYPE = 'consumer';
@@ -28,7 +34,7 @@ const JOIN_LAPSE_MS = 5000;
  */
 export function sendJoinGroup(work: MemberWork): void {
   const { settings, generation, rejoinReason, lastAssignment } = work.state.group;
-  enter(work, 'PREPARING_REBALANCE');
+  transitionMemberTo(work, 'PREPARING_REBALANCE');
   changeMember(work, { step: { type: 'joining' } });
   const own = {
     topics: subscribedTopics(work.state.config),
@@ -49,8 +55,8 @@ export function sendJoinGroup(work: MemberWork): void {
     reason: rejoinReason ?? '',
   });
   const timeoutMs = Math.max(work.state.settings.requestTimeoutMs, settings.maxPollIntervalMs + JOIN_LAPSE_MS);
-  askCoordinator(work, { api: 'JoinGroup', body, tag: generationTag(generation), timeoutMs });
-  traceMember(work, { type: 'GroupJoining', ...memberFacts(work), reason: rejoinReason ?? '' });
+  sendToCoordinator(work, { api: 'JoinGroup', body, tag: generationTag(generation), timeoutMs });
+  traceMember(work, { type: 'GroupJoining', ...memberTraceFields(work), reason: rejoinReason ?? '' });
 }
 
 export function onJoined(work: MemberWork, answer: JoinGroupResponse): void {
@@ -59,8 +65,8 @@ export function onJoined(work: MemberWork, answer: JoinGroupResponse): void {
   // application is processing.
   if (work.state.application.status === 'processing') return changeMember(work, { step: { type: 'answered', answer } });
   const error = errorName(answer.errorCode);
-  if (error !== 'NONE') return onJoinRefused(work, error, answer.memberId);
-  enter(work, 'COMPLETING_REBALANCE');
+  if (error !== 'NONE') return onJoinRejected(work, error, answer.memberId);
+  transitionMemberTo(work, 'COMPLETING_REBALANCE');
   const isLeader = answer.leader === answer.memberId;
   changeMember(work, {
     generation: { id: answer.generationId, memberId: answer.memberId, protocol: answer.protocolName },
@@ -68,7 +74,7 @@ export function onJoined(work: MemberWork, answer: JoinGroupResponse): void {
   beginHeartbeats(work);
   traceMember(work, {
     type: 'GenerationJoined',
-    ...memberFacts(work),
+    ...memberTraceFields(work),
     isLeader,
     protocol: answer.protocolName ?? '',
     memberCount: answer.members.length,
@@ -81,14 +87,14 @@ export function onJoined(work: MemberWork, answer: JoinGroupResponse): void {
   assignAsLeader(work);
 }
 
-function onJoinRefused(work: MemberWork, error: ErrorName, memberId: string): void {
+function onJoinRejected(work: MemberWork, error: ErrorName, memberId: string): void {
   switch (error) {
     case 'MEMBER_ID_REQUIRED':
       changeMember(work, { generation: { id: -1, memberId, protocol: null } });
       requestRejoin(work, `need to re-join with the given member-id: ${memberId}`);
       return retryRebalance(work, error, 'atOnce');
     case 'UNKNOWN_MEMBER_ID':
-      onExpelled(work, error, 'JOIN_GROUP');
+      onGenerationLost(work, error, 'JOIN_GROUP');
       return retryRebalance(work, error, 'atOnce');
     case 'REBALANCE_IN_PROGRESS':
       return retryRebalance(work, error, 'atOnce');
@@ -138,18 +144,18 @@ function sendSyncGroup(work: MemberWork, assignments: readonly SyncGroupRequestS
     protocolName: generation.protocol,
     assignments,
   });
-  askCoordinator(work, { api: 'SyncGroup', body, tag: generationTag(generation) });
+  sendToCoordinator(work, { api: 'SyncGroup', body, tag: generationTag(generation) });
 }
 
 export function onSynced(work: MemberWork, { errorCode, assignment }: SyncGroupResponse): void {
   if (work.state.group.step.type !== 'syncing') return;
   const error = errorName(errorCode);
   if (error === 'NONE') {
-    enter(work, 'STABLE');
+    transitionMemberTo(work, 'STABLE');
     return changeMember(work, { step: { type: 'synced', assignment }, rejoinReason: null });
   }
   if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR') return loseCoordinator(work, error);
-  if (error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION') onExpelled(work, error, 'SYNC_GROUP');
+  if (error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION') onGenerationLost(work, error, 'SYNC_GROUP');
   else if (error !== 'REBALANCE_IN_PROGRESS') return failConsumer(work, error);
   retryRebalance(work, error, 'atOnce');
 }

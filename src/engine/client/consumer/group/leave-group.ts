@@ -1,24 +1,24 @@
 import { leaveGroupRequest, leaveGroupRequestMemberIdentity } from '../../../protocol/generated/leave-group-request.ts';
-import { askCoordinator, generationTag, memberFacts, traceMember } from './ask-coordinator.ts';
+import { sendToCoordinator, generationTag, memberTraceFields, traceMember } from './coordinator-requests.ts';
 import type { MemberWork } from '../state/group-member.ts';
 import { resetGeneration } from './membership.ts';
-import { isOfNextGeneration, leaveNextGroup } from './next-generation.ts';
+import { usesConsumerProtocol, sendLeaveHeartbeat } from './consumer-membership.ts';
 
 /**
  * Sends LeaveGroup for a dynamic member, so that the others need not wait for its session to expire. A static member
  * keeps its assignment until then (AbstractCoordinator.maybeLeaveGroup, KIP-345).
  */
 export function leaveGroup(work: MemberWork, reason: string): void {
-  if (isOfNextGeneration(work)) return leaveNextGroup(work, reason);
+  if (usesConsumerProtocol(work)) return sendLeaveHeartbeat(work, reason);
   const { settings, coordinator, state, generation } = work.state.group;
   if (settings.instanceId === null && coordinator.node !== null && state !== 'UNJOINED' && generation.memberId !== '') {
     const members = [leaveGroupRequestMemberIdentity({ memberId: generation.memberId, reason })];
-    askCoordinator(work, {
+    sendToCoordinator(work, {
       api: 'LeaveGroup',
       body: leaveGroupRequest({ groupId: settings.groupId, members }),
       tag: generationTag(generation),
     });
-    traceMember(work, { type: 'GroupLeft', ...memberFacts(work), reason });
+    traceMember(work, { type: 'GroupLeft', ...memberTraceFields(work), reason });
   }
   resetGeneration(work, 'consumer pro-actively leaving the group', 'forgetMemberId');
 }

@@ -1,28 +1,28 @@
-import { changed } from '../../../kernel/mutable.ts';
+import { assignFields } from '../../../kernel/mutable.ts';
 import { mapValues } from '../../../kernel/persistent-map.ts';
 import { msToUs } from '../../../kernel/units.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
-import { forgetCoordinator } from '../state/coordinator-lookup.ts';
+import { markCoordinatorUnknown } from '../state/coordinator-lookup.ts';
 import { copyConsumed } from '../state/consumer-state.ts';
 import { putPartition } from '../state/put-partition.ts';
-import { memberFacts, retryUs, traceMember } from './ask-coordinator.ts';
+import { memberTraceFields, retryUs, traceMember } from './coordinator-requests.ts';
 import { failCommit } from './commit-outcome.ts';
-import { changeMember, enter, NO_GENERATION, type MemberWork } from '../state/group-member.ts';
+import { changeMember, transitionMemberTo, NO_GENERATION, type MemberWork } from '../state/group-member.ts';
 
 /** Makes the next poll() rejoin the group (AbstractCoordinator.requestRejoin). */
 export function requestRejoin(work: MemberWork, reason: string): void {
   changeMember(work, { rejoinReason: reason });
 }
 
-export type MemberIdAfterwards = 'keepMemberId' | 'forgetMemberId';
+export type MemberIdPolicy = 'keepMemberId' | 'forgetMemberId';
 
 /**
  * Resets the generation and requests a rejoin (AbstractCoordinator.resetStateAndRejoin). The next poll() reports any
  * owned partitions as lost, because other members may own them by now.
  */
-export function resetGeneration(work: MemberWork, reason: string, memberId: MemberIdAfterwards): void {
+export function resetGeneration(work: MemberWork, reason: string, memberId: MemberIdPolicy): void {
   const { generation } = work.state.group;
-  enter(work, 'UNJOINED');
+  transitionMemberTo(work, 'UNJOINED');
   changeMember(work, {
     generation: memberId === 'forgetMemberId' ? NO_GENERATION : { ...NO_GENERATION, memberId: generation.memberId },
     rejoinReason: reason,
@@ -31,9 +31,9 @@ export function resetGeneration(work: MemberWork, reason: string, memberId: Memb
 }
 
 /** Handles an error that means that the member or its generation is no longer valid. */
-export function onExpelled(work: MemberWork, error: ErrorName, api: string): void {
+export function onGenerationLost(work: MemberWork, error: ErrorName, api: string): void {
   const reason = `encountered ${error} from ${api} response`;
-  traceMember(work, { type: 'GenerationLost', ...memberFacts(work), error });
+  traceMember(work, { type: 'GenerationLost', ...memberTraceFields(work), error });
   resetGeneration(work, reason, error === 'ILLEGAL_GENERATION' ? 'keepMemberId' : 'forgetMemberId');
 }
 
@@ -54,14 +54,14 @@ export function loseCoordinator(work: MemberWork, error: ErrorName): void {
   const { coordinator, commits, step, next } = work.state.group;
   if (coordinator.node === null) return;
   changeMember(work, {
-    coordinator: forgetCoordinator(work, coordinator),
+    coordinator: markCoordinatorUnknown(work, coordinator),
     commits: [],
-    next: next === null ? null : { ...next, isAsking: false, tells: 'all' },
+    next: next === null ? null : { ...next, isHeartbeatInFlight: false, tells: 'all' },
   });
   if (step.type === 'joining' || step.type === 'answered' || step.type === 'syncing')
     retryRebalance(work, error, 'afterBackoff');
   for (const commit of commits) failCommit(work, commit, error);
   for (const part of mapValues(work.state.partitions))
     if (part.status === 'askingCommitted')
-      putPartition(work, changed(copyConsumed(part), { status: 'needsCommitted', notBeforeUs: retryUs(work, 0) }));
+      putPartition(work, assignFields(copyConsumed(part), { status: 'needsCommitted', notBeforeUs: retryUs(work, 0) }));
 }

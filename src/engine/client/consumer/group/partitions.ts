@@ -1,10 +1,10 @@
-import { changed } from '../../../kernel/mutable.ts';
+import { assignFields } from '../../../kernel/mutable.ts';
 import { mapDelete, mapGet, mapValues } from '../../../kernel/persistent-map.ts';
 import { partitionKey, type TopicPartition } from '../../assignors/assignor.ts';
-import { worksOnRecords } from '../state/application-state.ts';
+import { simulatesProcessing } from '../state/application-state.ts';
 import { newPartition } from '../state/consumer-state.ts';
 import { putPartition } from '../state/put-partition.ts';
-import { memberFacts, traceMember } from './ask-coordinator.ts';
+import { memberTraceFields, traceMember } from './coordinator-requests.ts';
 import type { MemberWork } from '../state/group-member.ts';
 
 /** Returns the assigned partitions (SubscriptionState.assignedPartitions). */
@@ -16,7 +16,7 @@ export function ownedPartitions(work: MemberWork): TopicPartition[] {
  * Removes partitions that were `revoked` in a rebalance or `lost` with the membership. Lost partitions may already have
  * a new owner.
  */
-export function giveUpPartitions(
+export function releasePartitions(
   work: MemberWork,
   partitions: readonly TopicPartition[],
   how: 'revoked' | 'lost',
@@ -29,7 +29,7 @@ export function giveUpPartitions(
   }
   traceMember(work, {
     type: how === 'revoked' ? 'PartitionsRevoked' : 'PartitionsLost',
-    ...memberFacts(work),
+    ...memberTraceFields(work),
     partitions: partitions.map(partitionKey),
   });
 }
@@ -38,15 +38,15 @@ export function giveUpPartitions(
  * Adds newly assigned partitions, which start at the committed offsets, and leaves existing ones unchanged
  * (SubscriptionState.assignFromSubscribed).
  */
-export function takePartitions(work: MemberWork, partitions: readonly TopicPartition[]): void {
+export function addAssignedPartitions(work: MemberWork, partitions: readonly TopicPartition[]): void {
   const { isPaused } = work.state.application;
   const added = partitions.filter((partition) => mapGet(work.state.partitions, partitionKey(partition)) === undefined);
   for (const partition of added)
-    putPartition(work, changed(newPartition(partition, 'needsCommitted'), { paused: isPaused }));
-  const works = worksOnRecords(work.state.config, true);
+    putPartition(work, assignFields(newPartition(partition, 'needsCommitted'), { paused: isPaused }));
+  const works = simulatesProcessing(work.state.config, true);
   traceMember(work, {
     type: 'PartitionsAssigned',
-    ...memberFacts(work),
+    ...memberTraceFields(work),
     partitions: partitions.map(partitionKey),
     added: added.map(partitionKey),
     works,

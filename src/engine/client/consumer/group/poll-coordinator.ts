@@ -2,14 +2,14 @@ import { mapGet } from '../../../kernel/persistent-map.ts';
 import { msToUs, type InstantUs } from '../../../kernel/units.ts';
 import { partitionKey } from '../../assignors/assignor.ts';
 import { lookUpCoordinator, nextLookupUs } from '../state/coordinator-lookup.ts';
-import { failConsumer } from './ask-coordinator.ts';
+import { failConsumer } from './coordinator-requests.ts';
 import { maybeAutoCommit, sendCommit } from './commits.ts';
 import { decodeAssignment } from '../state/consumer-protocol.ts';
 import { changeMember, type GroupMember, type MemberWork } from '../state/group-member.ts';
 import { assignAsLeader, onJoined, sendJoinGroup } from './join-group.ts';
 import { requestRejoin } from './membership.ts';
-import { isOfNextGeneration, pollMembership } from './next-generation.ts';
-import { giveUpPartitions, ownedPartitions, takePartitions } from './partitions.ts';
+import { usesConsumerProtocol, pollMembership } from './consumer-membership.ts';
+import { releasePartitions, ownedPartitions, addAssignedPartitions } from './partitions.ts';
 
 /**
  * Does the group work that runs only inside poll() (ConsumerCoordinator.poll). Partitions change here, never while the
@@ -21,7 +21,7 @@ export function pollCoordinator(work: MemberWork): void {
   if (found !== coordinator) changeMember(work, { coordinator: found });
   if (found.fatalError !== null) return failConsumer(work, found.fatalError);
   if (found.node === null) return;
-  if (isOfNextGeneration(work)) return pollMembership(work);
+  if (usesConsumerProtocol(work)) return pollMembership(work);
   while (isRebalancing(work.state.group) && advance(work));
   if (!isRebalancing(work.state.group)) maybeAutoCommit(work);
 }
@@ -46,7 +46,8 @@ function advance(work: MemberWork): boolean {
       return true;
     case 'committing':
       if (step.state === 'sent' && step.untilUs > nowUs) return false;
-      if (step.state !== 'toSend' || step.untilUs <= nowUs || !commitBeforehand(work, step.untilUs)) prepareJoin(work);
+      if (step.state !== 'toSend' || step.untilUs <= nowUs || !commitBeforeRebalance(work, step.untilUs))
+        prepareJoin(work);
       return true;
     case 'prepared':
       sendJoinGroup(work);
@@ -67,10 +68,10 @@ function advance(work: MemberWork): boolean {
 function beginRebalance(work: MemberWork): void {
   const { settings } = work.state.group;
   const untilUs = work.scope.context.nowUs + msToUs(settings.maxPollIntervalMs);
-  if (settings.autoCommitIntervalMs === null || !commitBeforehand(work, untilUs)) prepareJoin(work);
+  if (settings.autoCommitIntervalMs === null || !commitBeforeRebalance(work, untilUs)) prepareJoin(work);
 }
 
-function commitBeforehand(work: MemberWork, untilUs: InstantUs): boolean {
+function commitBeforeRebalance(work: MemberWork, untilUs: InstantUs): boolean {
   if (sendCommit(work, 'rebalance') !== 'sent') return false;
   changeMember(work, { step: { type: 'committing', state: 'sent', untilUs } });
   return true;
@@ -82,8 +83,8 @@ function commitBeforehand(work: MemberWork, untilUs: InstantUs): boolean {
  */
 function prepareJoin(work: MemberWork): void {
   const { settings, generation } = work.state.group;
-  if (generation.id < 0 || generation.memberId === '') giveUpPartitions(work, ownedPartitions(work), 'lost');
-  else if (settings.protocol === 'EAGER') giveUpPartitions(work, ownedPartitions(work), 'revoked');
+  if (generation.id < 0 || generation.memberId === '') releasePartitions(work, ownedPartitions(work), 'lost');
+  else if (settings.protocol === 'EAGER') releasePartitions(work, ownedPartitions(work), 'revoked');
   changeMember(work, { step: { type: 'prepared' }, isLeader: false, assignedCounts: null });
 }
 
@@ -101,10 +102,10 @@ function completeJoin(work: MemberWork, bytes: Uint8Array): void {
   const revoked = ownedPartitions(work).filter((partition) => !keys.has(partitionKey(partition)));
   changeMember(work, { lastAssignment: { generation: generation.id, partitions: assigned } });
   if (revoked.length > 0) {
-    giveUpPartitions(work, revoked, 'revoked');
+    releasePartitions(work, revoked, 'revoked');
     requestRejoin(work, 'need to revoke partitions and re-join');
   }
-  takePartitions(work, assigned);
+  addAssignedPartitions(work, assigned);
   if (settings.autoCommitIntervalMs !== null)
     changeMember(work, { nextAutoCommitUs: work.scope.context.nowUs + msToUs(settings.autoCommitIntervalMs) });
   checkPartitionCounts(work);

@@ -21,7 +21,7 @@ import {
 import { offsetFetchResponseOffsetFetchResponsePartitions } from '../../../protocol/generated/offset-fetch-response.ts';
 import { syncGroupResponse } from '../../../protocol/generated/sync-group-response.ts';
 import type { TestBrokers } from '../../shared/test-brokers.ts';
-import type { Answer, Handler, ReceivedRequest } from '../../shared/test-cluster.ts';
+import type { ScriptedReply, Handler, ReceivedRequest } from '../../shared/test-cluster.ts';
 
 /** A scripted group coordinator with one real member and any number of fake ones. */
 export interface TestCoordinator {
@@ -58,16 +58,16 @@ export function newTestCoordinator(brokers: TestBrokers, nodeId = 1): TestCoordi
     commitAfterUs: 0,
     committed: new Map(),
     committedEpoch: -1,
-    handler: (request) => answer(coordinator, request) ?? brokers.handler(request),
+    handler: (request) => respond(coordinator, request) ?? brokers.handler(request),
   };
   return coordinator;
 }
 
-function body(content: ResponseBodies[ApiName], afterUs = 0): Answer {
+function body(content: ResponseBodies[ApiName], afterUs = 0): ScriptedReply {
   return { kind: 'body', body: content, afterUs };
 }
 
-function answer(coordinator: TestCoordinator, { frame, nodeId }: ReceivedRequest): Answer | null {
+function respond(coordinator: TestCoordinator, { frame, nodeId }: ReceivedRequest): ScriptedReply | null {
   const error = coordinator.errors[frame.api]?.shift() ?? (nodeId === coordinator.nodeId ? 'NONE' : 'NOT_COORDINATOR');
   const code = errorCode(error);
   switch (frame.api) {
@@ -113,10 +113,10 @@ function answer(coordinator: TestCoordinator, { frame, nodeId }: ReceivedRequest
 
 function join(
   coordinator: TestCoordinator,
-  asked: RequestBodies['JoinGroup'],
+  request: RequestBodies['JoinGroup'],
   error: ErrorName,
 ): ResponseBodies['JoinGroup'] {
-  const { protocols, memberId: known, groupInstanceId } = asked;
+  const { protocols, memberId: known, groupInstanceId } = request;
   if (error !== 'NONE') return joinGroupResponse({ errorCode: errorCode(error), memberId: known });
   const memberId = known === '' ? 'member-1' : known;
   if (known === '' && groupInstanceId === null)
@@ -140,10 +140,10 @@ function join(
 
 function commit(
   coordinator: TestCoordinator,
-  asked: RequestBodies['OffsetCommit'],
+  request: RequestBodies['OffsetCommit'],
   code: number,
 ): ResponseBodies['OffsetCommit'] {
-  const topics = asked.topics.map(({ name, partitions }) => ({
+  const topics = request.topics.map(({ name, partitions }) => ({
     name,
     partitions: partitions.map(({ partitionIndex, committedOffset }) => {
       if (code === 0) coordinator.committed.set(`${name}-${partitionIndex}`, committedOffset);
@@ -155,10 +155,10 @@ function commit(
 
 function committedOffsets(
   coordinator: TestCoordinator,
-  asked: RequestBodies['OffsetFetch'],
+  request: RequestBodies['OffsetFetch'],
   code: number,
 ): ResponseBodies['OffsetFetch'] {
-  const groups = asked.groups.map(({ groupId, topics }) =>
+  const groups = request.groups.map(({ groupId, topics }) =>
     offsetFetchResponseOffsetFetchResponseGroup({
       groupId,
       errorCode: code,

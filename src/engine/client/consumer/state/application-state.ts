@@ -1,7 +1,7 @@
 import type { InstantUs, LeaderEpoch, Offset, PartitionId } from '../../../kernel/units.ts';
 
 /** The next position to read in a partition. */
-export interface ReadPlace {
+export interface PartitionPosition {
   readonly topic: string;
   readonly partition: PartitionId;
   readonly offset: Offset;
@@ -28,7 +28,7 @@ export interface Application {
    * The positions captured when commitSync() or close() was called. Retries reuse them, because a leader change may
    * since have invalidated a position.
    */
-  readonly offsets: readonly ReadPlace[];
+  readonly offsets: readonly PartitionPosition[];
   /** The deadline of commitSync() or close(). */
   readonly untilUs: InstantUs;
   /** The time at which poll() last returned, from which `max.poll.interval.ms` counts. */
@@ -46,7 +46,7 @@ interface Work {
 }
 
 /** Returns whether the application simulates processing. Otherwise records are consumed instantly. */
-export function worksOnRecords({ processingMs, failEvery, commit }: Work, isMember: boolean): boolean {
+export function simulatesProcessing({ processingMs, failEvery, commit }: Work, isMember: boolean): boolean {
   return (processingMs ?? 0) > 0 || (failEvery ?? 0) > 0 || (commit !== undefined && isMember);
 }
 

@@ -1,6 +1,6 @@
-import { compareTexts } from '../../../kernel/order.ts';
+import { compareStrings } from '../../../kernel/order.ts';
 import {
-  encodeWhole,
+  encodeExact,
   newReader,
   readArrayLength,
   readInt16,
@@ -39,7 +39,7 @@ interface Topic {
 function groupByTopic(partitions: readonly TopicPartition[]): Topic[] {
   const topics: { topic: string; partitions: number[] }[] = [];
   for (const { topic, partition } of [...partitions].sort(
-    (a, b) => compareTexts(a.topic, b.topic) || a.partition - b.partition,
+    (a, b) => compareStrings(a.topic, b.topic) || a.partition - b.partition,
   )) {
     const last = topics.at(-1);
     if (last?.topic === topic) last.partitions.push(partition);
@@ -53,7 +53,7 @@ function flat(topics: readonly Topic[]): TopicPartition[] {
 }
 
 function withVersion(version: number, message: Uint8Array): Uint8Array {
-  return encodeWhole(VERSION_BYTES + message.length, (writer) => {
+  return encodeExact(VERSION_BYTES + message.length, (writer) => {
     writeInt16(writer, version);
     writer.bytes.set(message, writer.at);
     writer.at += message.length;
@@ -76,7 +76,7 @@ export interface OwnSubscription {
 
 export function encodeSubscription(assignor: AssignorName, own: OwnSubscription): Uint8Array {
   const message = consumerProtocolSubscription({
-    topics: [...own.topics].sort(compareTexts),
+    topics: [...own.topics].sort(compareStrings),
     userData: userDataOf(assignor, own.last),
     ownedPartitions: groupByTopic(own.owned),
     generationId: own.generation,
@@ -118,7 +118,7 @@ export function decodeAssignment(bytes: Uint8Array): TopicPartition[] {
 }
 
 function userDataOf(assignor: AssignorName, last: OwnSubscription['last']): Uint8Array | null {
-  if (assignor === 'cooperative-sticky') return encodeWhole(4, (writer) => writeInt32(writer, last?.generation ?? -1));
+  if (assignor === 'cooperative-sticky') return encodeExact(4, (writer) => writeInt32(writer, last?.generation ?? -1));
   return assignor === 'sticky' && last !== null ? writePreviousAssignment(last) : null;
 }
 
@@ -132,7 +132,7 @@ function writePreviousAssignment({ generation, partitions }: NonNullable<OwnSubs
     (sum, { topic, partitions: ids }) => sum + sizeOfString(topic, false) + 4 + 4 * ids.length,
     8,
   );
-  return encodeWhole(sizeBytes, (writer) => {
+  return encodeExact(sizeBytes, (writer) => {
     writeArrayLength(writer, topics.length, false);
     for (const { topic, partitions: ids } of topics) {
       writeString(writer, topic, false);

@@ -66,7 +66,7 @@ export interface ConsumedPartition {
   /** The group's last known committed offset, or null. */
   readonly committed: Offset | null;
   /** The buffered records (CompletedFetch). The partition is not fetched again until they are consumed. */
-  readonly fetched: Fetched | null;
+  readonly fetched: CompletedFetch | null;
   readonly notBeforeUs: InstantUs;
   /** The closer replica that the leader recommended, or -1 to read from the leader (KIP-392). */
   readonly preferredReadReplica: BrokerId;
@@ -74,7 +74,7 @@ export interface ConsumedPartition {
   readonly preferredUntilUs: InstantUs;
 }
 
-export interface Fetched {
+export interface CompletedFetch {
   /** The arrival order, in which buffered fetches are returned. */
   readonly order: number;
   /**
@@ -88,7 +88,7 @@ export interface Fetched {
 }
 
 /** Means that there is no preferred read replica. */
-export const LEADER_ITSELF = -1;
+export const NO_PREFERRED_REPLICA = -1;
 
 export interface ConsumerState {
   readonly config: ConsumerConfig;
@@ -102,7 +102,7 @@ export interface ConsumerState {
   readonly sessions: PersistentMap<FetchSessionHandler>;
   readonly nextTag: number;
   /** The partitions of each offset request in flight, keyed by tag. */
-  readonly asked: PersistentMap<readonly AskedPartition[]>;
+  readonly asked: PersistentMap<readonly OffsetRequestPartition[]>;
   /** This is null if partitions are assigned manually. */
   readonly group: GroupMember | null;
   readonly application: Application;
@@ -110,7 +110,7 @@ export interface ConsumerState {
   readonly consumedBefore: number;
 }
 
-export interface AskedPartition {
+export interface OffsetRequestPartition {
   readonly key: string;
   readonly offset: Offset;
   /** The end of the log that a ListOffsets request looks up. */
@@ -187,7 +187,7 @@ export function copyConsumed(part: ConsumedPartition): Mutable<ConsumedPartition
 }
 
 /** The value of an offset before the first fetch response. */
-export const NOT_TOLD = -1;
+export const UNKNOWN_OFFSET = -1;
 
 export function newPartition(
   { topic, partition }: TopicPartition,
@@ -201,15 +201,15 @@ export function newPartition(
     position: null,
     positionEpoch: -1,
     validatedEpoch: -1,
-    highWatermark: NOT_TOLD,
-    lastStableOffset: NOT_TOLD,
+    highWatermark: UNKNOWN_OFFSET,
+    lastStableOffset: UNKNOWN_OFFSET,
     logStartOffset: 0,
     consumed: 0,
     paused: false,
     committed: null,
     fetched: null,
     notBeforeUs: 0,
-    preferredReadReplica: LEADER_ITSELF,
+    preferredReadReplica: NO_PREFERRED_REPLICA,
     preferredUntilUs: 0,
   };
 }

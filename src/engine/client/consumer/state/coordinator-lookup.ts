@@ -32,7 +32,7 @@ export const COORDINATOR_TAG = 'find-coordinator';
 
 /** The group value of FindCoordinatorRequest.CoordinatorType. */
 const GROUP = 0;
-const LARGEST_NODE_ID = 2147483647;
+const MAX_NODE_ID = 2147483647;
 
 export function newCoordinatorLookup(groupId: string): CoordinatorLookup {
   return { groupId, node: null, asking: false, notBeforeUs: 0, attempts: 0, fatalError: null };
@@ -40,7 +40,7 @@ export function newCoordinatorLookup(groupId: string): CoordinatorLookup {
 
 /** Returns the broker id behind a coordinator connection's node id. */
 export function coordinatorId(node: NodeAddress): number {
-  return LARGEST_NODE_ID - node.nodeId;
+  return MAX_NODE_ID - node.nodeId;
 }
 
 /**
@@ -75,11 +75,11 @@ export function onCoordinatorFound(
   lookup: CoordinatorLookup,
   response: FindCoordinatorResponse,
 ): CoordinatorLookup {
-  const answer = response.coordinators.find(({ key }) => key === lookup.groupId);
-  const error = answer === undefined ? 'UNKNOWN_SERVER_ERROR' : errorName(answer.errorCode);
-  if (answer === undefined || error !== 'NONE')
+  const entry = response.coordinators.find(({ key }) => key === lookup.groupId);
+  const error = entry === undefined ? 'UNKNOWN_SERVER_ERROR' : errorName(entry.errorCode);
+  if (entry === undefined || error !== 'NONE')
     return isRetriable(error) ? onCoordinatorNotFound(work, lookup) : { ...lookup, asking: false, fatalError: error };
-  const node: NodeAddress = { nodeId: LARGEST_NODE_ID - answer.nodeId, host: answer.host, port: answer.port };
+  const node: NodeAddress = { nodeId: MAX_NODE_ID - entry.nodeId, host: entry.host, port: entry.port };
   return { ...lookup, node, asking: false, attempts: 0, notBeforeUs: 0 };
 }
 
@@ -99,7 +99,7 @@ function backOff({ state, scope }: ClientWork, lookup: CoordinatorLookup): Coord
  * Clears the coordinator and closes its connection (AbstractCoordinator.markCoordinatorUnknown). Requests in flight are
  * dropped without events, so the caller must fail them.
  */
-export function forgetCoordinator({ state, scope }: ClientWork, lookup: CoordinatorLookup): CoordinatorLookup {
+export function markCoordinatorUnknown({ state, scope }: ClientWork, lookup: CoordinatorLookup): CoordinatorLookup {
   if (lookup.node === null) return lookup;
   state.net = disconnectNode(state.net, lookup.node.nodeId, scope).client;
   return { ...lookup, node: null };

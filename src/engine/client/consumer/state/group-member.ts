@@ -1,18 +1,18 @@
-import type { Chart } from '../../../kernel/chart.ts';
-import { stepChart } from '../../../kernel/chart.ts';
+import type { TransitionTable } from '../../../kernel/transition-table.ts';
+import { applyTransition } from '../../../kernel/transition-table.ts';
 import type { InstantUs } from '../../../kernel/units.ts';
 import type { JoinGroupResponse } from '../../../protocol/generated/join-group-response.ts';
 import type { TopicPartition } from '../../assignors/assignor.ts';
-import { worksOnRecords } from './application-state.ts';
+import { simulatesProcessing } from './application-state.ts';
 import { newCoordinatorLookup, type CoordinatorLookup } from './coordinator-lookup.ts';
 import type { GroupSettings } from './consumer-settings.ts';
 import type { ConsumerState, Work } from './consumer-state.ts';
-import { NEXT_GENERATION, type NextGeneration } from './next-generation-state.ts';
+import { NEW_CONSUMER_MEMBERSHIP, type ConsumerMembership } from './consumer-membership-state.ts';
 
 /** The states of AbstractCoordinator.MemberState. */
 export type MemberState = 'UNJOINED' | 'PREPARING_REBALANCE' | 'COMPLETING_REBALANCE' | 'STABLE';
 
-export const MEMBER_CHART: Chart<MemberState> = {
+export const MEMBER_TRANSITIONS: TransitionTable<MemberState> = {
   initial: 'UNJOINED',
   states: {
     UNJOINED: { on: { PREPARING_REBALANCE: 'PREPARING_REBALANCE', UNJOINED: 'UNJOINED' } },
@@ -99,14 +99,14 @@ export interface GroupMember {
   /** On the leader, the partition counts that the assignment was based on. */
   readonly assignedCounts: readonly (readonly [topic: string, partitionCount: number])[] | null;
   /** The consumer protocol (KIP-848) state, or null for the classic protocol. */
-  readonly next: NextGeneration | null;
+  readonly next: ConsumerMembership | null;
 }
 
 export function newGroupMember(settings: GroupSettings): GroupMember {
   return {
     settings,
     coordinator: newCoordinatorLookup(settings.groupId),
-    state: MEMBER_CHART.initial,
+    state: MEMBER_TRANSITIONS.initial,
     generation: NO_GENERATION,
     isLeader: false,
     rejoinReason: settings.groupProtocol === 'consumer' ? null : '',
@@ -117,7 +117,7 @@ export function newGroupMember(settings: GroupSettings): GroupMember {
     commits: [],
     lastAssignment: null,
     assignedCounts: null,
-    next: settings.groupProtocol === 'consumer' ? NEXT_GENERATION : null,
+    next: settings.groupProtocol === 'consumer' ? NEW_CONSUMER_MEMBERSHIP : null,
   };
 }
 
@@ -134,8 +134,8 @@ export function changeMember(work: MemberWork, fields: Partial<GroupMember>): vo
   work.state.group = { ...work.state.group, ...fields };
 }
 
-export function enter(work: MemberWork, state: MemberState): void {
-  changeMember(work, { state: stepChart(MEMBER_CHART, work.state.group.state, state) });
+export function transitionMemberTo(work: MemberWork, state: MemberState): void {
+  changeMember(work, { state: applyTransition(MEMBER_TRANSITIONS, work.state.group.state, state) });
 }
 
 /** Returns whether the member has joined and must send heartbeats. */
@@ -150,7 +150,7 @@ export function hasJoined({ state }: GroupMember): boolean {
  */
 export function isPendingRevocation({ config, group }: Pick<ConsumerState, 'config' | 'group'>): boolean {
   if (group === null || group.step.type !== 'committing') return false;
-  return group.next === null ? group.settings.protocol === 'EAGER' : worksOnRecords(config, true);
+  return group.next === null ? group.settings.protocol === 'EAGER' : simulatesProcessing(config, true);
 }
 
 export function isSameGeneration(a: Generation, b: Generation): boolean {

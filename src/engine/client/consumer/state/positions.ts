@@ -1,6 +1,6 @@
 import { copyConsumed } from './consumer-state.ts';
-import { changed } from '../../../kernel/mutable.ts';
-import { mapGet, mapLeast, mapSet, mapValues } from '../../../kernel/persistent-map.ts';
+import { assignFields } from '../../../kernel/mutable.ts';
+import { mapGet, mapMin, mapSet, mapValues } from '../../../kernel/persistent-map.ts';
 import { msToUs } from '../../../kernel/units.ts';
 import type { NodeAddress, QueuedRequest } from '../../../network-client/contract.ts';
 import { queueRequest, type NetworkResult } from '../../../network-client/network-client.ts';
@@ -19,9 +19,9 @@ import {
 } from '../../../protocol/generated/offset-for-leader-epoch-request.ts';
 import type { OffsetForLeaderEpochResponse } from '../../../protocol/generated/offset-for-leader-epoch-response.ts';
 import { leaderOf, partitionOf, requestUpdate } from '../../shared/metadata.ts';
-import { putPartition, stop } from './put-partition.ts';
+import { putPartition, stopPartition } from './put-partition.ts';
 import type { ConsumerSettings } from './consumer-settings.ts';
-import type { AskedPartition, ConsumedPartition, Work } from './consumer-state.ts';
+import type { OffsetRequestPartition, ConsumedPartition, Work } from './consumer-state.ts';
 
 /** The ListOffsets timestamps for the end and start of a log. */
 const LATEST = -1;
@@ -31,7 +31,7 @@ const READ_COMMITTED = 1;
 
 const NO_EVENTS: NetworkResult['events'] = [];
 
-interface ToAsk {
+interface LeaderPartitions {
   readonly node: NodeAddress;
   readonly parts: ConsumedPartition[];
 }
@@ -41,7 +41,7 @@ export function sendOffsetRequests(work: Work): NetworkResult {
   let net = work.state.net;
   if (work.state.settings.reset === 'none') stopWithoutOffset(work);
   if (
-    mapLeast(work.state.partitions, (part) =>
+    mapMin(work.state.partitions, (part) =>
       part.status === 'needsOffset' || part.status === 'needsValidation' ? 0 : Infinity,
     ) > 0
   )
@@ -49,7 +49,7 @@ export function sendOffsetRequests(work: Work): NetworkResult {
   for (const status of ['needsOffset', 'needsValidation'] as const) {
     for (const { node, parts } of byLeader(work, status)) {
       const tag = `${status}-${work.state.nextTag}`;
-      const asked: AskedPartition[] = parts.map((part) => ({
+      const asked: OffsetRequestPartition[] = parts.map((part) => ({
         key: `${part.topic}-${part.partition}`,
         offset: part.position ?? -1,
         reset: resetOf(work, part),
@@ -57,7 +57,7 @@ export function sendOffsetRequests(work: Work): NetworkResult {
       for (const part of parts)
         putPartition(
           work,
-          changed(copyConsumed(part), { status: status === 'needsOffset' ? 'listing' : 'validating' }),
+          assignFields(copyConsumed(part), { status: status === 'needsOffset' ? 'listing' : 'validating' }),
         );
       work.state.nextTag = work.state.nextTag + 1;
       work.state.asked = mapSet(work.state.asked, tag, asked);
@@ -71,8 +71,8 @@ export function sendOffsetRequests(work: Work): NetworkResult {
   return { client: net, events: [] };
 }
 
-function byLeader(work: Work, status: ConsumedPartition['status']): ToAsk[] {
-  const asks: ToAsk[] = [];
+function byLeader(work: Work, status: ConsumedPartition['status']): LeaderPartitions[] {
+  const groups: LeaderPartitions[] = [];
   for (const part of mapValues(work.state.partitions)) {
     if (part.status !== status || part.notBeforeUs > work.scope.context.nowUs) continue;
     const node = leaderOf(work.state.metadata, part.topic, part.partition);
@@ -80,17 +80,18 @@ function byLeader(work: Work, status: ConsumedPartition['status']): ToAsk[] {
       work.state.metadata = requestUpdate(work.state.metadata);
       continue;
     }
-    const known = asks.find((ask) => ask.node.nodeId === node.nodeId);
-    if (known === undefined) asks.push({ node, parts: [part] });
+    const known = groups.find((group) => group.node.nodeId === node.nodeId);
+    if (known === undefined) groups.push({ node, parts: [part] });
     else known.parts.push(part);
   }
-  return asks;
+  return groups;
 }
 
 /** Stops the partitions that have neither a committed offset nor a reset policy. */
 function stopWithoutOffset(work: Work): void {
   for (const part of mapValues(work.state.partitions))
-    if (part.status === 'needsOffset' && part.resetTo === null) stop(work, part, 'NoOffsetForPartitionException');
+    if (part.status === 'needsOffset' && part.resetTo === null)
+      stopPartition(work, part, 'NoOffsetForPartitionException');
 }
 
 function epochOf(work: Work, part: ConsumedPartition): number {
@@ -164,27 +165,31 @@ function validationRequest(
   };
 }
 
-export function onListedOffsets(work: Work, asked: readonly AskedPartition[], response: ListOffsetsResponse): void {
+export function onListedOffsets(
+  work: Work,
+  asked: readonly OffsetRequestPartition[],
+  response: ListOffsetsResponse,
+): void {
   for (const topic of response.topics) {
-    for (const answer of topic.partitions) {
-      const key = `${topic.name}-${answer.partitionIndex}`;
+    for (const result of topic.partitions) {
+      const key = `${topic.name}-${result.partitionIndex}`;
       const part = mapGet(work.state.partitions, key);
       if (part === undefined || part.status !== 'listing') continue;
       // A later seek has requested the other end of the log (SubscriptionState.maybeSeekUnvalidated).
       if (asked.find((one) => one.key === key)?.reset !== resetOf(work, part)) continue;
-      const error = errorName(answer.errorCode);
+      const error = errorName(result.errorCode);
       if (error !== 'NONE') {
-        tryAgain(work, part, 'needsOffset');
+        retryLater(work, part, 'needsOffset');
         continue;
       }
       const fields = {
         status: 'fetching',
         resetTo: null,
-        position: answer.offset,
+        position: result.offset,
         positionEpoch: -1,
         validatedEpoch: epochOf(work, part),
       } as const;
-      putPartition(work, changed(copyConsumed(part), fields));
+      putPartition(work, assignFields(copyConsumed(part), fields));
       const reason =
         part.resetTo === null ? `auto.offset.reset=${work.state.settings.reset}` : `seek to the ${part.resetTo} offset`;
       work.scope.effects.push({
@@ -194,7 +199,7 @@ export function onListedOffsets(work: Work, asked: readonly AskedPartition[], re
           client: work.state.config.clientId,
           topic: part.topic,
           partition: part.partition,
-          offset: answer.offset,
+          offset: result.offset,
           reason,
         },
       });
@@ -202,10 +207,10 @@ export function onListedOffsets(work: Work, asked: readonly AskedPartition[], re
   }
 }
 
-function tryAgain(work: Work, part: ConsumedPartition, status: ConsumedPartition['status']): void {
+function retryLater(work: Work, part: ConsumedPartition, status: ConsumedPartition['status']): void {
   putPartition(
     work,
-    changed(copyConsumed(part), {
+    assignFields(copyConsumed(part), {
       status,
       notBeforeUs: work.scope.context.nowUs + msToUs(work.state.settings.retryBackoffMs),
     }),
@@ -219,35 +224,35 @@ function tryAgain(work: Work, part: ConsumedPartition, status: ConsumedPartition
  */
 export function onEpochEndOffsets(
   work: Work,
-  asked: readonly AskedPartition[],
+  asked: readonly OffsetRequestPartition[],
   response: OffsetForLeaderEpochResponse,
 ): void {
   for (const topic of response.topics) {
-    for (const answer of topic.partitions) {
-      const key = `${topic.topic}-${answer.partition}`;
+    for (const result of topic.partitions) {
+      const key = `${topic.topic}-${result.partition}`;
       const part = mapGet(work.state.partitions, key);
       if (part === undefined || part.status !== 'validating' || part.position === null) continue;
-      if (errorName(answer.errorCode) !== 'NONE') {
-        tryAgain(work, part, 'needsValidation');
+      if (errorName(result.errorCode) !== 'NONE') {
+        retryLater(work, part, 'needsValidation');
         continue;
       }
       // A position that has moved since the request must be validated again.
       if (asked.find((one) => one.key === key)?.offset !== part.position) {
-        putPartition(work, changed(copyConsumed(part), { status: 'needsValidation' }));
+        putPartition(work, assignFields(copyConsumed(part), { status: 'needsValidation' }));
         continue;
       }
-      const validated: ConsumedPartition = changed(copyConsumed(part), {
+      const validated: ConsumedPartition = assignFields(copyConsumed(part), {
         status: 'fetching',
         validatedEpoch: epochOf(work, part),
       });
-      const unknown = answer.endOffset < 0 || answer.leaderEpoch < 0;
-      const truncated = unknown || answer.endOffset < part.position;
-      if (truncated && work.state.settings.reset === 'none') stop(work, part, 'LogTruncationException');
+      const unknown = result.endOffset < 0 || result.leaderEpoch < 0;
+      const truncated = unknown || result.endOffset < part.position;
+      if (truncated && work.state.settings.reset === 'none') stopPartition(work, part, 'LogTruncationException');
       else if (unknown) {
         // The leader does not know the epoch, so the reset policy applies.
-        putPartition(work, changed(copyConsumed(part), { status: 'needsOffset' }));
+        putPartition(work, assignFields(copyConsumed(part), { status: 'needsOffset' }));
       } else if (truncated) {
-        putPartition(work, { ...validated, position: answer.endOffset, positionEpoch: answer.leaderEpoch });
+        putPartition(work, { ...validated, position: result.endOffset, positionEpoch: result.leaderEpoch });
         work.scope.effects.push({
           type: 'trace',
           event: {
@@ -255,7 +260,7 @@ export function onEpochEndOffsets(
             client: work.state.config.clientId,
             topic: part.topic,
             partition: part.partition,
-            offset: answer.endOffset,
+            offset: result.endOffset,
             reason: 'truncation detected',
           },
         });

@@ -1,8 +1,8 @@
-import { changed } from '../../../kernel/mutable.ts';
+import { assignFields } from '../../../kernel/mutable.ts';
 import { mapSet } from '../../../kernel/persistent-map.ts';
 import type { Offset } from '../../../kernel/units.ts';
 import { partitionOf } from '../../shared/metadata.ts';
-import { copyConsumed, LEADER_ITSELF, type ConsumedPartition, type Work } from './consumer-state.ts';
+import { copyConsumed, NO_PREFERRED_REPLICA, type ConsumedPartition, type Work } from './consumer-state.ts';
 
 /** Replaces one assigned partition's state. */
 export function putPartition(work: Work, part: ConsumedPartition): void {
@@ -17,7 +17,7 @@ export function seekTo(work: Work, part: ConsumedPartition, position: Offset): v
   const validatedEpoch = partitionOf(work.state.metadata, part.topic, part.partition)?.leaderEpoch ?? -1;
   putPartition(
     work,
-    changed(copyConsumed(part), {
+    assignFields(copyConsumed(part), {
       status: 'fetching',
       resetTo: null,
       position,
@@ -30,8 +30,8 @@ export function seekTo(work: Work, part: ConsumedPartition, position: Offset): v
 }
 
 /** Stops fetching a partition and reports the error that poll() would throw. */
-export function stop(work: Work, part: ConsumedPartition, error: string): void {
-  putPartition(work, changed(copyConsumed(part), { status: 'stopped' }));
+export function stopPartition(work: Work, part: ConsumedPartition, error: string): void {
+  putPartition(work, assignFields(copyConsumed(part), { status: 'stopped' }));
   work.scope.effects.push({
     type: 'trace',
     event: {
@@ -48,12 +48,12 @@ export function stop(work: Work, part: ConsumedPartition, error: string): void {
  * Marks a position for validation after a leader epoch change (KIP-320). It also clears the preferred read replica,
  * which the new leader may choose differently.
  */
-export function doubtPosition(work: Work, part: ConsumedPartition): void {
+export function maybeRequireValidation(work: Work, part: ConsumedPartition): void {
   const leaderEpoch = partitionOf(work.state.metadata, part.topic, part.partition)?.leaderEpoch ?? -1;
   if (part.status !== 'fetching' || leaderEpoch <= part.validatedEpoch) return;
   // If no record has been read, there is no epoch to validate.
-  const preferredReadReplica = LEADER_ITSELF;
+  const preferredReadReplica = NO_PREFERRED_REPLICA;
   if (part.positionEpoch < 0)
-    putPartition(work, changed(copyConsumed(part), { validatedEpoch: leaderEpoch, preferredReadReplica }));
-  else putPartition(work, changed(copyConsumed(part), { status: 'needsValidation', preferredReadReplica }));
+    putPartition(work, assignFields(copyConsumed(part), { validatedEpoch: leaderEpoch, preferredReadReplica }));
+  else putPartition(work, assignFields(copyConsumed(part), { status: 'needsValidation', preferredReadReplica }));
 }

@@ -4,15 +4,15 @@ import { finishStep, stepBroker } from '../../../broker/broker.ts';
 import {
   listenForConfigChanges,
   CONFIG_TAG,
-  onConfigAnswer,
+  onConfigZkResponse,
   onAlterConfigs,
   onDescribeConfigs,
 } from './config-manager.ts';
-import { ISR_TAG, onIsrWriterAnswer, writeIsr, propagateIsrChanges } from './isr-writer.ts';
+import { ISR_TAG, onIsrWriterResponse, writeIsr, propagateIsrChanges } from './isr-writer.ts';
 import { onTopicConfigs, requestTopicConfigs, onControlRequest } from './control-queue.ts';
 import { CONFIG_CHANGES_PATH } from '../../../protocol/znodes.ts';
 import type { BrokerRequest, BrokerInput } from '../../../broker/contract/contract.ts';
-import type { ZkAnswer, ZkCall } from '../client/contract.ts';
+import type { ZkResponse, ZkCall } from '../client/contract.ts';
 import type { BrokerId } from '../../../kernel/units.ts';
 
 /** LogDirEventNotificationSequenceZNode: the controller watches these znodes for failed log directories. */
@@ -38,7 +38,7 @@ function onInput(state: ZkBroker, input: AdapterInput, scope: AdapterScope): ZkB
     case 'zkAnswer':
       if (input.tag.startsWith(ISR_TAG)) return onIsrResponse(state, input, scope);
       return input.tag.startsWith(CONFIG_TAG)
-        ? onConfigAnswer(state, input, scope)
+        ? onConfigZkResponse(state, input, scope)
         : onTopicConfigs(state, input, scope);
     case 'zkSession':
       return input.state === 'established' ? requestTopicConfigs(state, scope) : state;
@@ -70,8 +70,8 @@ function passToBroker({ broker, adapter }: ZkBroker, input: BrokerInput, scope: 
   return { broker: stepBroker(broker, input, brokerScope(scope)), adapter };
 }
 
-function onIsrResponse(state: ZkBroker, response: ZkAnswer, scope: AdapterScope): ZkBroker {
-  const { writer, answer } = onIsrWriterAnswer(state.adapter.isrWriter, response, scope.context.nowMs);
+function onIsrResponse(state: ZkBroker, response: ZkResponse, scope: AdapterScope): ZkBroker {
+  const { writer, answer } = onIsrWriterResponse(state.adapter.isrWriter, response, scope.context.nowMs);
   const next = withAdapter(state, { isrWriter: writer });
   return answer === null ? next : passToBroker(next, { type: 'isrWritten', answer }, scope);
 }

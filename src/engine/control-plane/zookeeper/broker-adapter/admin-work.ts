@@ -2,9 +2,9 @@ import type { ConfigTexts } from '../../../configs/config-def.ts';
 import type { InstantUs } from '../../../kernel/units.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
 import type { RequestFrame } from '../../../protocol/wire.ts';
-import { topicZnode } from '../../../protocol/znode-texts.ts';
+import { topicZnode } from '../../../protocol/znode-json.ts';
 import type { ZkOperation } from '../client/contract.ts';
-import type { ClusterFacts, TopicAdminScope } from './topic-admin-contract.ts';
+import type { TopicAdminContext, TopicAdminScope } from './topic-admin-contract.ts';
 
 /** Holds the admin requests that are waiting for ZooKeeper or for the metadata cache. */
 export interface TopicAdminState {
@@ -36,13 +36,13 @@ export interface TopicResult {
   readonly operations: readonly ZkOperation[];
 }
 
-export interface Work {
+export interface AdminWork {
   state: TopicAdminState;
   readonly scope: TopicAdminScope;
-  readonly facts: ClusterFacts;
+  readonly facts: TopicAdminContext;
 }
 
-export function refused(name: string, error: ErrorName, message: string | null): TopicResult {
+export function topicError(name: string, error: ErrorName, message: string | null): TopicResult {
   return { name, error, message, topicId: '', partitionCount: 0, replicationFactor: 0, operations: [] };
 }
 

@@ -17,7 +17,7 @@ export type ConfigStep =
   /** Lists the children of `/config/changes` and sets a watch. */
   | { readonly step: 'list' }
   /** Reads the named notifications, applies those with a number above the threshold and deletes expired ones. */
-  | { readonly step: 'notifications'; readonly names: readonly string[]; readonly obeyAbove: number }
+  | { readonly step: 'notifications'; readonly names: readonly string[]; readonly applyAbove: number }
   /**
    * Reads the changed entities, which are paths below `/config` such as `topics/orders`, `brokers/1` and
    * `brokers/<default>`.
@@ -25,7 +25,7 @@ export type ConfigStep =
   | { readonly step: 'changed'; readonly entities: readonly string[] }
   | { readonly step: 'purge' }
   | { readonly step: 'readToAlter'; readonly request: AlterRequest }
-  | { readonly step: 'write'; readonly request: AlterRequest; readonly verdicts: readonly AlterVerdict[] }
+  | { readonly step: 'write'; readonly request: AlterRequest; readonly verdicts: readonly AlterResourceResult[] }
   | {
       readonly step: 'readToDescribe';
       readonly requestId: number;
@@ -41,7 +41,7 @@ export interface AlterRequest {
 }
 
 /** The result for one resource in the request. */
-export interface AlterVerdict {
+export interface AlterResourceResult {
   readonly resourceType: number;
   readonly resourceName: string;
   readonly error: ErrorName;

@@ -9,19 +9,19 @@ import {
   incrementalAlterConfigsResponseAlterConfigsResourceResponse,
 } from '../../../protocol/generated/incremental-alter-configs-response.ts';
 import type { RequestFrameOf } from '../../../protocol/wire.ts';
-import { configZnode } from '../../../protocol/znode-texts.ts';
+import { configZnode } from '../../../protocol/znode-json.ts';
 import { CONFIG_CHANGES_PATH, decodeConfigs, topicConfigPath, CLUSTER_DEFAULT } from '../../../protocol/znodes.ts';
-import type { ZkAnswer, ZkOperation, ZkResult } from '../client/contract.ts';
+import type { ZkResponse, ZkOperation, ZkResult } from '../client/contract.ts';
 import { findTopic } from '../../../broker/metadata/metadata-cache.ts';
 import {
   alterationsOf,
   alterConfigs,
   TOPIC_RESOURCE,
-  type AlterFacts,
+  type ConfigContext,
   type Alteration,
 } from '../../../broker/configs/alter-configs.ts';
-import { answerDescription } from '../../../broker/configs/answer-description.ts';
-import type { AlterRequest, AlterVerdict, ConfigCall, ConfigStep } from './config-manager-state.ts';
+import { buildDescribeConfigsResponse } from '../../../broker/configs/describe-configs-response.ts';
+import type { AlterRequest, AlterResourceResult, ConfigCall, ConfigStep } from './config-manager-state.ts';
 import { type ZkBroker, withAdapter } from './adapter-state.ts';
 import { type AdapterScope, brokerScope } from './contract.ts';
 import { applyDelta } from '../../../broker/apply-delta.ts';
@@ -81,7 +81,7 @@ export function onDescribeConfigs(
       type: 'respond',
       requestId,
       api: 'DescribeConfigs',
-      body: answerDescription(factsOf(state), frame, () => ({})),
+      body: buildDescribeConfigsResponse(configContextOf(state), frame, () => ({})),
     });
     return state;
   }
@@ -100,11 +100,11 @@ function entityOf({ resourceType, resourceName }: Alteration): string {
 }
 
 /** Handles the response to one of the config manager's ZooKeeper calls. */
-export function onConfigAnswer(state: ZkBroker, answer: ZkAnswer, scope: AdapterScope): ZkBroker {
-  const pending = state.adapter.configs.calls.find((one) => one.tag === answer.tag);
+export function onConfigZkResponse(state: ZkBroker, response: ZkResponse, scope: AdapterScope): ZkBroker {
+  const pending = state.adapter.configs.calls.find((one) => one.tag === response.tag);
   if (pending === undefined) return state;
   const configs = { ...state.adapter.configs, calls: state.adapter.configs.calls.filter((one) => one !== pending) };
-  return onStep(withAdapter(state, { configs }), pending, answer.results, scope);
+  return onStep(withAdapter(state, { configs }), pending, response.results, scope);
 }
 
 function onStep(state: ZkBroker, pending: ConfigCall, results: readonly ZkResult[], scope: AdapterScope): ZkBroker {
@@ -122,13 +122,17 @@ function onStep(state: ZkBroker, pending: ConfigCall, results: readonly ZkResult
     case 'write':
       respond(
         pending.request,
-        pending.verdicts.map((verdict) => judgeWrite(verdict, results)),
+        pending.verdicts.map((verdict) => checkWriteResult(verdict, results)),
         scope,
       );
       return state;
     case 'readToDescribe': {
       const { requestId, frame, topics } = pending;
-      const body = answerDescription(factsOf(state), frame, (topic) => storedIn(results[topics.indexOf(topic)]) ?? {});
+      const body = buildDescribeConfigsResponse(
+        configContextOf(state),
+        frame,
+        (topic) => storedIn(results[topics.indexOf(topic)]) ?? {},
+      );
       scope.effects.push({ type: 'respond', requestId, api: 'DescribeConfigs', body });
       return state;
     }
@@ -151,15 +155,15 @@ function call(state: ZkBroker, step: ConfigStep, operations: readonly ZkOperatio
 function onList(state: ZkBroker, list: ZkResult | undefined, scope: AdapterScope): ZkBroker {
   if (list?.ok !== true || list.op !== 'getChildren' || list.children.length === 0) return state;
   const names = list.children;
-  const obeyAbove = state.adapter.configs.lastExecutedChange;
-  const latest = names.reduce((greatest, name) => Math.max(greatest, changeNumber(name)), obeyAbove);
+  const applyAbove = state.adapter.configs.lastExecutedChange;
+  const latest = names.reduce((greatest, name) => Math.max(greatest, changeNumber(name)), applyAbove);
   const listening = withAdapter(state, { configs: { ...state.adapter.configs, lastExecutedChange: latest } });
   const operations = names.map((name): ZkOperation => ({
     op: 'getData',
     path: `${CONFIG_CHANGES_PATH}/${name}`,
     watch: false,
   }));
-  return call(listening, { step: 'notifications', names, obeyAbove }, operations, scope);
+  return call(listening, { step: 'notifications', names, applyAbove }, operations, scope);
 }
 
 function changeNumber(name: string): number {
@@ -179,7 +183,7 @@ function onNotifications(
   pending.names.forEach((name, i) => {
     const result = results[i];
     if (result?.ok !== true || result.op !== 'getData') return;
-    const entity = changeNumber(name) > pending.obeyAbove ? announcedEntity(result.data) : null;
+    const entity = changeNumber(name) > pending.applyAbove ? parseNotification(result.data) : null;
     if (entity !== null && !entities.includes(entity)) entities.push(entity);
     if (scope.context.nowMs - result.stat.ctimeMs > CHANGE_EXPIRATION_MS)
       expired.push({ op: 'delete', path: `${CONFIG_CHANGES_PATH}/${name}`, version: -1 });
@@ -195,7 +199,7 @@ function onNotifications(
  * Returns the entity path from a notification such as `{"version":2,"entity_path":"topics/orders"}`, or null if it is
  * malformed.
  */
-function announcedEntity(data: string): string | null {
+function parseNotification(data: string): string | null {
   try {
     const parsed: unknown = JSON.parse(data);
     const path = typeof parsed === 'object' && parsed !== null && 'entity_path' in parsed ? parsed.entity_path : null;
@@ -231,11 +235,11 @@ function storedIn(result: ZkResult | undefined): ReturnType<typeof decodeConfigs
 
 /** Applies and validates the operations, then writes each valid result together with a change notification. */
 function alter(state: ZkBroker, request: AlterRequest, results: readonly ZkResult[], scope: AdapterScope): ZkBroker {
-  const facts = factsOf(state);
+  const facts = configContextOf(state);
   const operations: ZkOperation[] = [];
-  const verdicts = request.alterations.map((alteration, i): AlterVerdict => {
+  const verdicts = request.alterations.map((alteration, i): AlterResourceResult => {
     const { resourceType, resourceName } = alteration;
-    if (isTwice(request.alterations, alteration))
+    if (isDuplicate(request.alterations, alteration))
       return {
         resourceType,
         resourceName,
@@ -252,7 +256,7 @@ function alter(state: ZkBroker, request: AlterRequest, results: readonly ZkResul
         ? { op: 'create', path, data, ephemeral: false, sequential: false }
         : { op: 'setData', path, data, version: -1 },
     );
-    operations.push(announcement(entityOf(alteration)));
+    operations.push(createNotification(entityOf(alteration)));
     return { resourceType, resourceName, error: 'NONE', message: null };
   });
   if (operations.length > 0 && !request.validateOnly)
@@ -261,7 +265,7 @@ function alter(state: ZkBroker, request: AlterRequest, results: readonly ZkResul
   return state;
 }
 
-function factsOf({ broker: { identity, config, metadata } }: ZkBroker): AlterFacts {
+function configContextOf({ broker: { identity, config, metadata } }: ZkBroker): ConfigContext {
   return {
     brokerId: identity.brokerId,
     sources: config.sources,
@@ -269,25 +273,29 @@ function factsOf({ broker: { identity, config, metadata } }: ZkBroker): AlterFac
   };
 }
 
-function isTwice(alterations: readonly Alteration[], { resourceType, resourceName }: Alteration): boolean {
+function isDuplicate(alterations: readonly Alteration[], { resourceType, resourceName }: Alteration): boolean {
   return (
     alterations.filter((other) => other.resourceType === resourceType && other.resourceName === resourceName).length > 1
   );
 }
 
-function announcement(entity: string): ZkOperation {
+function createNotification(entity: string): ZkOperation {
   const data = JSON.stringify({ version: 2, entity_path: entity });
   return { op: 'create', path: `${CONFIG_CHANGES_PATH}/${NOTIFICATION}`, data, ephemeral: false, sequential: true };
 }
 
 /** Turns a failed ZooKeeper write, caused by session expiry or a deleted znode, into an error result. */
-function judgeWrite(verdict: AlterVerdict, results: readonly ZkResult[]): AlterVerdict {
+function checkWriteResult(verdict: AlterResourceResult, results: readonly ZkResult[]): AlterResourceResult {
   const failed = results.find((result) => !result.ok);
   if (verdict.error !== 'NONE' || failed === undefined || failed.ok) return verdict;
   return { ...verdict, error: 'UNKNOWN_SERVER_ERROR', message: `KeeperErrorCode = ${failed.error}` };
 }
 
-function respond({ requestId, api }: AlterRequest, verdicts: readonly AlterVerdict[], scope: AdapterScope): void {
+function respond(
+  { requestId, api }: AlterRequest,
+  verdicts: readonly AlterResourceResult[],
+  scope: AdapterScope,
+): void {
   const fields = verdicts.map(({ resourceType, resourceName, error, message }) => ({
     resourceType,
     resourceName,

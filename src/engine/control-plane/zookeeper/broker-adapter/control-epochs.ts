@@ -9,10 +9,10 @@ interface ControlRequest {
   readonly brokerEpoch: BrokerEpoch;
 }
 
-export type ControlRefusal = 'STALE_BROKER_EPOCH' | 'STALE_CONTROLLER_EPOCH';
+export type ControlRequestError = 'STALE_BROKER_EPOCH' | 'STALE_CONTROLLER_EPOCH';
 
 /** Returns the error for a control request with a stale broker epoch or controller epoch, or null. */
-export function controlRefusal(state: BrokerState, body: ControlRequest): ControlRefusal | null {
+export function validateControlEpochs(state: BrokerState, body: ControlRequest): ControlRequestError | null {
   if (isStaleBrokerEpoch(state, body.brokerEpoch)) return 'STALE_BROKER_EPOCH';
   return body.controllerEpoch < state.controllerEpoch ? 'STALE_CONTROLLER_EPOCH' : null;
 }
@@ -25,16 +25,16 @@ function isStaleBrokerEpoch(state: BrokerState, brokerEpoch: BrokerEpoch): boole
   return brokerEpoch !== -1 && brokerEpoch < state.brokerEpoch;
 }
 
-export function traceControlRefusal(
+export function traceControlRejection(
   state: BrokerState,
-  refused: {
+  rejected: {
     readonly api: 'LeaderAndIsr' | 'UpdateMetadata' | 'StopReplica';
     readonly body: ControlRequest;
-    readonly error: ControlRefusal;
+    readonly error: ControlRequestError;
   },
   scope: BrokerScope,
 ): void {
-  const { api, body, error } = refused;
+  const { api, body, error } = rejected;
   const { controllerId, controllerEpoch } = body;
   scope.effects.push({
     type: 'trace',

@@ -2,10 +2,10 @@ import { type ZkBroker, withAdapter } from './adapter-state.ts';
 import type { BrokerRequest } from '../../../broker/contract/contract.ts';
 import { type AdapterScope, brokerScope } from './contract.ts';
 import { topicsToConfigure, handleControlRequest } from './control-requests.ts';
-import type { ZkOperation, ZkAnswer } from '../client/contract.ts';
+import type { ZkOperation, ZkResponse } from '../client/contract.ts';
 import { topicConfigPath, decodeConfigs } from '../../../protocol/znodes.ts';
 import { withTopicConfig } from '../../../broker/metadata/topic-configs.ts';
-import { changed } from '../../../kernel/mutable.ts';
+import { assignFields } from '../../../kernel/mutable.ts';
 import { copyBroker } from '../../../broker/state/broker-state.ts';
 
 /** Handles control requests in order. One that waits for a topic's configs from ZooKeeper holds up those behind it. */
@@ -31,7 +31,7 @@ export function requestTopicConfigs(state: ZkBroker, scope: AdapterScope): ZkBro
 }
 
 /** Stores the configs and resumes the queue. If the session expired, they are requested again in the next session. */
-export function onTopicConfigs(state: ZkBroker, { tag, results }: ZkAnswer, scope: AdapterScope): ZkBroker {
+export function onTopicConfigs(state: ZkBroker, { tag, results }: ZkResponse, scope: AdapterScope): ZkBroker {
   const [first] = state.adapter.waitingControlRequests;
   if (first === undefined || tag !== topicConfigsTag(first)) return state;
   if (results.some((result) => !result.ok && result.error === 'SESSIONEXPIRED')) return state;
@@ -41,7 +41,7 @@ export function onTopicConfigs(state: ZkBroker, { tag, results }: ZkAnswer, scop
     const data = result?.ok === true && result.op === 'getData' ? result.data : '';
     topicConfigs = withTopicConfig(topicConfigs, topic, decodeConfigs(data));
   });
-  return handleQueued({ ...state, broker: changed(copyBroker(state.broker), { topicConfigs }) }, scope);
+  return handleQueued({ ...state, broker: assignFields(copyBroker(state.broker), { topicConfigs }) }, scope);
 }
 
 /** Handles the first queued request, and then those behind it until one has to wait. */

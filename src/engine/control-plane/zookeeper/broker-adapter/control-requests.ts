@@ -1,7 +1,7 @@
 import type { BrokerState } from '../../../broker/state/broker-state.ts';
 import type { BrokerRequest, BrokerScope } from '../../../broker/contract/contract.ts';
 import { assert, required, unreachable } from '../../../kernel/assert.ts';
-import { controlRefusal, traceControlRefusal } from './control-epochs.ts';
+import { validateControlEpochs, traceControlRejection } from './control-epochs.ts';
 import type {
   MetadataDelta,
   PartitionStateChange,
@@ -32,8 +32,8 @@ export function handleControlRequest(
     frame.api === 'LeaderAndIsr' || frame.api === 'StopReplica' || frame.api === 'UpdateMetadata',
     `a control request, got ${frame.api}`,
   );
-  const refusal = controlRefusal(state, frame.body);
-  if (refusal !== null) traceControlRefusal(state, { api: frame.api, body: frame.body, error: refusal }, scope);
+  const refusal = validateControlEpochs(state, frame.body);
+  if (refusal !== null) traceControlRejection(state, { api: frame.api, body: frame.body, error: refusal }, scope);
   const { controllerEpoch } = frame.body;
   const apply = (delta: MetadataDelta): AppliedDelta =>
     refusal === null ? applyDelta(state, { controllerEpoch, ...delta }, scope) : { state, errors: [] };
@@ -78,7 +78,7 @@ export function handleControlRequest(
 
 /** Returns the topics for which the request would create a log. Their configs must be read from ZooKeeper first. */
 export function topicsToConfigure(state: BrokerState, { frame }: BrokerRequest): readonly string[] {
-  if (frame.api !== 'LeaderAndIsr' || controlRefusal(state, frame.body) !== null) return [];
+  if (frame.api !== 'LeaderAndIsr' || validateControlEpochs(state, frame.body) !== null) return [];
   const created = partitionStatesOf(frame.body).filter((change) => needsNewLog(state, change));
   return [...new Set(created.map(({ topic }) => topic))];
 }

@@ -10,7 +10,7 @@ import {
   offsets,
   produce,
   step,
-  thePartition,
+  testPartition,
   type TestBroker,
 } from '../../../broker/test-support.ts';
 import type { AdapterEffect } from './contract.ts';
@@ -52,22 +52,22 @@ function shrinking(): TestBroker {
   return leader;
 }
 
-function answer(leader: TestBroker, results: readonly ZkResult[]): void {
+function respondFromZk(leader: TestBroker, results: readonly ZkResult[]): void {
   step(leader, { type: 'zkAnswer', tag: 'broker-isr/orders-0', results });
 }
 
-const REFUSED: ZkResult = { ok: false, op: 'setData', error: 'BADVERSION' };
+const BAD_VERSION: ZkResult = { ok: false, op: 'setData', error: 'BADVERSION' };
 
 describe('ISR writes by the leader (before KIP-497)', () => {
   test('applies the written ISR and notifies the controller after five seconds without changes', () => {
     const leader = shrinking();
     expect(offsets(leader)).toEqual({ leo: 1, hw: 0 });
-    answer(leader, [
+    respondFromZk(leader, [
       { ok: true, op: 'setData', stat: statOf(4) },
       { ok: true, op: 'getData', data: SHRUNK, stat: statOf(4) },
     ]);
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1], pendingIsr: null });
-    expect([thePartition(leader).partitionEpoch, offsets(leader).hw]).toEqual([4, 1]);
+    expect([testPartition(leader).partitionEpoch, offsets(leader).hw]).toEqual([4, 1]);
     expect(callsOf(advance(leader, 4999))).toEqual([]);
     const data = '{"version":1,"partitions":[{"topic":"orders","partition":0}]}';
     const told = [
@@ -78,8 +78,8 @@ describe('ISR writes by the leader (before KIP-497)', () => {
 
   test('keeps the old ISR and retries after a version conflict', () => {
     const leader = shrinking();
-    answer(leader, [
-      REFUSED,
+    respondFromZk(leader, [
+      BAD_VERSION,
       { ok: true, op: 'getData', data: SHRUNK.replace('"leader":1', '"leader":2'), stat: statOf(9) },
     ]);
     expect(leaderRole(leader)).toMatchObject({ committedIsr: [1, 2], pendingIsr: null });
@@ -88,7 +88,7 @@ describe('ISR writes by the leader (before KIP-497)', () => {
 
   test('treats a retried write that had already been applied as successful', () => {
     const leader = shrinking();
-    answer(leader, [REFUSED, { ok: true, op: 'getData', data: SHRUNK, stat: statOf(4) }]);
+    respondFromZk(leader, [BAD_VERSION, { ok: true, op: 'getData', data: SHRUNK, stat: statOf(4) }]);
     expect(leaderRole(leader).committedIsr).toEqual([1]);
   });
 });

@@ -1,9 +1,9 @@
 import type { BrokerId, ControllerEpoch, EpochMs, PartitionId } from '../../../kernel/units.ts';
 import { alterPartitionResponsePartitionData } from '../../../protocol/generated/alter-partition-response.ts';
-import { isrChangeZnode, partitionStateZnode } from '../../../protocol/znode-texts.ts';
+import { isrChangeZnode, partitionStateZnode } from '../../../protocol/znode-json.ts';
 import { ISR_CHANGES_PATH, statePath } from '../../../protocol/znodes.ts';
-import type { ZkAnswer, ZkResult } from '../client/contract.ts';
-import type { AlterPartitionAnswer, AlterPartitionItem } from '../../../broker/contract/contract.ts';
+import type { ZkResponse, ZkResult } from '../client/contract.ts';
+import type { AlterPartitionResult, AlterPartitionItem } from '../../../broker/contract/contract.ts';
 import type { AdapterScope } from './contract.ts';
 
 /**
@@ -18,7 +18,7 @@ export interface IsrWriter {
   readonly untold: readonly ChangedPartition[];
   readonly telling: readonly ChangedPartition[];
   readonly lastChangeMs: EpochMs;
-  readonly lastToldMs: EpochMs;
+  readonly lastReportedMs: EpochMs;
 }
 
 interface IsrWrite {
@@ -32,7 +32,7 @@ interface ChangedPartition {
 }
 
 export function newIsrWriter(nowMs: EpochMs): IsrWriter {
-  return { writes: [], untold: [], telling: [], lastChangeMs: nowMs, lastToldMs: nowMs };
+  return { writes: [], untold: [], telling: [], lastChangeMs: nowMs, lastReportedMs: nowMs };
 }
 
 /** The tag prefix of the ISR writer's ZooKeeper calls. */
@@ -66,11 +66,11 @@ export function writeIsr(
  * Converts a ZooKeeper response into the result that a controller would return. The result is null if the response is
  * not for an ISR write.
  */
-export function onIsrWriterAnswer(
+export function onIsrWriterResponse(
   writer: IsrWriter,
-  { tag, results }: ZkAnswer,
+  { tag, results }: ZkResponse,
   nowMs: EpochMs,
-): { readonly writer: IsrWriter; readonly answer: AlterPartitionAnswer | null } {
+): { readonly writer: IsrWriter; readonly answer: AlterPartitionResult | null } {
   if (tag === NOTIFICATION) {
     const untold = results[0]?.ok === true ? writer.untold : union(writer.telling, writer.untold);
     return { writer: { ...writer, untold, telling: [] }, answer: null };
@@ -115,12 +115,12 @@ function union(some: readonly ChangedPartition[], others: readonly ChangedPartit
  * has passed.
  */
 export function propagateIsrChanges(writer: IsrWriter, scope: AdapterScope): IsrWriter {
-  const { untold, telling, lastChangeMs, lastToldMs } = writer;
+  const { untold, telling, lastChangeMs, lastReportedMs } = writer;
   const { nowMs } = scope.context;
-  const isTime = lastChangeMs + LINGER_MS < nowMs || lastToldMs + MAX_DELAY_MS < nowMs;
+  const isTime = lastChangeMs + LINGER_MS < nowMs || lastReportedMs + MAX_DELAY_MS < nowMs;
   if (untold.length === 0 || telling.length > 0 || !isTime) return writer;
   const path = `${ISR_CHANGES_PATH}/isr_change_`;
   const operation = { op: 'create', path, data: isrChangeZnode(untold), ephemeral: false, sequential: true } as const;
   scope.effects.push({ type: 'zk', tag: NOTIFICATION, operations: [operation] });
-  return { ...writer, untold: [], telling: untold, lastToldMs: nowMs };
+  return { ...writer, untold: [], telling: untold, lastReportedMs: nowMs };
 }

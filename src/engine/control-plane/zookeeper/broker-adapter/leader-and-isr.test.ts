@@ -23,9 +23,9 @@ import {
   request,
   responseTo,
   step,
-  tellLeader,
-  tellMetadata,
-  thePartition,
+  sendLeaderAndIsr,
+  sendUpdateMetadata,
+  testPartition,
   TOPIC,
   TOPIC_ID,
   writtenFiles,
@@ -36,10 +36,10 @@ const STALE_CONTROLLER = errorCode('STALE_CONTROLLER_EPOCH');
 
 function stopReplica(
   broker: TestBroker,
-  told: { leaderEpoch: number; deletePartition: boolean },
+  partitionState: { leaderEpoch: number; deletePartition: boolean },
   controllerEpoch = CONTROLLER_EPOCH,
 ): { error: number; partition: number | undefined } {
-  const topicStates = [{ topicName: TOPIC, partitionStates: [{ partitionIndex: 0, ...told }] }];
+  const topicStates = [{ topicName: TOPIC, partitionStates: [{ partitionIndex: 0, ...partitionState }] }];
   const id = request(broker, 'StopReplica', stopReplicaRequest({ controllerId: 1, controllerEpoch, topicStates }));
   const body = responseTo(broker.effects, id, 'StopReplica');
   return { error: body?.errorCode ?? -99, partition: body?.partitionErrors[0]?.errorCode };
@@ -50,9 +50,9 @@ describe('LeaderAndIsr', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     produce(broker, 1);
-    tellLeader(broker, { leader: 1, replicas: [1, 2], leaderEpoch: 3, partitionEpoch: 1 });
+    sendLeaderAndIsr(broker, { leader: 1, replicas: [1, 2], leaderEpoch: 3, partitionEpoch: 1 });
     expect(leaderRole(broker).epochStartOffset).toBe(1);
-    expect(thePartition(broker).log.leaderEpochs).toEqual([
+    expect(testPartition(broker).log.leaderEpochs).toEqual([
       { epoch: 0, startOffset: 0 },
       { epoch: 3, startOffset: 1 },
     ]);
@@ -67,13 +67,13 @@ describe('LeaderAndIsr', () => {
     produce(before, 1);
     files = writtenFiles(files, before.effects);
     const restarted = newTestBroker(1, {}, { files });
-    const anew = leaderAndIsrRequestLeaderAndIsrPartitionState({
+    const recreated = leaderAndIsrRequestLeaderAndIsrPartitionState({
       controllerEpoch: CONTROLLER_EPOCH,
       leader: 1,
       replicas: [1],
       isr: [1],
     });
-    const topicStates = [{ topicName: TOPIC, topicId: 'f'.repeat(32), partitionStates: [anew] }];
+    const topicStates = [{ topicName: TOPIC, topicId: 'f'.repeat(32), partitionStates: [recreated] }];
     const id = request(
       restarted,
       'LeaderAndIsr',
@@ -83,7 +83,7 @@ describe('LeaderAndIsr', () => {
       errorCode('INCONSISTENT_TOPIC_ID'),
     );
     expect(getPartition(restarted.state, `${TOPIC}-0`)).toBe(null);
-    expect(tellLeader(restarted, { leader: 1, replicas: [1] })).toBe(0);
+    expect(sendLeaderAndIsr(restarted, { leader: 1, replicas: [1] })).toBe(0);
     expect(offsets(restarted).leo).toBe(1);
   });
 
@@ -92,24 +92,29 @@ describe('LeaderAndIsr', () => {
     makeLeader(broker, [1, 2]);
     produce(broker, 1);
     followerFetch(broker, 2, 1);
-    tellLeader(broker, { leader: 1, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    sendLeaderAndIsr(broker, { leader: 1, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
     expect(leaderRole(broker).followers[0]?.logEndOffset).toBe(1);
-    tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 2, partitionEpoch: 2 });
-    tellLeader(broker, { leader: 1, replicas: [1, 2], leaderEpoch: 3, partitionEpoch: 3 });
+    sendLeaderAndIsr(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 2, partitionEpoch: 2 });
+    sendLeaderAndIsr(broker, { leader: 1, replicas: [1, 2], leaderEpoch: 3, partitionEpoch: 3 });
     expect(leaderRole(broker).followers[0]?.logEndOffset).toBe(-1);
   });
 
   test('rejects the partition for an old leader epoch and the request for an old controller epoch', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2], { leaderEpoch: 4 });
-    expect(tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 4, partitionEpoch: 1 })).toBe(
+    expect(sendLeaderAndIsr(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 4, partitionEpoch: 1 })).toBe(
       STALE_CONTROLLER,
     );
-    expect(tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 3, partitionEpoch: 1 })).toBe(
+    expect(sendLeaderAndIsr(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 3, partitionEpoch: 1 })).toBe(
       STALE_CONTROLLER,
     );
     expect(
-      tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 9, partitionEpoch: 1 }, {}, CONTROLLER_EPOCH - 1),
+      sendLeaderAndIsr(
+        broker,
+        { leader: 2, replicas: [1, 2], leaderEpoch: 9, partitionEpoch: 1 },
+        {},
+        CONTROLLER_EPOCH - 1,
+      ),
     ).toBe(STALE_CONTROLLER);
     expect(broker.traces.filter((event) => event.type === 'ControlRequestRefused')).toEqual([
       {
@@ -122,19 +127,19 @@ describe('LeaderAndIsr', () => {
         latestControllerEpoch: CONTROLLER_EPOCH,
       },
     ]);
-    expect(thePartition(broker)).toMatchObject({ leaderEpoch: 4, role: { kind: 'leader' } });
+    expect(testPartition(broker)).toMatchObject({ leaderEpoch: 4, role: { kind: 'leader' } });
   });
 
   test('returns STALE_BROKER_EPOCH for an earlier registration', () => {
     const broker = newTestBroker(1);
-    const told = leaderAndIsrRequestLeaderAndIsrPartitionState({ leader: 1, replicas: [1], isr: [1] });
+    const partitionState = leaderAndIsrRequestLeaderAndIsrPartitionState({ leader: 1, replicas: [1], isr: [1] });
     const id = request(
       broker,
       'LeaderAndIsr',
       leaderAndIsrRequest({
         controllerEpoch: 5,
         brokerEpoch: 100,
-        topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [told] }],
+        topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [partitionState] }],
       }),
     );
     expect(responseTo(broker.effects, id, 'LeaderAndIsr')).toMatchObject({
@@ -145,19 +150,24 @@ describe('LeaderAndIsr', () => {
 
   test('returns UNKNOWN_TOPIC_OR_PARTITION for a replica that is not assigned to the broker', () => {
     const broker = newTestBroker(1);
-    expect(tellLeader(broker, { leader: 2, replicas: [2, 3] })).toBe(errorCode('UNKNOWN_TOPIC_OR_PARTITION'));
+    expect(sendLeaderAndIsr(broker, { leader: 2, replicas: [2, 3] })).toBe(errorCode('UNKNOWN_TOPIC_OR_PARTITION'));
   });
 
   test("returns INCONSISTENT_TOPIC_ID when the topic id differs from the log's", () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1]);
-    const told = leaderAndIsrRequestLeaderAndIsrPartitionState({ leader: 1, replicas: [1], isr: [1], leaderEpoch: 5 });
+    const partitionState = leaderAndIsrRequestLeaderAndIsrPartitionState({
+      leader: 1,
+      replicas: [1],
+      isr: [1],
+      leaderEpoch: 5,
+    });
     const id = request(
       broker,
       'LeaderAndIsr',
       leaderAndIsrRequest({
         controllerEpoch: 5,
-        topicStates: [{ topicName: TOPIC, topicId: 'f'.repeat(32), partitionStates: [told] }],
+        topicStates: [{ topicName: TOPIC, topicId: 'f'.repeat(32), partitionStates: [partitionState] }],
       }),
     );
     expect(responseTo(broker.effects, id, 'LeaderAndIsr')?.topics[0]?.partitionErrors[0]?.errorCode).toBe(
@@ -167,41 +177,43 @@ describe('LeaderAndIsr', () => {
 
   test('creates the log but starts no fetcher when the leader is not alive', () => {
     const broker = newTestBroker(1);
-    tellMetadata(broker, [1], { leader: 2, leaderEpoch: 0, isr: [2], replicas: [1, 2] });
-    expect(tellLeader(broker, { leader: 2, replicas: [1, 2] })).toBe(0);
-    expect(thePartition(broker)).toMatchObject({ leaderEpoch: -1, role: { kind: 'offline' } });
+    sendUpdateMetadata(broker, [1], { leader: 2, leaderEpoch: 0, isr: [2], replicas: [1, 2] });
+    expect(sendLeaderAndIsr(broker, { leader: 2, replicas: [1, 2] })).toBe(0);
+    expect(testPartition(broker)).toMatchObject({ leaderEpoch: -1, role: { kind: 'offline' } });
     expect(getFetcher(broker.state, 'fetcher-0-2')).toBeNull();
-    tellMetadata(broker, [1, 2]);
-    expect(tellLeader(broker, { leader: 2, replicas: [1, 2] })).toBe(0);
-    expect(thePartition(broker).role).toEqual({ kind: 'follower', leader: 2 });
+    sendUpdateMetadata(broker, [1, 2]);
+    expect(sendLeaderAndIsr(broker, { leader: 2, replicas: [1, 2] })).toBe(0);
+    expect(testPartition(broker).role).toEqual({ kind: 'follower', leader: 2 });
   });
 
   test("keeps a leader's role when the new leader is -1", () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
-    expect(tellLeader(broker, { leader: -1, replicas: [1, 2], isr: [1], leaderEpoch: 1, partitionEpoch: 1 })).toBe(0);
-    expect(thePartition(broker)).toMatchObject({ leaderEpoch: 0, role: { kind: 'leader' } });
+    expect(
+      sendLeaderAndIsr(broker, { leader: -1, replicas: [1, 2], isr: [1], leaderEpoch: 1, partitionEpoch: 1 }),
+    ).toBe(0);
+    expect(testPartition(broker)).toMatchObject({ leaderEpoch: 0, role: { kind: 'leader' } });
   });
 
   test('starts no fetcher after controlled shutdown has begun', () => {
     const broker = newTestBroker(1);
     makeLeader(broker, [1, 2]);
     step(broker, { type: 'shutdownStarted' });
-    tellLeader(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
-    expect(thePartition(broker).role.kind).toBe('follower');
+    sendLeaderAndIsr(broker, { leader: 2, replicas: [1, 2], leaderEpoch: 1, partitionEpoch: 1 });
+    expect(testPartition(broker).role.kind).toBe('follower');
     expect(getFetcher(broker.state, 'fetcher-0-2')).toBeNull();
   });
 
   test('blocks later control requests while it reads the topic config for a new log', () => {
     const broker = newTestBroker(1);
-    tellMetadata(broker, [1]);
-    const told = leaderAndIsrRequestLeaderAndIsrPartitionState({ leader: 1, replicas: [1], isr: [1] });
+    sendUpdateMetadata(broker, [1]);
+    const partitionState = leaderAndIsrRequestLeaderAndIsrPartitionState({ leader: 1, replicas: [1], isr: [1] });
     const first = request(
       broker,
       'LeaderAndIsr',
       leaderAndIsrRequest({
         controllerEpoch: 5,
-        topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [told] }],
+        topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [partitionState] }],
       }),
     );
     expect(broker.effects).toContainEqual({
@@ -218,19 +230,19 @@ describe('LeaderAndIsr', () => {
     });
     expect(responseTo(broker.effects, first, 'LeaderAndIsr')).not.toBeNull();
     expect(responseTo(broker.effects, second, 'UpdateMetadata')).toEqual({ errorCode: 0 });
-    expect(thePartition(broker).role.kind).toBe('leader');
+    expect(testPartition(broker).role.kind).toBe('leader');
   });
 
   test('reads the topic config again after the session expires', () => {
     const broker = newTestBroker(1);
-    tellMetadata(broker, [1]);
-    const told = leaderAndIsrRequestLeaderAndIsrPartitionState({ leader: 1, replicas: [1], isr: [1] });
+    sendUpdateMetadata(broker, [1]);
+    const partitionState = leaderAndIsrRequestLeaderAndIsrPartitionState({ leader: 1, replicas: [1], isr: [1] });
     const id = request(
       broker,
       'LeaderAndIsr',
       leaderAndIsrRequest({
         controllerEpoch: 5,
-        topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [told] }],
+        topicStates: [{ topicName: TOPIC, topicId: TOPIC_ID, partitionStates: [partitionState] }],
       }),
     );
     step(broker, {

@@ -2,7 +2,7 @@ import type { BrokerConfigSources } from '../../../configs/broker-sources.ts';
 import type { Scope } from '../../../kernel/scope.ts';
 import type { TopicsCreated } from '../../../broker/contract/contract.ts';
 import type { Uuid } from '../../../kernel/units.ts';
-import type { BrokerPlace } from '../../../protocol/replica-placement.ts';
+import type { PlacementBroker } from '../../../protocol/replica-placement.ts';
 import type { ApiName, ResponseBodies } from '../../../protocol/generated/apis.ts';
 import type { ZkCall } from '../client/contract.ts';
 
@@ -26,10 +26,10 @@ export type TopicAdminEffect =
 export type TopicAdminScope = Scope<TopicAdminEffect>;
 
 /** The process state that the topic admin needs. */
-export interface ClusterFacts {
+export interface TopicAdminContext {
   readonly isController: boolean;
   /** The live brokers in this broker's metadata cache. */
-  readonly liveBrokers: readonly BrokerPlace[];
+  readonly liveBrokers: readonly PlacementBroker[];
   /** This broker's configs, which apply to topics that do not override them. */
   readonly brokerConfigs: BrokerConfigSources;
   readonly defaultPartitionCount: number;

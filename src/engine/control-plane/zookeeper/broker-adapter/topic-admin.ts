@@ -27,10 +27,10 @@ import {
 } from '../../../protocol/generated/delete-topics-response.ts';
 import { deletionPath, DELETIONS_PATH, TOPICS_PATH } from '../../../protocol/znodes.ts';
 import type { ZkOperation, ZkResult } from '../client/contract.ts';
-import { refused, type PendingAdmin, type TopicAdminState, type TopicResult, type Work } from './admin-work.ts';
+import { topicError, type PendingAdmin, type TopicAdminState, type TopicResult, type AdminWork } from './admin-work.ts';
 import { TOPIC_ADMIN } from './topic-admin-contract.ts';
-import { judgeTopics, refusalsAtOnce } from './topic-creation.ts';
-import { growthReads, growthRefusedAtOnce, judgeGrowth } from './topic-growth.ts';
+import { validateTopics, precheckTopics } from './topic-creation.ts';
+import { createPartitionsReads, precheckCreatePartitions, validateCreatePartitions } from './create-partitions.ts';
 
 export const NEW_TOPIC_ADMIN: TopicAdminState = { pending: [], nextTag: 1 };
 
@@ -38,25 +38,28 @@ export const NEW_TOPIC_ADMIN: TopicAdminState = { pending: [], nextTag: 1 };
  * Starts an admin request. It first runs the checks that do not need ZooKeeper, then reads the znodes for the remaining
  * checks.
  */
-export function beginAdminRequest(work: Work, requestId: number, frame: PendingAdmin['frame']): void {
+export function beginAdminRequest(work: AdminWork, requestId: number, frame: PendingAdmin['frame']): void {
   const deadlineUs = work.scope.context.nowUs + msToUs(Math.max(0, frame.body.timeoutMs));
   const pending: PendingAdmin = { requestId, frame, tag: null, stage: 'reading', results: [], deadlineUs };
   if (!work.facts.isController)
-    return answer(work, { ...pending, results: namesOf(frame).map((name) => refused(name, 'NOT_CONTROLLER', null)) });
+    return respond(work, {
+      ...pending,
+      results: namesOf(frame).map((name) => topicError(name, 'NOT_CONTROLLER', null)),
+    });
   switch (frame.api) {
     case 'CreateTopics':
       return beginCreation(work, pending, frame.body);
     case 'CreatePartitions':
-      return beginGrowth(work, pending, frame.body);
+      return beginCreatePartitions(work, pending, frame.body);
     case 'DeleteTopics':
-      return beginDeletion(work, { ...pending, stage: 'writing', results: judgeDeletions(work, frame.body) });
+      return beginDeletion(work, { ...pending, stage: 'writing', results: validateDeletions(work, frame.body) });
     default:
       return unreachable(frame);
   }
 }
 
 /** Starts an internal topic creation. It runs on any broker and does not wait for leaders (the timeout is 0). */
-export function beginOwnCreation(work: Work, creation: number, topics: CreateTopicsRequest['topics']): void {
+export function beginInternalCreation(work: AdminWork, creation: number, topics: CreateTopicsRequest['topics']): void {
   const body = createTopicsRequest({ topics, timeoutMs: 0 });
   const frame = makeRequest({
     api: 'CreateTopics',
@@ -72,20 +75,20 @@ export function beginOwnCreation(work: Work, creation: number, topics: CreateTop
   );
 }
 
-function beginCreation(work: Work, pending: PendingAdmin, body: CreateTopicsRequest): void {
-  const refusals = refusalsAtOnce(work, body).flatMap((refusal) => refusal ?? []);
-  if (refusals.length === body.topics.length) return answer(work, { ...pending, results: refusals });
-  callFor(work, pending, [
+function beginCreation(work: AdminWork, pending: PendingAdmin, body: CreateTopicsRequest): void {
+  const rejections = precheckTopics(work, body).flatMap((rejection) => rejection ?? []);
+  if (rejections.length === body.topics.length) return respond(work, { ...pending, results: rejections });
+  callZooKeeper(work, pending, [
     { op: 'getChildren', path: TOPICS_PATH, watch: false },
     { op: 'getChildren', path: DELETIONS_PATH, watch: false },
   ]);
 }
 
-function beginGrowth(work: Work, pending: PendingAdmin, body: CreatePartitionsRequest): void {
-  const results = growthRefusedAtOnce(work, body);
-  const operations = growthReads(body, results);
-  if (operations.length === 0) return answer(work, { ...pending, results });
-  callFor(work, { ...pending, results }, operations);
+function beginCreatePartitions(work: AdminWork, pending: PendingAdmin, body: CreatePartitionsRequest): void {
+  const results = precheckCreatePartitions(work, body);
+  const operations = createPartitionsReads(body, results);
+  if (operations.length === 0) return respond(work, { ...pending, results });
+  callZooKeeper(work, { ...pending, results }, operations);
 }
 
 function namesOf(frame: PendingAdmin['frame']): readonly string[] {
@@ -96,13 +99,13 @@ function namesOf(frame: PendingAdmin['frame']): readonly string[] {
  * Validates deletions by name or id, rejecting topics that are not in the metadata cache
  * (KafkaApis.handleDeleteTopicsRequest).
  */
-function judgeDeletions(work: Work, body: DeleteTopicsRequest): TopicResult[] {
+function validateDeletions(work: AdminWork, body: DeleteTopicsRequest): TopicResult[] {
   const { facts } = work;
   return body.topics.map(({ name, topicId }) => {
     const known = topicId === ZERO_UUID ? name : facts.topicNameOf(topicId);
-    if (!facts.deletesTopics) return refused(known ?? '', 'TOPIC_DELETION_DISABLED', null);
-    if (known === null) return { ...refused('', 'UNKNOWN_TOPIC_ID', null), topicId: uuidToBase64(topicId) };
-    if (!facts.knowsTopic(known)) return refused(known, 'UNKNOWN_TOPIC_OR_PARTITION', null);
+    if (!facts.deletesTopics) return topicError(known ?? '', 'TOPIC_DELETION_DISABLED', null);
+    if (known === null) return { ...topicError('', 'UNKNOWN_TOPIC_ID', null), topicId: uuidToBase64(topicId) };
+    if (!facts.knowsTopic(known)) return topicError(known, 'UNKNOWN_TOPIC_OR_PARTITION', null);
     const wish: ZkOperation = {
       op: 'create',
       path: deletionPath(known),
@@ -111,48 +114,48 @@ function judgeDeletions(work: Work, body: DeleteTopicsRequest): TopicResult[] {
       sequential: false,
     };
     return {
-      ...refused(known, 'NONE', null),
+      ...topicError(known, 'NONE', null),
       topicId: topicId === ZERO_UUID ? '' : uuidToBase64(topicId),
       operations: [wish],
     };
   });
 }
 
-function beginDeletion(work: Work, pending: PendingAdmin): void {
+function beginDeletion(work: AdminWork, pending: PendingAdmin): void {
   const operations = pending.results.flatMap((result) => result.operations);
-  if (operations.length === 0) return answer(work, pending);
-  callFor(work, pending, operations);
+  if (operations.length === 0) return respond(work, pending);
+  callZooKeeper(work, pending, operations);
 }
 
-function callFor(work: Work, pending: PendingAdmin, operations: readonly ZkOperation[]): void {
+function callZooKeeper(work: AdminWork, pending: PendingAdmin, operations: readonly ZkOperation[]): void {
   const tag = `${TOPIC_ADMIN}-${work.state.nextTag}`;
   work.scope.effects.push({ type: 'zk', tag, operations });
-  work.state = { nextTag: work.state.nextTag + 1, pending: [...without(work, pending), { ...pending, tag }] };
+  work.state = { nextTag: work.state.nextTag + 1, pending: [...pendingWithout(work, pending), { ...pending, tag }] };
 }
 
-function without(work: Work, pending: PendingAdmin): readonly PendingAdmin[] {
+function pendingWithout(work: AdminWork, pending: PendingAdmin): readonly PendingAdmin[] {
   return work.state.pending.filter((other) => other.requestId !== pending.requestId);
 }
 
 /** Handles the response to one of the topic admin's ZooKeeper calls. */
-export function onAdminAnswer(work: Work, tag: string, results: readonly ZkResult[]): void {
+export function onAdminZkResponse(work: AdminWork, tag: string, results: readonly ZkResult[]): void {
   const pending = work.state.pending.find((one) => one.tag === tag);
   if (pending === undefined) return;
   if (pending.stage === 'reading') onRead(work, pending, results);
-  else onWrote(work, pending, results);
+  else onWritten(work, pending, results);
 }
 
-function onRead(work: Work, pending: PendingAdmin, results: readonly ZkResult[]): void {
+function onRead(work: AdminWork, pending: PendingAdmin, results: readonly ZkResult[]): void {
   const { frame } = pending;
   if (frame.api === 'DeleteTopics') return;
-  const judged =
+  const validated =
     frame.api === 'CreateTopics'
-      ? judgeTopics(work, frame.body, { existing: childrenOf(results[0]), marked: childrenOf(results[1]) })
-      : judgeGrowth(work, frame.body, pending.results, results);
-  const operations = judged.flatMap((result) => result.operations);
-  const next: PendingAdmin = { ...pending, stage: 'writing', results: judged };
-  if (operations.length === 0 || frame.body.validateOnly) return answer(work, next);
-  callFor(work, next, operations);
+      ? validateTopics(work, frame.body, { existing: childrenOf(results[0]), marked: childrenOf(results[1]) })
+      : validateCreatePartitions(work, frame.body, pending.results, results);
+  const operations = validated.flatMap((result) => result.operations);
+  const next: PendingAdmin = { ...pending, stage: 'writing', results: validated };
+  if (operations.length === 0 || frame.body.validateOnly) return respond(work, next);
+  callZooKeeper(work, next, operations);
 }
 
 function childrenOf(result: ZkResult | undefined): readonly string[] {
@@ -163,9 +166,9 @@ function childrenOf(result: ZkResult | undefined): readonly string[] {
  * Handles a completed write. The response is delayed until the metadata cache reflects the change
  * (DelayedCreatePartitions).
  */
-function onWrote(work: Work, pending: PendingAdmin, results: readonly ZkResult[]): void {
+function onWritten(work: AdminWork, pending: PendingAdmin, results: readonly ZkResult[]): void {
   let at = 0;
-  const judged = pending.results.map((result): TopicResult => {
+  const validated = pending.results.map((result): TopicResult => {
     const own = results.slice(at, at + result.operations.length);
     at += result.operations.length;
     const last = own[own.length - 1];
@@ -173,56 +176,60 @@ function onWrote(work: Work, pending: PendingAdmin, results: readonly ZkResult[]
     // The request also waits for a topic that was already marked for deletion (TopicAlreadyMarkedForDeletionException).
     if (last.error === 'NODEEXISTS' && pending.frame.api === 'DeleteTopics') return result;
     if (last.error === 'NODEEXISTS')
-      return refused(result.name, 'TOPIC_ALREADY_EXISTS', `Topic '${result.name}' already exists.`);
-    return refused(result.name, 'UNKNOWN_SERVER_ERROR', null);
+      return topicError(result.name, 'TOPIC_ALREADY_EXISTS', `Topic '${result.name}' already exists.`);
+    return topicError(result.name, 'UNKNOWN_SERVER_ERROR', null);
   });
-  const waiting: PendingAdmin = { ...pending, tag: null, stage: 'waiting', results: judged };
-  if (pending.frame.body.timeoutMs <= 0) return answerWhatIsDone(work, waiting, () => false);
-  work.state = { ...work.state, pending: [...without(work, pending), waiting] };
+  const waiting: PendingAdmin = { ...pending, tag: null, stage: 'waiting', results: validated };
+  if (pending.frame.body.timeoutMs <= 0) return respondAfterTimeout(work, waiting, () => false);
+  work.state = { ...work.state, pending: [...pendingWithout(work, pending), waiting] };
   work.scope.effects.push({
     type: 'setTimer',
     owner: TOPIC_ADMIN,
     name: `expire-${pending.requestId}`,
     atUs: pending.deadlineUs,
   });
-  checkAdminWaiting(work);
+  completeDelayedAdminRequests(work);
 }
 
 /** Responds to the delayed requests that are complete. Call it whenever the metadata cache may have changed. */
-export function checkAdminWaiting(work: Work): void {
+export function completeDelayedAdminRequests(work: AdminWork): void {
   for (const pending of work.state.pending) {
     if (pending.stage !== 'waiting') continue;
     if (pending.results.every((result) => result.error !== 'NONE' || isDone(work, pending, result)))
-      answer(work, pending);
+      respond(work, pending);
   }
 }
 
 /** Returns whether all partitions of a created topic have leaders, or a deleted topic has left the metadata cache. */
-function isDone(work: Work, pending: PendingAdmin, result: TopicResult): boolean {
+function isDone(work: AdminWork, pending: PendingAdmin, result: TopicResult): boolean {
   if (pending.frame.api === 'DeleteTopics') return !work.facts.knowsTopic(result.name);
   return work.facts.ledPartitionCount(result.name) >= result.partitionCount;
 }
 
 /** Handles a request timeout. Unfinished topics get REQUEST_TIMED_OUT, although they may still complete later. */
-export function onAdminTimer(work: Work, name: string): void {
+export function onAdminTimer(work: AdminWork, name: string): void {
   const requestId = Number(name.slice('expire-'.length));
   const pending = work.state.pending.find((one) => one.requestId === requestId && one.stage === 'waiting');
   if (pending === undefined) return;
-  answerWhatIsDone(work, pending, (result) => isDone(work, pending, result));
+  respondAfterTimeout(work, pending, (result) => isDone(work, pending, result));
 }
 
-function answerWhatIsDone(work: Work, pending: PendingAdmin, isDoneNow: (result: TopicResult) => boolean): void {
+function respondAfterTimeout(
+  work: AdminWork,
+  pending: PendingAdmin,
+  isDoneNow: (result: TopicResult) => boolean,
+): void {
   const results = pending.results.map((result) =>
     result.error === 'NONE' && !isDoneNow(result)
       ? { ...result, error: 'REQUEST_TIMED_OUT' as const, message: null }
       : result,
   );
-  answer(work, { ...pending, results });
+  respond(work, { ...pending, results });
 }
 
-function answer(work: Work, pending: PendingAdmin): void {
+function respond(work: AdminWork, pending: PendingAdmin): void {
   const { requestId, frame, results } = pending;
-  work.state = { ...work.state, pending: without(work, pending) };
+  work.state = { ...work.state, pending: pendingWithout(work, pending) };
   if (requestId < 0) {
     work.scope.effects.push({
       type: 'topicsCreated',
@@ -239,7 +246,7 @@ function answer(work: Work, pending: PendingAdmin): void {
         errorMessage: result.message,
         configs:
           result.error === 'NONE' && result.configs !== undefined
-            ? answeredConfigs(result.configs, work.facts.brokerConfigs)
+            ? responseConfigs(result.configs, work.facts.brokerConfigs)
             : [],
         numPartitions: result.error === 'NONE' ? result.partitionCount : -1,
         replicationFactor: result.error === 'NONE' ? result.replicationFactor : -1,
@@ -286,7 +293,7 @@ function answer(work: Work, pending: PendingAdmin): void {
 }
 
 /** Returns the effective configs of a new topic for the response. */
-function answeredConfigs(
+function responseConfigs(
   own: ConfigTexts,
   broker: BrokerConfigSources,
 ): readonly CreateTopicsResponseCreatableTopicConfigs[] {

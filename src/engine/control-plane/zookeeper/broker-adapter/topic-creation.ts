@@ -5,11 +5,11 @@ import type {
   CreateTopicsRequest,
   CreateTopicsRequestCreatableTopic,
 } from '../../../protocol/generated/create-topics-request.ts';
-import { placementProblem, placeReplicas } from '../../../protocol/replica-placement.ts';
-import { configZnode } from '../../../protocol/znode-texts.ts';
+import { validatePlacement, placeReplicas } from '../../../protocol/replica-placement.ts';
+import { configZnode } from '../../../protocol/znode-json.ts';
 import { topicConfigPath, topicPath } from '../../../protocol/znodes.ts';
-import { duplicateNames, refused, topicData, type TopicResult, type Work } from './admin-work.ts';
-import { collides, topicNameProblem } from '../../../broker/metadata/topic-name.ts';
+import { duplicateNames, topicError, topicData, type TopicResult, type AdminWork } from './admin-work.ts';
+import { collides, validateTopicName } from '../../../broker/metadata/topic-name.ts';
 
 /** The topics that exist in ZooKeeper and those marked for deletion. */
 export interface KnownTopics {
@@ -22,81 +22,81 @@ type Replicas = readonly (readonly number[])[];
 const CLUSTER_METADATA = '__cluster_metadata';
 
 /** Validates the topics to create, in the same order of checks as ZkAdminManager.createTopics. */
-export function judgeTopics(work: Work, body: CreateTopicsRequest, known: KnownTopics): TopicResult[] {
-  const atOnce = refusalsAtOnce(work, body);
-  return body.topics.map((topic, i) => atOnce[i] ?? judgeTopic(work, topic, known));
+export function validateTopics(work: AdminWork, body: CreateTopicsRequest, known: KnownTopics): TopicResult[] {
+  const prechecked = precheckTopics(work, body);
+  return body.topics.map((topic, i) => prechecked[i] ?? validateTopic(work, topic, known));
 }
 
 /** Runs the checks that do not need ZooKeeper. Returns each topic's error, or null if it passes them. */
-export function refusalsAtOnce(work: Work, body: CreateTopicsRequest): (TopicResult | null)[] {
+export function precheckTopics(work: AdminWork, body: CreateTopicsRequest): (TopicResult | null)[] {
   const duplicates = duplicateNames(body.topics);
   return body.topics.map((topic) => {
     const { name } = topic;
     if (name === CLUSTER_METADATA)
-      return refused(name, 'INVALID_REQUEST', `Creation of internal topic ${CLUSTER_METADATA} is prohibited.`);
-    if (duplicates.has(name)) return refused(name, 'INVALID_REQUEST', 'Found multiple entries for this topic.');
-    return refusalAtOnce(work, topic);
+      return topicError(name, 'INVALID_REQUEST', `Creation of internal topic ${CLUSTER_METADATA} is prohibited.`);
+    if (duplicates.has(name)) return topicError(name, 'INVALID_REQUEST', 'Found multiple entries for this topic.');
+    return precheckTopic(work, topic);
   });
 }
 
 /** Runs the local checks for one topic, including the metadata cache, replica placement and name. */
-function refusalAtOnce(work: Work, topic: CreateTopicsRequestCreatableTopic): TopicResult | null {
+function precheckTopic(work: AdminWork, topic: CreateTopicsRequestCreatableTopic): TopicResult | null {
   const { name } = topic;
-  if (work.facts.knowsTopic(name)) return refused(name, 'TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
+  if (work.facts.knowsTopic(name)) return topicError(name, 'TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
   const nulls = topic.configs.filter((config) => config.value === null).map((config) => config.name);
   if (nulls.length > 0)
-    return refused(name, 'INVALID_CONFIG', `Null value not supported for topic configs: ${nulls.join(',')}`);
+    return topicError(name, 'INVALID_CONFIG', `Null value not supported for topic configs: ${nulls.join(',')}`);
   if (topic.assignments.length > 0 && (topic.numPartitions !== -1 || topic.replicationFactor !== -1)) {
     const both =
       'Both numPartitions or replicationFactor and replicasAssignments were set. Both cannot be used at the same time.';
-    return refused(name, 'INVALID_REQUEST', both);
+    return topicError(name, 'INVALID_REQUEST', both);
   }
   const problem =
     topic.assignments.length > 0
       ? null
-      : placementProblem({ brokers: work.facts.liveBrokers, ...countsOf(work, topic) });
-  if (problem !== null) return refused(name, problem.error, problem.message);
-  const nameProblem = topicNameProblem(name);
-  return nameProblem === null ? null : refused(name, 'INVALID_TOPIC_EXCEPTION', nameProblem);
+      : validatePlacement({ brokers: work.facts.liveBrokers, ...countsOf(work, topic) });
+  if (problem !== null) return topicError(name, problem.error, problem.message);
+  const nameProblem = validateTopicName(name);
+  return nameProblem === null ? null : topicError(name, 'INVALID_TOPIC_EXCEPTION', nameProblem);
 }
 
 /** Validates a topic against ZooKeeper (AdminZkClient.validateTopicCreate) and returns the znodes to write. */
-function judgeTopic(
-  work: Work,
+function validateTopic(
+  work: AdminWork,
   topic: CreateTopicsRequestCreatableTopic,
   { existing, marked }: KnownTopics,
 ): TopicResult {
   const { name } = topic;
-  if (marked.includes(name)) return refused(name, 'TOPIC_ALREADY_EXISTS', `Topic '${name}' is marked for deletion.`);
-  if (existing.includes(name)) return refused(name, 'TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
+  if (marked.includes(name)) return topicError(name, 'TOPIC_ALREADY_EXISTS', `Topic '${name}' is marked for deletion.`);
+  if (existing.includes(name)) return topicError(name, 'TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
   const colliding = existing.filter((other) => collides(other, name));
   if (colliding.length > 0)
-    return refused(
+    return topicError(
       name,
       'INVALID_TOPIC_EXCEPTION',
       `Topic '${name}' collides with existing topics: ${colliding.join(', ')}`,
     );
-  const problem = assignmentProblem(topic);
-  if (problem !== null) return refused(name, 'INVALID_REPLICA_ASSIGNMENT', problem);
+  const problem = validateAssignment(topic);
+  if (problem !== null) return topicError(name, 'INVALID_REPLICA_ASSIGNMENT', problem);
   const configs: Record<string, string> = {};
   for (const config of topic.configs) configs[config.name] = config.value ?? '';
   const configProblem = validateTopicConfigs(configs, effectiveBrokerConfigs(work.facts.brokerConfigs));
-  if (configProblem !== null) return refused(name, configProblem.error, configProblem.message);
+  if (configProblem !== null) return topicError(name, configProblem.error, configProblem.message);
   return newTopic(
     work,
     name,
     configs,
-    topic.assignments.length > 0 ? givenReplicas(topic) : placedReplicas(work, topic),
+    topic.assignments.length > 0 ? explicitAssignment(topic) : automaticAssignment(work, topic),
   );
 }
 
 function newTopic(
-  work: Work,
+  work: AdminWork,
   name: string,
   configs: Readonly<Record<string, string>>,
   partitions: Replicas,
 ): TopicResult {
-  const topicId = uuidToBase64(drawUuid(work));
+  const topicId = uuidToBase64(randomUuid(work));
   const persistent = { ephemeral: false, sequential: false } as const;
   return {
     name,
@@ -113,7 +113,7 @@ function newTopic(
   };
 }
 
-function drawUuid(work: Work): string {
+function randomUuid(work: AdminWork): string {
   let hex = '';
   for (let i = 0; i < 4; i++) hex += work.scope.context.draw('topic-id').toString(16).padStart(8, '0');
   return hex;
@@ -123,7 +123,7 @@ function drawUuid(work: Work): string {
  * Returns the error in an explicit replica assignment, or null. Unlike in CreatePartitions, unknown brokers are allowed
  * and count as offline replicas.
  */
-function assignmentProblem({ assignments }: CreateTopicsRequestCreatableTopic): string | null {
+function validateAssignment({ assignments }: CreateTopicsRequestCreatableTopic): string | null {
   if (assignments.length === 0) return null;
   const partitions = new Map(assignments.map((part) => [part.partitionIndex, part.brokerIds]));
   const all = [...partitions.values()];
@@ -139,14 +139,14 @@ function assignmentProblem({ assignments }: CreateTopicsRequestCreatableTopic): 
   return isSequence ? null : 'partitions should be a consecutive 0-based integer sequence';
 }
 
-function givenReplicas({ assignments }: CreateTopicsRequestCreatableTopic): Replicas {
+function explicitAssignment({ assignments }: CreateTopicsRequestCreatableTopic): Replicas {
   const partitions: (readonly number[])[] = [];
   for (const part of assignments) partitions[part.partitionIndex] = part.brokerIds;
   return partitions;
 }
 
 function countsOf(
-  work: Work,
+  work: AdminWork,
   topic: CreateTopicsRequestCreatableTopic,
 ): { readonly partitionCount: number; readonly replicationFactor: number } {
   const { numPartitions, replicationFactor } = topic;
@@ -158,7 +158,7 @@ function countsOf(
 }
 
 /** Places replicas from a random start broker with a random shift. The placement must already have been validated. */
-function placedReplicas(work: Work, topic: CreateTopicsRequestCreatableTopic): Replicas {
+function automaticAssignment(work: AdminWork, topic: CreateTopicsRequestCreatableTopic): Replicas {
   const { facts, scope } = work;
   const brokers = facts.liveBrokers;
   const startIndex = scope.context.draw('placement') % brokers.length;

@@ -68,7 +68,7 @@ export interface ZkCall {
   readonly tag: string;
   readonly operations: readonly ZkOperation[];
 }
-export interface ZkAnswer {
+export interface ZkResponse {
   readonly type: 'zkAnswer';
   readonly tag: string;
   readonly results: readonly ZkResult[];
@@ -88,4 +88,4 @@ export interface ZkSessionChanged {
   readonly state: 'established' | 'connected' | 'disconnected' | 'expired';
   readonly sessionId: string | null;
 }
-export type ZkTold = ZkAnswer | ZkWatchFired | ZkSessionChanged;
+export type ZkEvent = ZkResponse | ZkWatchFired | ZkSessionChanged;

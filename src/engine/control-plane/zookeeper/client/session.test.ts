@@ -1,11 +1,11 @@
 import { NO_CODECS } from '../../../kernel/codecs.ts';
 import { describe, expect, test } from 'vitest';
-import { SOUND_DISK, type StepContext } from '../../../kernel/machine-contract.ts';
+import { HEALTHY_DISK, type StepContext } from '../../../kernel/machine-contract.ts';
 import type { SystemEffect, SystemInput } from '../../../kernel/system.ts';
 import type { WireMessage } from '../../../protocol/wire.ts';
 import { sized } from '../../../protocol/zookeeper-messages.ts';
 import type { Unsized, WireResult, WireStat, ZkServerMessage } from '../../../protocol/zookeeper-types.ts';
-import type { ZkOperation, ZkTold } from './contract.ts';
+import type { ZkOperation, ZkEvent } from './contract.ts';
 import {
   callZooKeeper,
   closeSession,
@@ -23,7 +23,7 @@ interface Lone {
   session: ZooKeeperSession;
   nowMs: number;
   effects: Effect[];
-  told: readonly ZkTold[];
+  told: readonly ZkEvent[];
   draws: number;
   readonly scope: SessionScope;
 }
@@ -57,7 +57,7 @@ function start(serverCount = 3): Lone {
     allocate: (sizeBytes) => new Uint8Array(sizeBytes),
     codecs: NO_CODECS,
     nextConnection: () => ++connections,
-    ...SOUND_DISK,
+    ...HEALTHY_DISK,
   };
   lone.scope = { context, effects: { push: (...effects: Effect[]) => lone.effects.push(...effects) } };
   const servers = Array.from({ length: serverCount }, (_, i) => ({ host: `zk${i + 1}`, port: 2181 }));

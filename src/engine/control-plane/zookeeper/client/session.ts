@@ -6,7 +6,7 @@ import { msToUs, type ConnectionId, type HostName, type InstantUs, type Zxid } f
 import type { WireMessage } from '../../../protocol/wire.ts';
 import { sized } from '../../../protocol/zookeeper-messages.ts';
 import type { Unsized, WireOperation, ZkClientMessage, ZkServerMessage } from '../../../protocol/zookeeper-types.ts';
-import type { ZkCall, ZkOperation, ZkResult, ZkTold } from './contract.ts';
+import type { ZkCall, ZkOperation, ZkResult, ZkEvent } from './contract.ts';
 import { resultOf } from './results.ts';
 
 /**
@@ -61,7 +61,7 @@ export interface Watch {
 
 export interface SessionResult {
   readonly session: ZooKeeperSession;
-  readonly told: readonly ZkTold[];
+  readonly told: readonly ZkEvent[];
 }
 
 /** Any scope that accepts system effects. */
@@ -73,13 +73,13 @@ export interface SessionScope {
 const NO_SESSION = '0000000000000000';
 const TIMER = 'session';
 /** Longest pause between pings (ClientCnxn.MAX_SEND_PING_INTERVAL). */
-const GREATEST_PING_MS = 10_000;
+const MAX_PING_INTERVAL_MS = 10_000;
 /**
  * ClientCnxn waits up to a second before it reconnects. StaticHostProvider adds a full second after each round of all
  * servers.
  */
-const GREATEST_PAUSE_MS = 1000;
-const ROUND_PAUSE_MS = 1000;
+const MAX_RECONNECT_DELAY_MS = 1000;
+const ROUND_DELAY_MS = 1000;
 const SET_WATCHES_XID = -8;
 const MAX_IN_FLIGHT = 10;
 
@@ -121,23 +121,23 @@ function connect(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSessi
   assert(server !== undefined, 'a ZooKeeper server to connect to');
   const connection = scope.context.nextConnection();
   scope.effects.push({ type: 'connect', owner: config.owner, connection, host: server.host, port: server.port });
-  return setAlarm({ ...session, status: 'connecting', connection, lastHeardUs: scope.context.nowUs }, scope);
+  return armTimer({ ...session, status: 'connecting', connection, lastHeardUs: scope.context.nowUs }, scope);
 }
 
 /** Sets the session's single timer to the next ping or the read timeout, whichever is earlier. */
-function setAlarm(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {
-  return ringAt(session, nextAlarmUs(session), scope);
+function armTimer(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {
+  return setTimerAt(session, nextTimerUs(session), scope);
 }
 
-function ringAt(session: ZooKeeperSession, dueUs: InstantUs, scope: SessionScope): ZooKeeperSession {
+function setTimerAt(session: ZooKeeperSession, dueUs: InstantUs, scope: SessionScope): ZooKeeperSession {
   const atUs = Math.max(dueUs, scope.context.nowUs + 1);
   if (session.alarmUs !== null && session.alarmUs <= atUs) return session;
   scope.effects.push({ type: 'setTimer', owner: session.config.owner, name: TIMER, atUs });
   return { ...session, alarmUs: atUs };
 }
 
-function nextAlarmUs(session: ZooKeeperSession): InstantUs {
-  const silenceEndsUs = session.lastHeardUs + msToUs(silenceMs(session));
+function nextTimerUs(session: ZooKeeperSession): InstantUs {
+  const silenceEndsUs = session.lastHeardUs + msToUs(serverTimeoutMs(session));
   return session.status === 'connected'
     ? Math.min(silenceEndsUs, session.lastSentUs + msToUs(pingMs(session)))
     : silenceEndsUs;
@@ -147,7 +147,7 @@ function nextAlarmUs(session: ZooKeeperSession): InstantUs {
  * Returns how long a server may be silent (ClientCnxn): two thirds of the session timeout, or the timeout divided by
  * the server count while connecting.
  */
-function silenceMs(session: ZooKeeperSession): number {
+function serverTimeoutMs(session: ZooKeeperSession): number {
   const hasSession = session.status === 'connected' || session.status === 'closing';
   return hasSession ? readTimeoutMs(session) : connectTimeoutMs(session);
 }
@@ -161,17 +161,21 @@ function connectTimeoutMs(session: ZooKeeperSession): number {
 }
 
 function pingMs(session: ZooKeeperSession): number {
-  return Math.min(Math.floor(readTimeoutMs(session) / 2), GREATEST_PING_MS);
+  return Math.min(Math.floor(readTimeoutMs(session) / 2), MAX_PING_INTERVAL_MS);
 }
 
-function say(session: ZooKeeperSession, scope: SessionScope, message: Unsized<ZkClientMessage>): ZooKeeperSession {
+function sendMessage(
+  session: ZooKeeperSession,
+  scope: SessionScope,
+  message: Unsized<ZkClientMessage>,
+): ZooKeeperSession {
   assert(session.connection !== null, 'a connection to ZooKeeper');
   scope.effects.push({ type: 'send', connection: session.connection, message: sized<ZkClientMessage>(message) });
   return { ...session, lastSentUs: scope.context.nowUs };
 }
 
 function request(session: ZooKeeperSession, scope: SessionScope, operation: WireOperation): ZooKeeperSession {
-  return say({ ...session, nextXid: session.nextXid + 1 }, scope, {
+  return sendMessage({ ...session, nextXid: session.nextXid + 1 }, scope, {
     kind: 'zkRequest',
     xid: session.nextXid,
     operation,
@@ -185,11 +189,11 @@ function request(session: ZooKeeperSession, scope: SessionScope, operation: Wire
 export function callZooKeeper(session: ZooKeeperSession, call: ZkCall, scope: SessionScope): ZooKeeperSession {
   assert(call.operations.length > 0, 'a call with an operation');
   const asked: ZooKeeperSession = { ...session, calls: [...session.calls, { call, results: [], sent: [] }] };
-  return session.status === 'connected' ? sendWaiting(asked, scope) : asked;
+  return session.status === 'connected' ? sendQueued(asked, scope) : asked;
 }
 
 /** Sends queued operations in order, up to the in-flight limit (ZooKeeperClient.handleRequests). */
-function sendWaiting(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {
+function sendQueued(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {
   let room = session.config.maxInFlightRequests ?? MAX_IN_FLIGHT;
   let current = session;
   // Calls are sent in order, so those on the wire come first.
@@ -225,7 +229,7 @@ function withCall(calls: readonly PendingCall[], index: number, pending: Pending
 export function closeSession(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {
   if (session.status !== 'connected') return abandon(session, scope);
   const asked = request(session, scope, { op: 'closeSession' });
-  return setAlarm({ ...asked, status: 'closing', calls: [], lastHeardUs: scope.context.nowUs }, scope);
+  return armTimer({ ...asked, status: 'closing', calls: [], lastHeardUs: scope.context.nowUs }, scope);
 }
 
 function abandon(session: ZooKeeperSession, scope: SessionScope): ZooKeeperSession {
@@ -242,50 +246,51 @@ export function onZooKeeperInput(
   const isOurs = 'connection' in input && input.connection === session.connection;
   switch (input.type) {
     case 'connected':
-      return isOurs ? onConnected(session, scope) : untold(session);
+      return isOurs ? onConnected(session, scope) : withoutEvents(session);
     case 'received':
-      return isOurs ? onMessage(session, input.message, scope) : untold(session);
+      return isOurs ? onMessage(session, input.message, scope) : withoutEvents(session);
     case 'closed':
-      return isOurs ? onLost({ ...session, connection: null }, scope) : untold(session);
+      return isOurs ? onConnectionLost({ ...session, connection: null }, scope) : withoutEvents(session);
     case 'timer':
-      return input.name === TIMER ? onAlarm({ ...session, alarmUs: null }, scope) : untold(session);
+      return input.name === TIMER ? onTimer({ ...session, alarmUs: null }, scope) : withoutEvents(session);
     default:
-      return untold(session);
+      return withoutEvents(session);
   }
 }
 
-function untold(session: ZooKeeperSession): SessionResult {
+function withoutEvents(session: ZooKeeperSession): SessionResult {
   return { session, told: [] };
 }
 
 function onConnected(session: ZooKeeperSession, scope: SessionScope): SessionResult {
   const { lastZxid, sessionId, config } = session;
-  const greeted = say({ ...session, status: 'handshaking', lastHeardUs: scope.context.nowUs }, scope, {
+  const greeted = sendMessage({ ...session, status: 'handshaking', lastHeardUs: scope.context.nowUs }, scope, {
     kind: 'zkConnect',
     lastZxidSeen: lastZxid,
     timeoutMs: config.sessionTimeoutMs,
     sessionId,
   });
-  return untold(setAlarm(greeted, scope));
+  return withoutEvents(armTimer(greeted, scope));
 }
 
 /** Handles the session timer: reconnects after a backoff, drops a timed-out connection, or pings an idle one. */
-function onAlarm(session: ZooKeeperSession, scope: SessionScope): SessionResult {
+function onTimer(session: ZooKeeperSession, scope: SessionScope): SessionResult {
   const { nowUs } = scope.context;
-  if (session.status === 'closed') return untold(session);
-  if (session.status === 'waiting') return untold(connect(session, scope));
-  if (nowUs >= session.lastHeardUs + msToUs(silenceMs(session))) {
+  if (session.status === 'closed') return withoutEvents(session);
+  if (session.status === 'waiting') return withoutEvents(connect(session, scope));
+  if (nowUs >= session.lastHeardUs + msToUs(serverTimeoutMs(session))) {
     if (session.connection !== null) scope.effects.push({ type: 'close', connection: session.connection });
-    return onLost({ ...session, connection: null }, scope);
+    return onConnectionLost({ ...session, connection: null }, scope);
   }
   const isQuiet = session.status === 'connected' && nowUs >= session.lastSentUs + msToUs(pingMs(session));
-  return untold(setAlarm(isQuiet ? say(session, scope, { kind: 'zkPing' }) : session, scope));
+  return withoutEvents(armTimer(isQuiet ? sendMessage(session, scope, { kind: 'zkPing' }) : session, scope));
 }
 
 /** Handles a lost connection by scheduling an attempt on the next server. The backoff is longer after a full round. */
-function onLost(session: ZooKeeperSession, scope: SessionScope): SessionResult {
-  if (session.status === 'closing' || session.status === 'closed') return untold({ ...session, status: 'closed' });
-  const told: ZkTold[] =
+function onConnectionLost(session: ZooKeeperSession, scope: SessionScope): SessionResult {
+  if (session.status === 'closing' || session.status === 'closed')
+    return withoutEvents({ ...session, status: 'closed' });
+  const told: ZkEvent[] =
     session.status === 'connected' ? [{ type: 'zkSession', state: 'disconnected', sessionId: session.sessionId }] : [];
   const { servers } = session.config;
   const failedTries = session.failedTries + 1;
@@ -298,10 +303,10 @@ function onLost(session: ZooKeeperSession, scope: SessionScope): SessionResult {
     alarmUs: null,
   };
   // The backoff is capped at the connect timeout, so that profiles with short timeouts also get short backoffs.
-  const limitMs = Math.max(1, Math.min(GREATEST_PAUSE_MS, connectTimeoutMs(session)));
-  const roundMs = failedTries % servers.length === 0 ? Math.min(ROUND_PAUSE_MS, limitMs) : 0;
+  const limitMs = Math.max(1, Math.min(MAX_RECONNECT_DELAY_MS, connectTimeoutMs(session)));
+  const roundMs = failedTries % servers.length === 0 ? Math.min(ROUND_DELAY_MS, limitMs) : 0;
   const pauseMs = roundMs + (scope.context.draw('zookeeper-reconnect') % limitMs);
-  return { session: ringAt(waiting, scope.context.nowUs + msToUs(pauseMs), scope), told };
+  return { session: setTimerAt(waiting, scope.context.nowUs + msToUs(pauseMs), scope), told };
 }
 
 function onMessage(session: ZooKeeperSession, message: WireMessage, scope: SessionScope): SessionResult {
@@ -310,20 +315,20 @@ function onMessage(session: ZooKeeperSession, message: WireMessage, scope: Sessi
     case 'zkConnected':
       return message.timeoutMs === 0 ? onExpired(heard, scope) : onEstablished(heard, message, scope);
     case 'zkPong':
-      return untold(seen(heard, message.zxid));
+      return withoutEvents(recordZxid(heard, message.zxid));
     case 'zkWatchEvent':
       return onWatchEvent(heard, message);
     case 'zkReply':
-      return onReply(seen(heard, message.zxid), message, scope);
+      return onReply(recordZxid(heard, message.zxid), message, scope);
     default:
       // Any other message means that the peer is not a ZooKeeper server.
       if (heard.connection !== null) scope.effects.push({ type: 'close', connection: heard.connection });
-      return onLost({ ...heard, connection: null }, scope);
+      return onConnectionLost({ ...heard, connection: null }, scope);
   }
 }
 
 /** Records the latest zxid, and asserts that it never decreases, whichever server sent it. */
-function seen(session: ZooKeeperSession, zxid: Zxid): ZooKeeperSession {
+function recordZxid(session: ZooKeeperSession, zxid: Zxid): ZooKeeperSession {
   assert(zxid >= session.lastZxid, `a server that knows of zxid ${session.lastZxid}, got ${zxid}`);
   return { ...session, lastZxid: zxid };
 }
@@ -345,12 +350,12 @@ function onEstablished(
     failedTries: 0,
   };
   if (current.watches.size > 0)
-    current = say(current, scope, { kind: 'zkRequest', xid: SET_WATCHES_XID, operation: setWatches(current) });
-  current = sendWaiting(current, scope);
-  const told: ZkTold[] = [
+    current = sendMessage(current, scope, { kind: 'zkRequest', xid: SET_WATCHES_XID, operation: setWatches(current) });
+  current = sendQueued(current, scope);
+  const told: ZkEvent[] = [
     { type: 'zkSession', state: isNew ? 'established' : 'connected', sessionId: message.sessionId },
   ];
-  return { session: setAlarm(current, scope), told };
+  return { session: armTimer(current, scope), told };
 }
 
 function setWatches(session: ZooKeeperSession): WireOperation {
@@ -367,7 +372,7 @@ function setWatches(session: ZooKeeperSession): WireOperation {
 
 /** Handles session expiry: fails pending calls, drops all watches and opens a new session, as KafkaZkClient does. */
 function onExpired(session: ZooKeeperSession, scope: SessionScope): SessionResult {
-  const told: ZkTold[] = [{ type: 'zkSession', state: 'expired', sessionId: null }];
+  const told: ZkEvent[] = [{ type: 'zkSession', state: 'expired', sessionId: null }];
   for (const { call, results } of session.calls)
     told.push({
       type: 'zkAnswer',
@@ -410,20 +415,20 @@ function onReply(
   message: Extract<ZkServerMessage, { kind: 'zkReply' }>,
   scope: SessionScope,
 ): SessionResult {
-  if (message.xid === SET_WATCHES_XID) return untold(session);
+  if (message.xid === SET_WATCHES_XID) return withoutEvents(session);
   if (session.status === 'closing')
-    return untold(message.xid === session.nextXid - 1 ? abandon(session, scope) : session);
+    return withoutEvents(message.xid === session.nextXid - 1 ? abandon(session, scope) : session);
   const index = session.calls.findIndex((pending) => pending.sent[0] === message.xid);
   const pending = session.calls[index];
   const operation = pending?.call.operations[pending.results.length];
-  if (pending === undefined || operation === undefined) return untold(session);
+  if (pending === undefined || operation === undefined) return withoutEvents(session);
   const result = resultOf(operation, message.result);
   const answered: PendingCall = { ...pending, results: [...pending.results, result], sent: pending.sent.slice(1) };
   const watched: ZooKeeperSession = { ...session, watches: withWatch(session.watches, operation, result) };
   if (answered.results.length < pending.call.operations.length)
-    return untold(sendWaiting({ ...watched, calls: withCall(session.calls, index, answered) }, scope));
+    return withoutEvents(sendQueued({ ...watched, calls: withCall(session.calls, index, answered) }, scope));
   return {
-    session: sendWaiting({ ...watched, calls: session.calls.filter((_, i) => i !== index) }, scope),
+    session: sendQueued({ ...watched, calls: session.calls.filter((_, i) => i !== index) }, scope),
     told: [{ type: 'zkAnswer', tag: pending.call.tag, results: answered.results }],
   };
 }

@@ -22,7 +22,7 @@ import type { ClusterImage, TopicImage, PartitionImage, DeletionImage } from '..
 import { isBeingReassigned } from '../../../protocol/assignment.ts';
 
 /** Reads what a znode says once in its life: a changed one is another object, so a frame decodes only what changed. */
-function readOnce<T>(decode: (data: string) => T): (node: Znode) => T {
+function cachedDecoder<T>(decode: (data: string) => T): (node: Znode) => T {
   const known = new WeakMap<Znode, { readonly value: T }>();
   return (node) => {
     const before = known.get(node);
@@ -34,9 +34,9 @@ function readOnce<T>(decode: (data: string) => T): (node: Znode) => T {
 }
 
 const NO_CONFIGS: Readonly<Record<string, string>> = {};
-const topicIn = readOnce(decodeTopic);
-const partitionStateIn = readOnce(decodeLeaderAndIsr);
-const configsIn = readOnce(decodeConfigs);
+const topicIn = cachedDecoder(decodeTopic);
+const partitionStateIn = cachedDecoder(decodeLeaderAndIsr);
+const configsIn = cachedDecoder(decodeConfigs);
 
 function dataAt(nodes: PersistentMap<Znode>, path: string): Znode | null {
   return mapGet(nodes, path) ?? null;

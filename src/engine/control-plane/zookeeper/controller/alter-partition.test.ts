@@ -7,12 +7,12 @@ import {
   type AlterPartitionRequestPartitionData,
 } from '../../../protocol/generated/alter-partition-request.ts';
 import {
-  answerOf,
-  ask,
+  responseOf,
+  sendRequest,
   killBrokers,
   newTestController,
   stateOf,
-  toldTo,
+  requestsSentTo,
   type TestController,
 } from './controller.test-support.ts';
 
@@ -55,8 +55,13 @@ function alter(
   const epoch = brokerEpoch ?? controller.znodes[`/brokers/ids/${by}`]?.czxid ?? 0;
   requestId += 1;
   const topics = [alterPartitionRequestTopicData({ topicId, partitions: [partition] })];
-  ask(controller, requestId, 'AlterPartition', alterPartitionRequest({ brokerId: by, brokerEpoch: epoch, topics }));
-  const answer = answerOf(controller, requestId, 'AlterPartition');
+  sendRequest(
+    controller,
+    requestId,
+    'AlterPartition',
+    alterPartitionRequest({ brokerId: by, brokerEpoch: epoch, topics }),
+  );
+  const answer = responseOf(controller, requestId, 'AlterPartition');
   // The response must echo the requested topic id.
   if (answer?.errorCode === 0) expect(answer.topics.map((topic) => topic.topicId)).toEqual([topicId]);
   return errorName(
@@ -69,12 +74,12 @@ describe('AlterPartition', () => {
     const controller = newController();
     expect(alter(controller, [2, 3, 1])).toBe('NONE');
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 2, leader_epoch: EPOCH, isr: [2, 3, 1] });
-    expect(answerOf(controller, requestId, 'AlterPartition')?.topics[0]?.partitions[0]).toMatchObject({
+    expect(responseOf(controller, requestId, 'AlterPartition')?.topics[0]?.partitions[0]).toMatchObject({
       isr: [2, 3, 1],
       leaderEpoch: EPOCH,
       partitionEpoch: 1,
     });
-    expect([1, 2, 3].map((id) => toldTo(controller, id))).toEqual(
+    expect([1, 2, 3].map((id) => requestsSentTo(controller, id))).toEqual(
       [1, 2, 3].map(() => ['UpdateMetadata brokers 1,2,3 orders-0 offline none']),
     );
   });
@@ -108,14 +113,14 @@ describe('AlterPartition', () => {
     expect(alter(controller, [2, 3])).toBe('INVALID_UPDATE_VERSION');
     expect(alter(controller, [2])).toBe('NONE');
     expect(controller.written).toEqual([]);
-    expect(answerOf(controller, requestId, 'AlterPartition')?.topics[0]?.partitions[0]?.partitionEpoch).toBe(1);
+    expect(responseOf(controller, requestId, 'AlterPartition')?.topics[0]?.partitions[0]?.partitionEpoch).toBe(1);
   });
 
   test('rejects an ISR member that is dead or shutting down', () => {
     const controller = newController();
     killBrokers(controller, [1]);
     expect(alter(controller, [2, 3, 1])).toBe('INELIGIBLE_REPLICA');
-    ask(controller, 7, 'ControlledShutdown', { brokerId: 3, brokerEpoch: -1 });
+    sendRequest(controller, 7, 'ControlledShutdown', { brokerId: 3, brokerEpoch: -1 });
     const { leader_epoch: leaderEpoch } = stateOf(controller, 'orders-0') as { leader_epoch: number };
     expect(alter(controller, [2, 3], { leaderEpoch, partitionEpoch: 1 })).toBe('INELIGIBLE_REPLICA');
   });

@@ -27,7 +27,7 @@ import {
   type Work,
 } from './state.ts';
 import type { Outcome, PlannedWrite, ReadStep } from './steps.ts';
-import { found, read } from './zookeeper-calls.ts';
+import { znodeContentOf, read } from './zookeeper-calls.ts';
 
 /**
  * Handles a leader's ISR change (KafkaController.processAlterPartition). The request is validated against the
@@ -40,7 +40,7 @@ export function startAlterPartition(work: Work, requestId: number, frame: Reques
   if (active === null) return;
   const sender = mapGet(active.brokers, String(frame.body.brokerId));
   if (sender === undefined || sender.epoch !== frame.body.brokerEpoch)
-    return answerTopLevel(work, requestId, 'STALE_BROKER_EPOCH');
+    return respondWithError(work, requestId, 'STALE_BROKER_EPOCH');
   const writes: PlannedWrite[] = [];
   const outcomes: Outcome[] = [];
   for (const topic of frame.body.topics) {
@@ -53,8 +53,8 @@ export function startAlterPartition(work: Work, requestId: number, frame: Reques
           ? 'UNKNOWN_TOPIC_ID'
           : part === undefined
             ? 'UNKNOWN_TOPIC_OR_PARTITION'
-            : judge(active, part, data, frame.body.brokerId);
-      if (verdict === 'change') writes.push(writeOf(active, key, data, frame.body.brokerId));
+            : validateAlterPartition(active, part, data, frame.body.brokerId);
+      if (verdict === 'change') writes.push(planWrite(active, key, data, frame.body.brokerId));
       outcomes.push({ key, error: verdict === 'change' || verdict === 'done' ? 'NONE' : verdict, message: null });
     }
   }
@@ -75,7 +75,7 @@ function newIsrOf(data: AlterPartitionRequestPartitionData): readonly BrokerId[]
 }
 
 /** Runs the checks of tryProcessAlterPartition, in the same order. */
-function judge(
+function validateAlterPartition(
   active: ActiveController,
   part: ControlledPartition,
   data: AlterPartitionRequestPartitionData,
@@ -96,7 +96,7 @@ function judge(
   return isr.every((id) => isLive(active, id)) ? 'change' : 'INELIGIBLE_REPLICA';
 }
 
-function writeOf(
+function planWrite(
   active: ActiveController,
   key: string,
   data: AlterPartitionRequestPartitionData,
@@ -121,7 +121,7 @@ export function onIsrAltered(
   const doubtful: PlannedWrite[] = [];
   for (const [i, write] of step.writes.entries()) {
     const result = results[i];
-    if (result?.ok === true) altered(work, write, write.version + 1);
+    if (result?.ok === true) applyIsrChange(work, write, write.version + 1);
     else if (result?.error === 'BADVERSION') doubtful.push(write);
     else failed.add(write.key);
   }
@@ -144,10 +144,10 @@ export function onIsrReread(
 ): void {
   const refused = new Set<string>();
   for (const [i, write] of step.writes.entries()) {
-    const stored = found(results[i]);
+    const stored = znodeContentOf(results[i]);
     const state = stored === null ? null : decodeLeaderAndIsr(stored.data);
     if (stored !== null && state !== null && encodeLeaderAndIsr(state) === encodeLeaderAndIsr(write.next))
-      altered(work, write, stored.stat.version);
+      applyIsrChange(work, write, stored.stat.version);
     else refused.add(write.key);
   }
   finish(
@@ -159,7 +159,7 @@ export function onIsrReread(
   );
 }
 
-function altered(work: Work, write: PlannedWrite, version: number): void {
+function applyIsrChange(work: Work, write: PlannedWrite, version: number): void {
   const before = work.state.active === null ? undefined : partitionOf(work.state.active, write.key);
   if (before === undefined) return;
   const part: ControlledPartition = { ...before, leaderAndIsr: write.next, version };
@@ -173,17 +173,17 @@ function altered(work: Work, write: PlannedWrite, version: number): void {
  */
 function finish(work: Work, requestId: number, outcomes: readonly Outcome[]): void {
   const { active } = work.state;
-  if (active === null) return answerTopLevel(work, requestId, 'NOT_CONTROLLER');
+  if (active === null) return respondWithError(work, requestId, 'NOT_CONTROLLER');
   const parts = outcomes.flatMap(({ key }) => partitionOf(active, key) ?? []);
   addMetadata(work, registeredIds(active), parts);
   sendBatch(work);
-  answer(work, active, requestId, outcomes);
+  respond(work, active, requestId, outcomes);
   runFirst(work, [
     { type: 'completeReassignments', keys: outcomes.flatMap(({ key, error }) => (error === 'NONE' ? [key] : [])) },
   ]);
 }
 
-function answerTopLevel(work: Work, requestId: number, error: ErrorName): void {
+function respondWithError(work: Work, requestId: number, error: ErrorName): void {
   work.scope.effects.push({
     type: 'respond',
     requestId,
@@ -193,7 +193,7 @@ function answerTopLevel(work: Work, requestId: number, error: ErrorName): void {
 }
 
 /** Responds with each partition's current state or error. */
-function answer(work: Work, active: ActiveController, requestId: number, outcomes: readonly Outcome[]): void {
+function respond(work: Work, active: ActiveController, requestId: number, outcomes: readonly Outcome[]): void {
   const topics = new Map<string, ReturnType<typeof alterPartitionResponsePartitionData>[]>();
   for (const { key, error } of outcomes) {
     const { topic, partition: partitionIndex } = splitKey(key);

@@ -15,11 +15,11 @@ import {
   type Work,
 } from './state.ts';
 import type { Task } from './steps.ts';
-import { childrenOf, found, listen, read } from './zookeeper-calls.ts';
+import { childrenOf, znodeContentOf, watchChildren, read } from './zookeeper-calls.ts';
 
 /** Reads and watches the list of registered brokers (processBrokerChange). */
 export function readBrokerList(work: Work): void {
-  awaitZooKeeper(work, [listen(BROKER_IDS_PATH)], { type: 'brokerList' });
+  awaitZooKeeper(work, [watchChildren(BROKER_IDS_PATH)], { type: 'brokerList' });
 }
 
 export function onBrokerList(work: Work, results: readonly ZkResult[]): void {
@@ -39,7 +39,7 @@ export function onBrokerList(work: Work, results: readonly ZkResult[]): void {
 export function decodedBrokers(work: Work, ids: readonly BrokerId[], results: readonly ZkResult[]): LiveBroker[] {
   const { fencesBrokerEpochs } = work.state.config.features;
   return ids.flatMap((id, i) => {
-    const stored = found(results[i]);
+    const stored = znodeContentOf(results[i]);
     const broker =
       stored === null ? null : decodeBroker(id, fencesBrokerEpochs ? Number(stored.stat.czxid) : NO_EPOCH, stored.data);
     return broker === null ? [] : [broker];
@@ -61,14 +61,19 @@ export function onBrokerData(work: Work, ids: readonly BrokerId[], results: read
     .filter((old) => !now.some((one) => one.id === old.id))
     .map((old) => old.id)
     .sort((a, b) => a - b);
-  runFirst(work, [...startup(fresh), ...failure(bounced.map((one) => one.id)), ...startup(bounced), ...failure(gone)]);
+  runFirst(work, [
+    ...brokerStartupTasks(fresh),
+    ...brokerFailureTasks(bounced.map((one) => one.id)),
+    ...brokerStartupTasks(bounced),
+    ...brokerFailureTasks(gone),
+  ]);
 }
 
 /**
  * Returns the tasks of onBrokerStartup: update all brokers' metadata, bring the replicas online, and resume
  * reassignments and deletions.
  */
-function startup(brokers: readonly LiveBroker[]): Task[] {
+function brokerStartupTasks(brokers: readonly LiveBroker[]): Task[] {
   if (brokers.length === 0) return [];
   const ids = brokers.map((one) => one.id);
   return [
@@ -86,7 +91,7 @@ function startup(brokers: readonly LiveBroker[]): Task[] {
  * Returns the tasks of onBrokerFailure: elect new leaders, take the replicas offline, and halt the deletions that need
  * them.
  */
-function failure(brokers: readonly BrokerId[]): Task[] {
+function brokerFailureTasks(brokers: readonly BrokerId[]): Task[] {
   if (brokers.length === 0) return [];
   return [
     { type: 'brokersGone', brokers },
@@ -99,7 +104,7 @@ function failure(brokers: readonly BrokerId[]): Task[] {
 }
 
 /** Removes dead brokers from the in-memory live set, before any write or request. */
-export function brokersGone(work: Work, brokers: readonly BrokerId[]): void {
+export function removeBrokers(work: Work, brokers: readonly BrokerId[]): void {
   const { active } = work.state;
   if (active === null) return;
   work.scope.effects.push({
@@ -120,20 +125,20 @@ export function brokersGone(work: Work, brokers: readonly BrokerId[]): void {
   updateCurrent(work, { elected: 0 });
 }
 
-export function brokersCame(work: Work, came: readonly LiveBroker[]): void {
+export function addBrokers(work: Work, added: readonly LiveBroker[]): void {
   const { active } = work.state;
   if (active === null) return;
   work.scope.effects.push({
     type: 'trace',
-    event: { type: 'BrokerStartupHandled', brokerIds: came.map((one) => one.id), controllerEpoch: active.epoch },
+    event: { type: 'BrokerStartupHandled', brokerIds: added.map((one) => one.id), controllerEpoch: active.epoch },
   });
   let { brokers, offlineDirReplicas } = active;
-  for (const broker of came) {
+  for (const broker of added) {
     brokers = mapSet(brokers, String(broker.id), broker);
     offlineDirReplicas = mapDelete(offlineDirReplicas, String(broker.id));
   }
   updateActive(work, { brokers, offlineDirReplicas });
-  for (const broker of came) openChannel(work, broker.id);
+  for (const broker of added) openChannel(work, broker.id);
 }
 
 export function sendMetadata(work: Work, task: Extract<Task, { type: 'sendMetadata' }>): void {
@@ -152,7 +157,7 @@ export function sendMetadata(work: Work, task: Extract<Task, { type: 'sendMetada
  * Sends UpdateMetadata with the live brokers if the failure caused no other request, because the dead brokers hosted
  * nothing and no leader was elected.
  */
-export function metadataUnlessTold(work: Work, brokers: readonly BrokerId[]): void {
+export function sendMetadataIfNoneSent(work: Work, brokers: readonly BrokerId[]): void {
   const { active, current } = work.state;
   if (active === null || (current?.elected ?? 0) > 0) return;
   const hosted = replicasOn(active, brokers).some(

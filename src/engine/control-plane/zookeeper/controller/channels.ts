@@ -2,7 +2,7 @@ import { emptyMap, mapDelete, mapEntries, mapGet, mapSet, mapValues } from '../.
 import { msToUs, type BrokerId, type Uuid } from '../../../kernel/units.ts';
 import { uuidFromBase64 } from '../../../log/partition-metadata.ts';
 import type { NetworkEvent, QueuedRequest } from '../../../network-client/contract.ts';
-import { forgetNode, queueRequest, type NetworkResult } from '../../../network-client/network-client.ts';
+import { removeNode, queueRequest, type NetworkResult } from '../../../network-client/network-client.ts';
 import { ZERO_UUID } from '../../../protocol/codec.ts';
 import { errorCode } from '../../../protocol/errors.ts';
 import { LATEST_VERSIONS } from '../../../protocol/frames.ts';
@@ -36,7 +36,7 @@ import {
   type BrokerChannel,
   type ChannelRequest,
   type PartitionForBroker,
-  type StopOrder,
+  type StopReplicaEntry,
   type Work,
 } from './state.ts';
 
@@ -58,7 +58,7 @@ export function closeChannel(work: Work, brokerId: BrokerId): void {
   const { active } = work.state;
   if (active === null) return;
   updateActive(work, { channels: mapDelete(active.channels, String(brokerId)) });
-  work.state = { ...work.state, net: forgetNode(work.state.net, brokerId, work.scope) };
+  work.state = { ...work.state, net: removeNode(work.state.net, brokerId, work.scope) };
 }
 
 export function closeAllChannels(work: Work): void {
@@ -75,7 +75,7 @@ export function pumpChannels(work: Work): void {
     const broker = mapGet(active.brokers, String(channel.brokerId));
     if (head === undefined || channel.sending || broker === undefined) continue;
     putChannel(work, { ...channel, sending: true });
-    take(work, queueRequest(work.state.net, requestFor(work, broker, head), work.scope));
+    applyResult(work, queueRequest(work.state.net, requestFor(work, broker, head), work.scope));
   }
 }
 
@@ -84,13 +84,13 @@ function putChannel(work: Work, channel: BrokerChannel): void {
   if (active !== null) updateActive(work, { channels: mapSet(active.channels, String(channel.brokerId), channel) });
 }
 
-function take(work: Work, result: NetworkResult): void {
+function applyResult(work: Work, result: NetworkResult): void {
   work.state = { ...work.state, net: result.client };
   for (const event of result.events) onChannelEvent(work, event);
 }
 
-export function takeNetwork(work: Work, result: NetworkResult): void {
-  take(work, result);
+export function applyNetworkResult(work: Work, result: NetworkResult): void {
+  applyResult(work, result);
   pumpChannels(work);
 }
 
@@ -100,10 +100,10 @@ function onChannelEvent(work: Work, event: NetworkEvent): void {
   if (channel === undefined) return;
   if (event.type === 'response') {
     putChannel(work, { ...channel, queue: channel.queue.slice(1), sending: false });
-    if (event.frame.api === 'LeaderAndIsr') noteReplicas(work, channel.brokerId, event.frame.body);
+    if (event.frame.api === 'LeaderAndIsr') enqueueLeaderAndIsrResponse(work, channel.brokerId, event.frame.body);
     const request = channel.queue[0];
     if (event.frame.api === 'StopReplica' && request?.api === 'StopReplica')
-      noteDeletions(work, channel.brokerId, { orders: request.partitions, body: event.frame.body });
+      enqueueStopReplicaResponse(work, channel.brokerId, { orders: request.partitions, body: event.frame.body });
     return;
   }
   if (event.type !== 'failed') return;
@@ -117,7 +117,7 @@ function onChannelEvent(work: Work, event: NetworkEvent): void {
 }
 
 /** Queues an event for a LeaderAndIsr response, unless none of the broker's replicas is or was offline. */
-function noteReplicas(work: Work, brokerId: BrokerId, body: LeaderAndIsrResponse): void {
+function enqueueLeaderAndIsrResponse(work: Work, brokerId: BrokerId, body: LeaderAndIsrResponse): void {
   const { active } = work.state;
   if (active === null || body.errorCode !== 0) return;
   const names = new Map(mapEntries(active.topics).map(([topic, id]) => [uuidFromBase64(id), topic]));
@@ -135,13 +135,13 @@ function noteReplicas(work: Work, brokerId: BrokerId, body: LeaderAndIsrResponse
 /**
  * Queues an event for the StopReplica results of topics that are being deleted. A top-level error fails every replica.
  */
-function noteDeletions(
+function enqueueStopReplicaResponse(
   work: Work,
   brokerId: BrokerId,
-  told: { readonly orders: readonly StopOrder[]; readonly body: StopReplicaResponse },
+  exchange: { readonly orders: readonly StopReplicaEntry[]; readonly body: StopReplicaResponse },
 ): void {
   const { active } = work.state;
-  const { orders, body } = told;
+  const { orders, body } = exchange;
   if (active === null) return;
   const answers = body.partitionErrors.filter(
     ({ topicName, partitionIndex }) =>

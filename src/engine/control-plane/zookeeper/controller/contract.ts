@@ -3,7 +3,7 @@ import type { BrokerEpoch, BrokerId, ControllerEpoch, LeaderEpoch, PartitionId }
 import type { Features } from '../../../protocol/features.ts';
 import type { RequestFrame, WireMessage } from '../../../protocol/wire.ts';
 import type { ApiName, ResponseBodies } from '../../../protocol/generated/apis.ts';
-import type { ZkCall, ZkTold } from '../client/contract.ts';
+import type { ZkCall, ZkEvent } from '../client/contract.ts';
 
 /**
  * The controller runs inside a broker's process and shares its ZooKeeper session. Its ZooKeeper tags, timers and
@@ -30,7 +30,7 @@ export type ControllerInput =
   | { readonly type: 'shutdown' }
   /** This broker's metadata cache has changed. Sent only while there are `delayedElections`. */
   | { readonly type: 'metadataUpdated'; readonly leaderOf: (topic: string, partition: PartitionId) => BrokerId }
-  | ZkTold
+  | ZkEvent
   | SystemInput<WireMessage, never>;
 
 export type ControllerEffect =

@@ -1,5 +1,5 @@
 import { NO_CODECS } from '../../../kernel/codecs.ts';
-import { SOUND_DISK } from '../../../kernel/machine-contract.ts';
+import { HEALTHY_DISK } from '../../../kernel/machine-contract.ts';
 import { errorCode } from '../../../protocol/errors.ts';
 import { resolveFeatures, type FeatureSwitches } from '../../../protocol/features.ts';
 import { makeResponse } from '../../../protocol/frames.ts';
@@ -130,18 +130,18 @@ export function stateOf(test: TestController, key: string): unknown {
 
 /** Clears the recorded output, deletes the brokers' registrations and delivers the watch event. */
 export function killBrokers(test: TestController, brokerIds: readonly number[]): void {
-  forget(test);
+  clearRecorded(test);
   for (const id of brokerIds) delete test.znodes[`/brokers/ids/${id}`];
   step(test, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/ids' });
 }
 
-export function forget(test: TestController): void {
+export function clearRecorded(test: TestController): void {
   test.sent.length = 0;
   test.written.length = 0;
 }
 
 /** Sends a request to the controller. The response is recorded in `responses`. */
-export function ask<
+export function sendRequest<
   Api extends
     | 'ControlledShutdown'
     | 'ElectLeaders'
@@ -150,7 +150,7 @@ export function ask<
     | 'ListPartitionReassignments'
     | 'AlterPartition',
 >(test: TestController, requestId: number, api: Api, body: RequestBodies[Api]): void {
-  forget(test);
+  clearRecorded(test);
   step(test, {
     type: 'request',
     requestId,
@@ -166,7 +166,7 @@ export function ask<
   });
 }
 
-export function answerOf<Api extends ApiName>(
+export function responseOf<Api extends ApiName>(
   test: TestController,
   requestId: number,
   _api: Api,
@@ -176,7 +176,7 @@ export function answerOf<Api extends ApiName>(
 }
 
 /** Returns the requests sent to one broker as text, such as `LeaderAndIsr orders-0 epoch 1`. */
-export function toldTo(test: TestController, brokerId: number): string[] {
+export function requestsSentTo(test: TestController, brokerId: number): string[] {
   return test.sent.filter((one) => one.to === brokerId).map(({ frame }) => textOf(frame));
 }
 
@@ -206,7 +206,7 @@ export function step(test: TestController, input: ControllerInput): void {
       allocate: (size: number) => new Uint8Array(size),
       codecs: NO_CODECS,
       nextConnection: () => ++test.connections,
-      ...SOUND_DISK,
+      ...HEALTHY_DISK,
     };
     test.state = stepController(test.state, next, { context, effects });
     for (const effect of effects) inputs.push(...perform(test, effect));
@@ -265,7 +265,7 @@ function perform(test: TestController, effect: ControllerEffect): ControllerInpu
   }
 }
 
-const ANSWERS: { readonly [Api in ApiName]?: object } = {
+const RESPONSES: { readonly [Api in ApiName]?: object } = {
   LeaderAndIsr: leaderAndIsrResponse(),
   UpdateMetadata: updateMetadataResponse(),
 };
@@ -275,14 +275,14 @@ function deliver(test: TestController, connection: number, message: WireMessage)
   test.sent.push({ to: test.hosts[connection] ?? 0, frame: message });
   const body =
     message.api === 'StopReplica'
-      ? stopped(message.body, test.cannotDelete.has(test.hosts[connection] ?? 0))
-      : (ANSWERS[message.api] ?? {});
+      ? stopReplicaResult(message.body, test.cannotDelete.has(test.hosts[connection] ?? 0))
+      : (RESPONSES[message.api] ?? {});
   const response = makeResponse<ApiName>(message, body as ResponseBodies[ApiName]) as WireMessage;
   return [{ type: 'received', owner: 'controller', connection, message: response }];
 }
 
 /** Builds a StopReplica response. Deletions fail with KAFKA_STORAGE_ERROR if `cannotDelete` is set. */
-function stopped(body: RequestBodies['StopReplica'], cannotDelete: boolean): ResponseBodies['StopReplica'] {
+function stopReplicaResult(body: RequestBodies['StopReplica'], cannotDelete: boolean): ResponseBodies['StopReplica'] {
   return stopReplicaResponse({
     partitionErrors: body.topicStates.flatMap(({ topicName, partitionStates }) =>
       partitionStates.map(({ partitionIndex, deletePartition }) => ({
@@ -311,13 +311,13 @@ function statOf(znode: { version: number; czxid: number; data: string }): WireSt
 
 function serve(test: TestController, operation: ZkOperation | ZkMultiOperation): ZkResult {
   if (operation.op === 'multi') {
-    const failedIndex = operation.operations.findIndex((inner) => refusal(test, inner) !== null);
+    const failedIndex = operation.operations.findIndex((inner) => operationError(test, inner) !== null);
     const failed = operation.operations[failedIndex];
     if (failed !== undefined)
-      return { ok: false, op: 'multi', error: refusal(test, failed) ?? 'BADARGUMENTS', failedIndex };
+      return { ok: false, op: 'multi', error: operationError(test, failed) ?? 'BADARGUMENTS', failedIndex };
     return { ok: true, op: 'multi', results: operation.operations.map((inner) => serve(test, inner)) };
   }
-  const error = refusal(test, operation);
+  const error = operationError(test, operation);
   if (error !== null) return { ok: false, op: operation.op, error };
   if (operation.op === 'create' || operation.op === 'setData') {
     put(test, operation.path, operation.data);
@@ -335,7 +335,7 @@ function serve(test: TestController, operation: ZkOperation | ZkMultiOperation):
     : { ok: true, op: operation.op };
 }
 
-function refusal(
+function operationError(
   test: TestController,
   operation: ZkOperation | ZkMultiOperation,
 ): 'NONODE' | 'BADVERSION' | 'NODEEXISTS' | null {

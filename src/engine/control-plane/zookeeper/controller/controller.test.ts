@@ -2,15 +2,15 @@ import { describe, expect, test } from 'vitest';
 import { mapEntries, type PersistentMap } from '../../../kernel/persistent-map.ts';
 import { errorCode } from '../../../protocol/errors.ts';
 import {
-  answerOf,
-  ask,
-  forget,
+  responseOf,
+  sendRequest,
+  clearRecorded,
   killBrokers,
   newTestController,
   putBroker,
   stateOf,
   step,
-  toldTo,
+  requestsSentTo,
   writeZnode,
 } from './controller.test-support.ts';
 
@@ -21,7 +21,7 @@ describe('broker failure', () => {
     const controller = newTestController([1, 2, 3], { orders: [[2, 3, 1]] });
     killBrokers(controller, [2]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 3, leader_epoch: 1, isr: [3, 1] });
-    expect(toldTo(controller, 3).slice(0, 2)).toEqual([
+    expect(requestsSentTo(controller, 3).slice(0, 2)).toEqual([
       'LeaderAndIsr orders-0 epoch 1',
       'UpdateMetadata brokers 1,3 orders-0 offline 2',
     ]);
@@ -31,7 +31,7 @@ describe('broker failure', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2]] });
     killBrokers(controller, [3]);
     expect(controller.written).toEqual([]);
-    expect(toldTo(controller, 2)).toEqual(['UpdateMetadata brokers 1,2']);
+    expect(requestsSentTo(controller, 2)).toEqual(['UpdateMetadata brokers 1,2']);
   });
 
   test('reports the replica offline without a write if it had already left the ISR', () => {
@@ -42,7 +42,7 @@ describe('broker failure', () => {
     );
     killBrokers(controller, [3]);
     expect(controller.written).toEqual([]);
-    expect(toldTo(controller, 2)).toEqual([
+    expect(requestsSentTo(controller, 2)).toEqual([
       'LeaderAndIsr orders-0 epoch 4',
       'UpdateMetadata brokers 1,2 orders-0 offline 3',
     ]);
@@ -108,7 +108,7 @@ describe('before KIP-380', () => {
     putBroker(controller, 2);
     killBrokers(controller, []);
     expect(controller.traces.filter((event) => event.type === 'BrokerFailureHandled')).toEqual([]);
-    expect([...toldTo(controller, 2), ...toldTo(controller, 3), ...controller.written]).toEqual([]);
+    expect([...requestsSentTo(controller, 2), ...requestsSentTo(controller, 3), ...controller.written]).toEqual([]);
   });
 
   test("detects the same restart with broker epochs, elects a new leader and resends the broker's partitions", () => {
@@ -116,7 +116,7 @@ describe('before KIP-380', () => {
     putBroker(controller, 2);
     killBrokers(controller, []);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 3, isr: [3, 1] });
-    expect(toldTo(controller, 2)).toContain('LeaderAndIsr orders-0 epoch 1');
+    expect(requestsSentTo(controller, 2)).toContain('LeaderAndIsr orders-0 epoch 1');
   });
 });
 
@@ -127,7 +127,7 @@ describe('controller failover', () => {
       { orders: [[1, 2]] },
       { 'orders-0': { leader: 1, leader_epoch: 0, isr: [1, 2] } },
     );
-    expect(toldTo(controller, 2)).toEqual([
+    expect(requestsSentTo(controller, 2)).toEqual([
       'UpdateMetadata brokers 1,2',
       'LeaderAndIsr orders-0 epoch 0',
       'UpdateMetadata brokers 1,2 orders-0 offline none',
@@ -138,17 +138,17 @@ describe('controller failover', () => {
 describe('controlled shutdown', () => {
   test('sends StopReplica to a follower before and after it leaves the ISR', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
-    ask(controller, 7, 'ControlledShutdown', {
+    sendRequest(controller, 7, 'ControlledShutdown', {
       brokerId: 2,
       brokerEpoch: controller.znodes['/brokers/ids/2']?.czxid ?? 0,
     });
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, leader_epoch: 1, isr: [1] });
-    expect(toldTo(controller, 2)).toEqual([
+    expect(requestsSentTo(controller, 2)).toEqual([
       'StopReplica orders-0 epoch 0',
       'UpdateMetadata brokers 1,2 orders-0 offline 2',
       'StopReplica orders-0 epoch 0',
     ]);
-    expect(answerOf(controller, 7, 'ControlledShutdown')).toMatchObject({ errorCode: 0, remainingPartitions: [] });
+    expect(responseOf(controller, 7, 'ControlledShutdown')).toMatchObject({ errorCode: 0, remainingPartitions: [] });
   });
 });
 
@@ -159,18 +159,18 @@ describe('ElectLeaders', () => {
       { orders: [[2, 1]] },
       { 'orders-0': { leader: 1, leader_epoch: 3, isr: [1, 2] } },
     );
-    ask(controller, 7, 'ElectLeaders', { ...ELECT, topicPartitions: [{ topic: 'orders', partitions: [0] }] });
+    sendRequest(controller, 7, 'ElectLeaders', { ...ELECT, topicPartitions: [{ topic: 'orders', partitions: [0] }] });
     return controller;
   };
 
   test('responds once the local metadata cache shows the new leader', () => {
     const controller = elected();
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 2, leader_epoch: 4 });
-    expect(answerOf(controller, 7, 'ElectLeaders')).toBeNull();
+    expect(responseOf(controller, 7, 'ElectLeaders')).toBeNull();
     step(controller, { type: 'metadataUpdated', leaderOf: () => 1 });
-    expect(answerOf(controller, 7, 'ElectLeaders')).toBeNull();
+    expect(responseOf(controller, 7, 'ElectLeaders')).toBeNull();
     step(controller, { type: 'metadataUpdated', leaderOf: () => 2 });
-    expect(answerOf(controller, 7, 'ElectLeaders')?.replicaElectionResults).toEqual([
+    expect(responseOf(controller, 7, 'ElectLeaders')?.replicaElectionResults).toEqual([
       { topic: 'orders', partitionResult: [{ partitionId: 0, errorCode: 0, errorMessage: null }] },
     ]);
   });
@@ -178,7 +178,7 @@ describe('ElectLeaders', () => {
   test('times out if the metadata cache does not show the elected leader in time', () => {
     const controller = elected();
     step(controller, { type: 'timer', owner: 'controller', name: 'election-7' });
-    expect(answerOf(controller, 7, 'ElectLeaders')?.replicaElectionResults[0]?.partitionResult[0]).toMatchObject({
+    expect(responseOf(controller, 7, 'ElectLeaders')?.replicaElectionResults[0]?.partitionResult[0]).toMatchObject({
       errorCode: errorCode('REQUEST_TIMED_OUT'),
     });
     expect(controller.state.delayedElections).toEqual([]);
@@ -195,8 +195,11 @@ describe('ElectLeaders', () => {
       },
       { 'orders-0': { leader: 1, leader_epoch: 3, isr: [1] }, 'orders-1': { leader: 1, leader_epoch: 3, isr: [1] } },
     );
-    ask(controller, 7, 'ElectLeaders', { ...ELECT, topicPartitions: [{ topic: 'orders', partitions: [0, 1, 2] }] });
-    const results = answerOf(controller, 7, 'ElectLeaders')?.replicaElectionResults[0]?.partitionResult ?? [];
+    sendRequest(controller, 7, 'ElectLeaders', {
+      ...ELECT,
+      topicPartitions: [{ topic: 'orders', partitions: [0, 1, 2] }],
+    });
+    const results = responseOf(controller, 7, 'ElectLeaders')?.replicaElectionResults[0]?.partitionResult ?? [];
     expect(Object.fromEntries(results.map((one) => [one.partitionId, [one.errorCode, one.errorMessage]]))).toEqual({
       0: [
         errorCode('PREFERRED_LEADER_NOT_AVAILABLE'),
@@ -214,14 +217,14 @@ describe('producer ids', () => {
 
   test('allocates blocks of 1000 and writes each to ZooKeeper before responding', () => {
     const controller = newTestController([1, 2], {});
-    ask(controller, 7, 'AllocateProducerIds', { brokerId: 2, brokerEpoch: epochOf(controller, 2) });
-    ask(controller, 8, 'AllocateProducerIds', { brokerId: 1, brokerEpoch: epochOf(controller, 1) });
-    expect(answerOf(controller, 7, 'AllocateProducerIds')).toMatchObject({
+    sendRequest(controller, 7, 'AllocateProducerIds', { brokerId: 2, brokerEpoch: epochOf(controller, 2) });
+    sendRequest(controller, 8, 'AllocateProducerIds', { brokerId: 1, brokerEpoch: epochOf(controller, 1) });
+    expect(responseOf(controller, 7, 'AllocateProducerIds')).toMatchObject({
       errorCode: 0,
       producerIdStart: 0,
       producerIdLen: 1000,
     });
-    expect(answerOf(controller, 8, 'AllocateProducerIds')).toMatchObject({
+    expect(responseOf(controller, 8, 'AllocateProducerIds')).toMatchObject({
       errorCode: 0,
       producerIdStart: 1000,
       producerIdLen: 1000,
@@ -233,10 +236,10 @@ describe('producer ids', () => {
 
   test('rejects a stale broker epoch or an unregistered broker', () => {
     const controller = newTestController([1, 2], {});
-    ask(controller, 7, 'AllocateProducerIds', { brokerId: 2, brokerEpoch: 1 });
-    ask(controller, 8, 'AllocateProducerIds', { brokerId: 9, brokerEpoch: 1 });
-    expect(answerOf(controller, 7, 'AllocateProducerIds')?.errorCode).toBe(errorCode('STALE_BROKER_EPOCH'));
-    expect(answerOf(controller, 8, 'AllocateProducerIds')?.errorCode).toBe(errorCode('BROKER_ID_NOT_REGISTERED'));
+    sendRequest(controller, 7, 'AllocateProducerIds', { brokerId: 2, brokerEpoch: 1 });
+    sendRequest(controller, 8, 'AllocateProducerIds', { brokerId: 9, brokerEpoch: 1 });
+    expect(responseOf(controller, 7, 'AllocateProducerIds')?.errorCode).toBe(errorCode('STALE_BROKER_EPOCH'));
+    expect(responseOf(controller, 8, 'AllocateProducerIds')?.errorCode).toBe(errorCode('BROKER_ID_NOT_REGISTERED'));
   });
 });
 
@@ -248,7 +251,7 @@ describe('reassignment', () => {
   });
   const started = (replicas: readonly number[] | null): ReturnType<typeof newTestController> => {
     const controller = newTestController([1, 2, 3, 4], { orders: [[1, 2]] }, STATE);
-    ask(controller, 7, 'AlterPartitionReassignments', wish(replicas) as never);
+    sendRequest(controller, 7, 'AlterPartitionReassignments', wish(replicas) as never);
     return controller;
   };
   const inSync = (controller: ReturnType<typeof newTestController>, isr: readonly number[]): void => {
@@ -270,7 +273,7 @@ describe('reassignment', () => {
       leaderRecoveryState: 0,
       partitionEpoch: version,
     };
-    ask(controller, 8, 'AlterPartition', {
+    sendRequest(controller, 8, 'AlterPartition', {
       brokerId: leader,
       brokerEpoch,
       topics: [{ topicName: '', topicId: '000102030405060708090a0b0c0d0e0f', partitions: [partition] }],
@@ -287,12 +290,12 @@ describe('reassignment', () => {
       removing_replicas: { 0: [1] },
     });
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, leader_epoch: 1, isr: [1, 2] });
-    expect(toldTo(controller, 3)).toContain('LeaderAndIsr orders-0 epoch 1');
-    expect(answerOf(controller, 7, 'AlterPartitionReassignments')?.responses[0]?.partitions[0]).toMatchObject({
+    expect(requestsSentTo(controller, 3)).toContain('LeaderAndIsr orders-0 epoch 1');
+    expect(responseOf(controller, 7, 'AlterPartitionReassignments')?.responses[0]?.partitions[0]).toMatchObject({
       errorCode: 0,
     });
-    ask(controller, 9, 'ListPartitionReassignments', { timeoutMs: 60_000, topics: null });
-    expect(answerOf(controller, 9, 'ListPartitionReassignments')?.topics[0]?.partitions[0]).toMatchObject({
+    sendRequest(controller, 9, 'ListPartitionReassignments', { timeoutMs: 60_000, topics: null });
+    expect(responseOf(controller, 9, 'ListPartitionReassignments')?.topics[0]?.partitions[0]).toMatchObject({
       replicas: [2, 3, 1],
       addingReplicas: [3],
       removingReplicas: [1],
@@ -312,7 +315,7 @@ describe('reassignment', () => {
       adding_replicas: {},
       removing_replicas: {},
     });
-    expect(toldTo(controller, 1).filter((text) => text.startsWith('Stop'))).toEqual([
+    expect(requestsSentTo(controller, 1).filter((text) => text.startsWith('Stop'))).toEqual([
       'StopReplica orders-0 epoch 2',
       'StopReplica orders-0 epoch 3 delete',
     ]);
@@ -324,7 +327,7 @@ describe('reassignment', () => {
       { orders: [[1, 2, 3]] },
       { 'orders-0': { leader: 1, leader_epoch: 0, isr: [1, 2, 3] } },
     );
-    ask(controller, 7, 'AlterPartitionReassignments', wish([3, 2]) as never);
+    sendRequest(controller, 7, 'AlterPartitionReassignments', wish([3, 2]) as never);
     expect(controller.written.map((data) => JSON.parse(data) as object)).toMatchObject([
       { leader: 3, leader_epoch: 1, isr: [1, 2, 3] },
       { leader: 3, leader_epoch: 2, isr: [2, 3] },
@@ -333,15 +336,15 @@ describe('reassignment', () => {
 
   test('deletes the added replica and restores the assignment when cancelled', () => {
     const controller = started([1, 2, 3]);
-    ask(controller, 8, 'AlterPartitionReassignments', wish(null) as never);
+    sendRequest(controller, 8, 'AlterPartitionReassignments', wish(null) as never);
     expect(topicOf(controller)).toMatchObject({
       partitions: { 0: [1, 2] },
       adding_replicas: {},
       removing_replicas: {},
     });
-    expect(toldTo(controller, 3)).toContain('StopReplica orders-0 epoch 1 delete');
-    ask(controller, 9, 'AlterPartitionReassignments', wish(null) as never);
-    expect(answerOf(controller, 9, 'AlterPartitionReassignments')?.responses[0]?.partitions[0]).toMatchObject({
+    expect(requestsSentTo(controller, 3)).toContain('StopReplica orders-0 epoch 1 delete');
+    sendRequest(controller, 9, 'AlterPartitionReassignments', wish(null) as never);
+    expect(responseOf(controller, 9, 'AlterPartitionReassignments')?.responses[0]?.partitions[0]).toMatchObject({
       errorCode: errorCode('NO_REASSIGNMENT_IN_PROGRESS'),
       errorMessage: 'No partition reassignment is in progress.',
     });
@@ -349,13 +352,13 @@ describe('reassignment', () => {
 
   test('replaces a reassignment in progress with a new target', () => {
     const controller = started([1, 3]);
-    ask(controller, 8, 'AlterPartitionReassignments', wish([1, 4]) as never);
+    sendRequest(controller, 8, 'AlterPartitionReassignments', wish([1, 4]) as never);
     expect(topicOf(controller)).toMatchObject({
       partitions: { 0: [1, 4, 2] },
       adding_replicas: { 0: [4] },
       removing_replicas: { 0: [2] },
     });
-    expect(toldTo(controller, 3).some((text) => text.endsWith('delete'))).toBe(true);
+    expect(requestsSentTo(controller, 3).some((text) => text.endsWith('delete'))).toBe(true);
   });
 
   test.each([
@@ -368,7 +371,7 @@ describe('reassignment', () => {
     ],
   ])('rejects the target %j and changes nothing', (replicas, message) => {
     const controller = started(replicas);
-    expect(answerOf(controller, 7, 'AlterPartitionReassignments')?.responses[0]?.partitions[0]).toMatchObject({
+    expect(responseOf(controller, 7, 'AlterPartitionReassignments')?.responses[0]?.partitions[0]).toMatchObject({
       errorCode: errorCode('INVALID_REPLICA_ASSIGNMENT'),
       errorMessage: message,
     });
@@ -380,10 +383,10 @@ describe('reassignment', () => {
     const controller = started([2, 3]);
     killBrokers(controller, [3]);
     putBroker(controller, 3);
-    forget(controller);
+    clearRecorded(controller);
     step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/ids' });
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 1, leader_epoch: 2 });
-    expect(toldTo(controller, 3)).toContain('LeaderAndIsr orders-0 epoch 2');
+    expect(requestsSentTo(controller, 3)).toContain('LeaderAndIsr orders-0 epoch 2');
   });
 
   test('executes and then deletes /admin/reassign_partitions', () => {
@@ -403,7 +406,7 @@ describe('reassignment', () => {
 describe('topic deletion', () => {
   const path = '/admin/delete_topics';
   const deleted = (controller: ReturnType<typeof newTestController>): ReturnType<typeof newTestController> => {
-    forget(controller);
+    clearRecorded(controller);
     writeZnode(controller, `${path}/orders`, '', { path, kind: 'childrenChanged' });
     return controller;
   };
@@ -417,7 +420,7 @@ describe('topic deletion', () => {
       { leader: -1, leader_epoch: 2, isr: [3] },
       { leader: -1, leader_epoch: 3, isr: [3] },
     ]);
-    expect(toldTo(controller, 2).filter((text) => text.startsWith('Stop'))).toEqual([
+    expect(requestsSentTo(controller, 2).filter((text) => text.startsWith('Stop'))).toEqual([
       'StopReplica orders-0 epoch -2',
       'StopReplica orders-0 epoch -2 delete',
     ]);
@@ -429,14 +432,14 @@ describe('topic deletion', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2, 3]] });
     killBrokers(controller, [3]);
     deleted(controller);
-    expect(toldTo(controller, 2)).toContain('StopReplica orders-0 epoch -2 delete');
+    expect(requestsSentTo(controller, 2)).toContain('StopReplica orders-0 epoch -2 delete');
     expect(controller.traces).toContainEqual(
       expect.objectContaining({ type: 'TopicDeletionHalted', topic: 'orders', waitsFor: [3] }),
     );
     expect(left(controller)).toContain(`${path}/orders`);
     putBroker(controller, 3);
     step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/ids' });
-    expect(toldTo(controller, 3)).toContain('StopReplica orders-0 epoch -2 delete');
+    expect(requestsSentTo(controller, 3)).toContain('StopReplica orders-0 epoch -2 delete');
     expect(left(controller)).toEqual([]);
   });
 

@@ -10,10 +10,10 @@ import {
   REASSIGNMENT_PATH,
   TOPICS_PATH,
 } from '../../../protocol/znodes.ts';
-import type { ZkResult, ZkTold } from '../client/contract.ts';
+import type { ZkResult, ZkEvent } from '../client/contract.ts';
 import { onIsrAltered, onIsrReread, startAlterPartition } from './alter-partition.ts';
 import { onBrokerData, onBrokerList, readBrokerList } from './broker-changes.ts';
-import { onRetryTimer, pumpChannels, takeNetwork } from './channels.ts';
+import { onRetryTimer, pumpChannels, applyNetworkResult } from './channels.ts';
 import { onClaim, onController, onEpoch, onEpochCreated, readController } from './claim.ts';
 import type { ControllerInput } from './contract.ts';
 import { onDeletionCompleted, onStopReplicaResponse, onTopicDeletions, readDeletions } from './deletion.ts';
@@ -41,7 +41,7 @@ import {
 } from './reassignment.ts';
 import { beginReassignments, listReassignments } from './reassignment-requests.ts';
 import { rebalance } from './rebalance.ts';
-import { deposed, refuseAll, resign } from './resignation.ts';
+import { onControllerMoved, respondNotController, resign } from './resignation.ts';
 import { beginShutdown } from './shutdown.ts';
 import { onCreatedBefore, onStatesCreated, onStatesRead, onStatesWritten } from './state-writes.ts';
 import {
@@ -86,7 +86,7 @@ function onInput(work: Work, input: ControllerInput): void {
       work.state = { ...work.state, brokerEpoch: input.brokerEpoch };
       return enqueue(work, { type: 'Elect' });
     case 'request':
-      if (work.state.active === null) return refuseAll(work, input.requestId, input.frame);
+      if (work.state.active === null) return respondNotController(work, input.requestId, input.frame);
       return enqueue(work, { type: 'Request', requestId: input.requestId, frame: input.frame });
     case 'configured':
       return onConfigured(work, input);
@@ -97,7 +97,7 @@ function onInput(work: Work, input: ControllerInput): void {
     case 'shutdown':
       return resign(work);
     case 'zkAnswer':
-      return onAnswer(work, input.tag, input.results);
+      return onZkResponse(work, input.tag, input.results);
     case 'zkWatch':
       return onWatch(work, input);
     case 'zkSession':
@@ -109,7 +109,7 @@ function onInput(work: Work, input: ControllerInput): void {
     case 'connected':
     case 'received':
     case 'closed':
-      return takeNetwork(work, onNetworkInput(work.state.net, input, work.scope));
+      return applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope));
     case 'signal':
     case 'accepted':
     case 'diskDone':
@@ -132,7 +132,7 @@ function onConfigured(work: Work, input: Extract<ControllerInput, { type: 'confi
     enqueueIfActive(work, { type: 'UncleanLeaderElectionEnable' });
 }
 
-function onWatch(work: Work, { path, kind }: Extract<ZkTold, { type: 'zkWatch' }>): void {
+function onWatch(work: Work, { path, kind }: Extract<ZkEvent, { type: 'zkWatch' }>): void {
   if (path === CONTROLLER_PATH)
     return enqueue(work, kind === 'deleted' ? { type: 'Elect' } : { type: 'ControllerChange' });
   if (work.state.active === null) return;
@@ -155,8 +155,8 @@ const LISTENERS: Readonly<Record<string, ControllerEvent>> = {
   [PREFERRED_ELECTION_PATH]: { type: 'ZkPreferredReplicaElection' },
 };
 
-function onSession(work: Work, told: Extract<ZkTold, { type: 'zkSession' }>): void {
-  if (told.state === 'expired') {
+function onSession(work: Work, zkEvent: Extract<ZkEvent, { type: 'zkSession' }>): void {
+  if (zkEvent.state === 'expired') {
     resign(work);
     work.state = {
       ...work.state,
@@ -166,7 +166,7 @@ function onSession(work: Work, told: Extract<ZkTold, { type: 'zkSession' }>): vo
       queue: [],
       current: null,
     };
-  } else if (told.sessionId !== null) work.state = { ...work.state, sessionId: told.sessionId };
+  } else if (zkEvent.sessionId !== null) work.state = { ...work.state, sessionId: zkEvent.sessionId };
 }
 
 function onTimer(work: Work, input: Extract<ControllerInput, { type: 'timer' }>): void {
@@ -174,7 +174,7 @@ function onTimer(work: Work, input: Extract<ControllerInput, { type: 'timer' }>)
   if (name === 'rebalance') return enqueue(work, { type: 'AutoPreferredReplicaLeaderElection' });
   if (onElectionTimer(work, name)) return;
   if (name.startsWith('retry-')) return onRetryTimer(work, Number(name.slice('retry-'.length)));
-  takeNetwork(work, onNetworkInput(work.state.net, input, work.scope));
+  applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope));
 }
 
 /** Runs the current event's tasks and then the queued events, until one waits for ZooKeeper or the queue is empty. */
@@ -239,7 +239,7 @@ function begin(work: Work, event: ControllerEvent): void {
 
 function beginRequest(work: Work, event: Extract<ControllerEvent, { type: 'Request' }>): void {
   const { frame, requestId } = event;
-  if (work.state.active === null) return refuseAll(work, requestId, frame);
+  if (work.state.active === null) return respondNotController(work, requestId, frame);
   switch (frame.api) {
     case 'AlterPartition':
       return startAlterPartition(work, requestId, frame);
@@ -254,7 +254,7 @@ function beginRequest(work: Work, event: Extract<ControllerEvent, { type: 'Reque
     case 'AllocateProducerIds':
       return allocateProducerIds(work, requestId, frame);
     default:
-      return refuseAll(work, requestId, frame);
+      return respondNotController(work, requestId, frame);
   }
 }
 
@@ -262,12 +262,12 @@ function beginRequest(work: Work, event: Extract<ControllerEvent, { type: 'Reque
  * Passes a ZooKeeper response to the current event. The controller resigns if a write was fenced by a newer controller
  * epoch.
  */
-function onAnswer(work: Work, tag: string, results: readonly ZkResult[]): void {
+function onZkResponse(work: Work, tag: string, results: readonly ZkResult[]): void {
   const { current } = work.state;
   if (current === null || current.awaiting?.tag !== tag) return;
   const { step } = current.awaiting;
   updateCurrent(work, { awaiting: null });
-  if (step.type !== 'claim' && results.some(isFenced)) return deposed(work);
+  if (step.type !== 'claim' && results.some(isFenced)) return onControllerMoved(work);
   onStep(work, step, results);
 }
 

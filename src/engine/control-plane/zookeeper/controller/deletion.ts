@@ -26,8 +26,8 @@ import {
   type ActiveController,
   type Work,
 } from './state.ts';
-import type { ReplicaOf, Task } from './steps.ts';
-import { childrenOf, guarded, listen } from './zookeeper-calls.ts';
+import type { PartitionReplica, Task } from './steps.ts';
+import { childrenOf, guarded, watchChildren } from './zookeeper-calls.ts';
 
 /**
  * Reads and watches `/admin/delete_topics` (TopicDeletionManager). A topic is deleted once all its replicas are online
@@ -35,16 +35,16 @@ import { childrenOf, guarded, listen } from './zookeeper-calls.ts';
  * znodes are removed last.
  */
 export function readDeletions(work: Work): void {
-  awaitZooKeeper(work, [listen(DELETIONS_PATH)], { type: 'topicDeletions' });
+  awaitZooKeeper(work, [watchChildren(DELETIONS_PATH)], { type: 'topicDeletions' });
 }
 
 export function onTopicDeletions(work: Work, results: readonly ZkResult[]): void {
   const { active } = work.state;
   if (active === null) return;
-  const asked = childrenOf(results[0]);
-  const known = asked.filter((topic) => hasTopic(active, topic));
-  const unknown = asked.filter((topic) => !known.includes(topic));
-  const drop = work.state.settings.deletesTopics ? unknown : asked;
+  const requested = childrenOf(results[0]);
+  const known = requested.filter((topic) => hasTopic(active, topic));
+  const unknown = requested.filter((topic) => !known.includes(topic));
+  const drop = work.state.settings.deletesTopics ? unknown : requested;
   if (drop.length > 0) runFirst(work, [{ type: 'deleteZnodes', paths: drop.map(deletionPath) }]);
   if (!work.state.settings.deletesTopics || known.length === 0) return;
   markIneligible(
@@ -67,15 +67,15 @@ function isTopicReassigned(active: ActiveController, topic: string): boolean {
  * Queues the deletions that a new controller finds. Topics with offline replicas or a reassignment in progress are
  * marked ineligible.
  */
-export function initDeletions(work: Work, asked: readonly string[]): void {
+export function initDeletions(work: Work, requested: readonly string[]): void {
   const { active } = work.state;
   if (active === null) return;
   if (!work.state.settings.deletesTopics)
-    return runFirst(work, [{ type: 'deleteZnodes', paths: asked.map(deletionPath) }]);
-  queueDeletions(work, asked);
+    return runFirst(work, [{ type: 'deleteZnodes', paths: requested.map(deletionPath) }]);
+  queueDeletions(work, requested);
   markIneligible(
     work,
-    asked.filter(
+    requested.filter(
       (topic) =>
         replicasOfTopic(active, topic).some((replica) => !isReplicaOnline(active, replica)) ||
         isTopicReassigned(active, topic),
@@ -148,7 +148,7 @@ export function failDeletionOn(work: Work, brokers: readonly BrokerId[]): void {
   if (active !== null) failDeletion(work, replicasOn(active, brokers));
 }
 
-export function failDeletion(work: Work, replicas: readonly ReplicaOf[]): void {
+export function failDeletion(work: Work, replicas: readonly PartitionReplica[]): void {
   const { active } = work.state;
   const failed = active === null ? [] : ofDeletedTopics(active, replicas);
   if (active === null || failed.length === 0) return;
@@ -171,7 +171,7 @@ export function onStopReplicaResponse(
 ): void {
   const { active } = work.state;
   if (active === null) return;
-  const replica = (key: string): ReplicaOf => ({ key, brokerId });
+  const replica = (key: string): PartitionReplica => ({ key, brokerId });
   const done = ofDeletedTopics(active, deleted.map(replica));
   runFirst(work, [
     { type: 'failDeletion', replicas: failed.map(replica) },
@@ -184,11 +184,11 @@ export function onStopReplicaResponse(
   ]);
 }
 
-function ofDeletedTopics(active: ActiveController, replicas: readonly ReplicaOf[]): readonly ReplicaOf[] {
+function ofDeletedTopics(active: ActiveController, replicas: readonly PartitionReplica[]): readonly PartitionReplica[] {
   return replicas.filter((replica) => isBeingDeleted(active, partitionOf(active, replica.key)?.topic ?? ''));
 }
 
-function replicasOfTopic(active: ActiveController, topic: string): readonly ReplicaOf[] {
+function replicasOfTopic(active: ActiveController, topic: string): readonly PartitionReplica[] {
   return partitionsOfTopic(active, topic).flatMap((part) =>
     part.replicas.map((brokerId) => ({ key: keyOf(part), brokerId })),
   );
@@ -199,7 +199,7 @@ export function resumeDeletions(work: Work): void {
   const { active } = work.state;
   if (active === null || !work.state.settings.deletesTopics) return;
   const complete: string[] = [];
-  const retried: ReplicaOf[] = [];
+  const retried: PartitionReplica[] = [];
   const eligible: string[] = [];
   for (const topic of active.deleting) {
     const replicas = replicasOfTopic(active, topic);
@@ -231,7 +231,7 @@ function beginDeletion(active: ActiveController, topics: readonly string[]): Tas
   ];
 }
 
-export function deletionBegun(work: Work, topics: readonly string[]): void {
+export function markDeletionStarted(work: Work, topics: readonly string[]): void {
   const { active } = work.state;
   if (active !== null) updateActive(work, { deletionStarted: union(active.deletionStarted, topics) });
 }
@@ -275,12 +275,12 @@ export function completeDeletion(work: Work, topic: string): void {
 export function onDeletionCompleted(work: Work, topic: string): void {
   const { active } = work.state;
   if (active === null) return;
-  forgetTopic(work, topic);
+  removeTopic(work, topic);
   work.scope.effects.push({ type: 'trace', event: { type: 'TopicDeleted', topic, controllerEpoch: active.epoch } });
 }
 
 /** Removes a topic from the controller's state (ControllerContext.removeTopic). */
-export function forgetTopic(work: Work, topic: string): void {
+export function removeTopic(work: Work, topic: string): void {
   const { active } = work.state;
   if (active === null) return;
   let { partitions, replicas } = active;

@@ -26,7 +26,7 @@ import {
   type Work,
 } from './state.ts';
 import type { Outcome, Task } from './steps.ts';
-import { found, read } from './zookeeper-calls.ts';
+import { znodeContentOf, read } from './zookeeper-calls.ts';
 
 /** ElectLeaders (KafkaController.processReplicaLeaderElection, ReplicaManager.electLeaders). */
 const PREFERRED = 0;
@@ -86,7 +86,7 @@ export function readZkElection(work: Work): void {
 
 export function onZkElection(work: Work, results: readonly ZkResult[]): void {
   const { active } = work.state;
-  const stored = found(results[1]);
+  const stored = znodeContentOf(results[1]);
   if (active === null || stored === null) return;
   const parts = decodePartitions(stored.data).flatMap(
     ({ topic, partition }) => partitionOf(active, partitionKey(topic, partition)) ?? [],
@@ -108,7 +108,7 @@ export function onZkElection(work: Work, results: readonly ZkResult[]): void {
  * Responds to ElectLeaders, or delays the response until the local metadata cache shows the elected leaders
  * (DelayedElectLeader).
  */
-export function answerElection(work: Work, task: Extract<Task, { type: 'answerElection' }>): void {
+export function respondToElection(work: Work, task: Extract<Task, { type: 'answerElection' }>): void {
   const { active } = work.state;
   if (active === null) return;
   const { requestId, deadlineUs } = task;

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import {
-  answerOf,
-  ask,
+  responseOf,
+  sendRequest,
   killBrokers,
   newTestController,
   stateOf,
-  toldTo,
+  requestsSentTo,
   type TestController,
 } from './controller.test-support.ts';
 
@@ -39,7 +39,7 @@ describe('leader election strategies', () => {
     const controller = newController(2, [2]);
     killBrokers(controller, [2]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: -1, isr: [2] });
-    ask(controller, 7, 'ElectLeaders', {
+    sendRequest(controller, 7, 'ElectLeaders', {
       electionType: 1,
       timeoutMs: 5000,
       topicPartitions: [{ topic: 'orders', partitions: [0] }],
@@ -81,7 +81,7 @@ describe('leader election strategies', () => {
 
   test('preferred: elects the first replica if it is in sync and keeps the ISR', () => {
     const controller = newController(2, [2, 1]);
-    ask(controller, 7, 'ElectLeaders', {
+    sendRequest(controller, 7, 'ElectLeaders', {
       electionType: 0,
       timeoutMs: 5000,
       topicPartitions: [{ topic: 'orders', partitions: [0] }],
@@ -92,18 +92,18 @@ describe('leader election strategies', () => {
 
   test('controlled shutdown: elects another ISR member and removes the stopping broker', () => {
     const controller = newController(1, [1, 2]);
-    ask(controller, 7, 'ControlledShutdown', { brokerId: 1, brokerEpoch: -1 });
+    sendRequest(controller, 7, 'ControlledShutdown', { brokerId: 1, brokerEpoch: -1 });
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: 2, leader_epoch: 6, isr: [2] });
     expect(lastElection(controller)).toMatchObject({ strategy: 'controlledShutdown' });
-    expect(answerOf(controller, 7, 'ControlledShutdown')).toMatchObject({ errorCode: 0, remainingPartitions: [] });
-    expect(toldTo(controller, 1)[0]).toBe('LeaderAndIsr orders-0 epoch 6');
+    expect(responseOf(controller, 7, 'ControlledShutdown')).toMatchObject({ errorCode: 0, remainingPartitions: [] });
+    expect(requestsSentTo(controller, 1)[0]).toBe('LeaderAndIsr orders-0 epoch 6');
   });
 
   test('controlled shutdown: reports the partition as remaining if no other replica is in sync', () => {
     const controller = newController(1, [1]);
-    ask(controller, 7, 'ControlledShutdown', { brokerId: 1, brokerEpoch: -1 });
+    sendRequest(controller, 7, 'ControlledShutdown', { brokerId: 1, brokerEpoch: -1 });
     expect(controller.written).toEqual([]);
-    expect(answerOf(controller, 7, 'ControlledShutdown')?.remainingPartitions).toEqual([
+    expect(responseOf(controller, 7, 'ControlledShutdown')?.remainingPartitions).toEqual([
       { topicName: 'orders', partitionIndex: 0 },
     ]);
   });
@@ -111,7 +111,10 @@ describe('leader election strategies', () => {
   test('reassignment: elects the first in-sync target replica and keeps the ISR', () => {
     const controller = newController(1, [1, 2, 3]);
     const partitions = [{ partitionIndex: 0, replicas: [3, 2] }];
-    ask(controller, 7, 'AlterPartitionReassignments', { timeoutMs: 60_000, topics: [{ name: 'orders', partitions }] });
+    sendRequest(controller, 7, 'AlterPartitionReassignments', {
+      timeoutMs: 60_000,
+      topics: [{ name: 'orders', partitions }],
+    });
     expect(controller.traces.filter((event) => event.type === 'LeaderElected')).toMatchObject([
       { leader: 3, isr: [1, 2, 3], strategy: 'reassign' },
     ]);

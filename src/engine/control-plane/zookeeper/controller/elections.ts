@@ -16,7 +16,7 @@ import type { Outcome } from './steps.ts';
  * The outcome of a leader election (Election, PartitionLeaderElectionAlgorithms). The pure functions below return null
  * if no replica is eligible.
  */
-export interface Elected {
+export interface ElectionResult {
   readonly leader: BrokerId;
   readonly isr: readonly BrokerId[];
   readonly unclean: boolean;
@@ -27,22 +27,26 @@ export interface Elected {
 /**
  * The inputs of an election: the stored state, the strategy, and whether a replica outside the ISR may become leader.
  */
-export interface Ballot {
+export interface ElectionParams {
   readonly current: LeaderAndIsr;
   readonly strategy: ElectionStrategy;
   readonly allowUnclean: boolean;
 }
 
-export function elect(active: ActiveController, part: ControlledPartition, ballot: Ballot): Elected | null {
-  switch (ballot.strategy) {
+export function elect(
+  active: ActiveController,
+  part: ControlledPartition,
+  params: ElectionParams,
+): ElectionResult | null {
+  switch (params.strategy) {
     case 'preferred':
-      return electPreferred(active, part, ballot.current);
+      return electPreferred(active, part, params.current);
     case 'controlledShutdown':
-      return electForShutdown(active, part, ballot.current);
+      return electForShutdown(active, part, params.current);
     case 'reassign':
-      return electForReassignment(active, part, ballot.current);
+      return electForReassignment(active, part, params.current);
     default:
-      return electOffline(active, part, ballot);
+      return electOffline(active, part, params);
   }
 }
 
@@ -53,8 +57,8 @@ export function elect(active: ActiveController, part: ControlledPartition, ballo
 function electOffline(
   active: ActiveController,
   part: ControlledPartition,
-  { current, allowUnclean }: Ballot,
-): Elected | null {
+  { current, allowUnclean }: ElectionParams,
+): ElectionResult | null {
   const recipients = onlineReplicas(active, part);
   const leader = recipients.find((id) => current.isr.includes(id));
   if (leader !== undefined)
@@ -69,7 +73,11 @@ function electOffline(
 }
 
 /** Elects the preferred replica if it is online and in the ISR. The ISR does not change. */
-function electPreferred(active: ActiveController, part: ControlledPartition, current: LeaderAndIsr): Elected | null {
+function electPreferred(
+  active: ActiveController,
+  part: ControlledPartition,
+  current: LeaderAndIsr,
+): ElectionResult | null {
   const preferred = part.replicas[0];
   if (
     preferred === undefined ||
@@ -85,7 +93,7 @@ function electForReassignment(
   active: ActiveController,
   part: ControlledPartition,
   current: LeaderAndIsr,
-): Elected | null {
+): ElectionResult | null {
   const recipients = targetReplicas(part);
   const leader = recipients.find(
     (brokerId) => current.isr.includes(brokerId) && isReplicaOnline(active, { key: keyOf(part), brokerId }),
@@ -94,7 +102,11 @@ function electForReassignment(
 }
 
 /** Elects the first live ISR member and removes brokers that are shutting down from the ISR. */
-function electForShutdown(active: ActiveController, part: ControlledPartition, current: LeaderAndIsr): Elected | null {
+function electForShutdown(
+  active: ActiveController,
+  part: ControlledPartition,
+  current: LeaderAndIsr,
+): ElectionResult | null {
   const recipients = onlineReplicas(active, part, true);
   const leader = recipients.find((id) => current.isr.includes(id) && isLive(active, id));
   if (leader === undefined) return null;

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { errorCode } from '../../../protocol/errors.ts';
 import {
-  answerOf,
-  ask,
+  responseOf,
+  sendRequest,
   fire,
-  forget,
+  clearRecorded,
   killBrokers,
   newTestController,
   putBroker,
   release,
   stateOf,
   step,
-  toldTo,
+  requestsSentTo,
   writeZnode,
   type TestController,
 } from './controller.test-support.ts';
@@ -25,7 +25,7 @@ describe('event queue', () => {
     killBrokers(controller, [2]);
     step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/topics' });
     step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/topics' });
-    ask(controller, 7, 'ListPartitionReassignments', { timeoutMs: 1000, topics: null });
+    sendRequest(controller, 7, 'ListPartitionReassignments', { timeoutMs: 1000, topics: null });
     expect(controller.state.current).toMatchObject({
       event: { type: 'BrokerChange' },
       awaiting: { step: { type: 'brokerList' } },
@@ -45,8 +45,8 @@ describe('resignation', () => {
     writeZnode(controller, '/controller', ANOTHER, { path: '/controller', kind: 'dataChanged' });
     expect(controller.state).toMatchObject({ active: null, activeControllerId: 2 });
     expect(controller.traces.at(-1)).toMatchObject({ type: 'ControllerResigned', controllerEpoch: 1 });
-    ask(controller, 7, 'ListPartitionReassignments', { timeoutMs: 1000, topics: null });
-    expect(answerOf(controller, 7, 'ListPartitionReassignments')?.errorCode).toBe(errorCode('NOT_CONTROLLER'));
+    sendRequest(controller, 7, 'ListPartitionReassignments', { timeoutMs: 1000, topics: null });
+    expect(responseOf(controller, 7, 'ListPartitionReassignments')?.errorCode).toBe(errorCode('NOT_CONTROLLER'));
   });
 
   test('resigns without changing state when a write finds a newer controller epoch', () => {
@@ -105,17 +105,17 @@ describe('automatic leader rebalancing', () => {
 describe('broker channels', () => {
   test('retries a failed request every 100 ms, in order, without blocking other brokers', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
-    forget(controller);
+    clearRecorded(controller);
     controller.unreachable.add(3);
     putBroker(controller, 3);
     step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/ids' });
-    expect(toldTo(controller, 2)).toEqual(['UpdateMetadata brokers 1,2,3']);
-    expect(toldTo(controller, 3)).toEqual([]);
+    expect(requestsSentTo(controller, 2)).toEqual(['UpdateMetadata brokers 1,2,3']);
+    expect(requestsSentTo(controller, 3)).toEqual([]);
     expect(controller.timers['retry-3']).toBe(controller.nowUs + SECOND_US / 10);
     killBrokers(controller, [2]);
     controller.unreachable.delete(3);
     fire(controller, 'retry-3');
-    expect(toldTo(controller, 3)).toEqual([
+    expect(requestsSentTo(controller, 3)).toEqual([
       'UpdateMetadata brokers 1,3 orders-0 offline none',
       'UpdateMetadata brokers 1,3 orders-0 offline 2',
     ]);
@@ -136,7 +136,7 @@ describe('broker channels', () => {
 
 describe('broker failures and restarts', () => {
   const comeBack = (controller: TestController, id: number): void => {
-    forget(controller);
+    clearRecorded(controller);
     putBroker(controller, id);
     step(controller, { type: 'zkWatch', kind: 'childrenChanged', path: '/brokers/ids' });
   };
@@ -164,8 +164,8 @@ describe('broker failures and restarts', () => {
     const controller = newTestController([1, 2, 3], { orders: [[1, 2]], payments: [[3, 1]] });
     killBrokers(controller, [2]);
     comeBack(controller, 2);
-    expect(toldTo(controller, 3)[0]).toBe('UpdateMetadata brokers 1,2,3');
-    expect(toldTo(controller, 2).slice(0, 2)).toEqual([
+    expect(requestsSentTo(controller, 3)[0]).toBe('UpdateMetadata brokers 1,2,3');
+    expect(requestsSentTo(controller, 2).slice(0, 2)).toEqual([
       'UpdateMetadata brokers 1,2,3 orders-0 offline none, payments-0 offline none',
       'LeaderAndIsr orders-0 epoch 1',
     ]);
@@ -174,8 +174,8 @@ describe('broker failures and restarts', () => {
 
   test('skips a single-replica partition in a controlled shutdown and marks it offline when the broker stops', () => {
     const controller = newTestController([1, 2], { orders: [[2]] });
-    ask(controller, 7, 'ControlledShutdown', { brokerId: 2, brokerEpoch: -1 });
-    expect(answerOf(controller, 7, 'ControlledShutdown')).toMatchObject({ errorCode: 0, remainingPartitions: [] });
+    sendRequest(controller, 7, 'ControlledShutdown', { brokerId: 2, brokerEpoch: -1 });
+    expect(responseOf(controller, 7, 'ControlledShutdown')).toMatchObject({ errorCode: 0, remainingPartitions: [] });
     expect(controller.written).toEqual([]);
     killBrokers(controller, [2]);
     expect(stateOf(controller, 'orders-0')).toMatchObject({ leader: -1, isr: [2] });
@@ -196,11 +196,11 @@ describe('topics', () => {
 
   test('creates added partitions without notifying the existing ones', () => {
     const controller = newTestController([1, 2], { orders: [[1, 2]] });
-    forget(controller);
+    clearRecorded(controller);
     writeZnode(controller, '/brokers/topics/orders', grown, { path: '/brokers/topics/orders', kind: 'dataChanged' });
     expect(controller.written).toHaveLength(1);
     expect(stateOf(controller, 'orders-1')).toMatchObject({ leader: 2, leader_epoch: 0, isr: [2, 1] });
-    expect(toldTo(controller, 1)[0]).toBe('LeaderAndIsr orders-1 epoch 0');
+    expect(requestsSentTo(controller, 1)[0]).toBe('LeaderAndIsr orders-1 epoch 0');
   });
 
   test('reverts partitions added to a topic that is being deleted', () => {
@@ -232,6 +232,6 @@ describe('topics', () => {
     expect(controller.traces.at(-1)).toMatchObject({ type: 'TopicDeleted', topic: 'orders' });
     expect(controller.znodes['/brokers/topics/orders']).toBeUndefined();
     // A replica that was already deleted gets no second delete request.
-    expect(toldTo(controller, 1).filter((text) => text.endsWith('delete'))).toEqual([]);
+    expect(requestsSentTo(controller, 1).filter((text) => text.endsWith('delete'))).toEqual([]);
   });
 });

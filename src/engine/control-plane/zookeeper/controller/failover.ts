@@ -32,9 +32,9 @@ import {
   updateActive,
   type Work,
 } from './state.ts';
-import type { FailoverLists, ReadStep, ReplicaOf, Task } from './steps.ts';
-import { takeTopic } from './topic-changes.ts';
-import { childrenOf, found, guarded, listen, read } from './zookeeper-calls.ts';
+import type { FailoverLists, ReadStep, PartitionReplica, Task } from './steps.ts';
+import { storeTopic } from './topic-changes.ts';
+import { childrenOf, znodeContentOf, guarded, watchChildren, read } from './zookeeper-calls.ts';
 
 /** Starts onControllerFailover, which sets watches, reads the cluster state and then sends it to all brokers. */
 export function startFailover(work: Work, claim: { readonly epoch: number; readonly epochVersion: number }): void {
@@ -54,7 +54,7 @@ export function startFailover(work: Work, claim: { readonly epoch: number; reado
 
 export function onFeature(work: Work): void {
   const lists = [BROKER_IDS_PATH, TOPICS_PATH, DELETIONS_PATH, LOG_DIR_EVENTS_PATH, ISR_CHANGES_PATH];
-  awaitZooKeeper(work, lists.map(listen), { type: 'failoverLists' });
+  awaitZooKeeper(work, lists.map(watchChildren), { type: 'failoverLists' });
 }
 
 export function onFailoverLists(work: Work, results: readonly ZkResult[]): void {
@@ -93,7 +93,7 @@ export function onFailoverData(
   for (const broker of decodedBrokers(work, step.brokers, results))
     brokers = mapSet(brokers, String(broker.id), broker);
   updateActive(work, { brokers });
-  const keys = step.topics.flatMap((topic, i) => takeTopic(work, topic, results[step.brokers.length + i]));
+  const keys = step.topics.flatMap((topic, i) => storeTopic(work, topic, results[step.brokers.length + i]));
   if (keys.length === 0) return finishFailover(work, step.deletions);
   awaitZooKeeper(
     work,
@@ -110,7 +110,7 @@ export function onFailoverStates(
   step.keys.forEach((key, i) => {
     const { active } = work.state;
     const part = active === null ? undefined : partitionOf(active, key);
-    const stored = found(results[i]);
+    const stored = znodeContentOf(results[i]);
     const leaderAndIsr = stored === null ? null : decodeLeaderAndIsr(stored.data);
     if (active === null || part === undefined || leaderAndIsr === null || stored === null) return;
     const leads = isReplicaOnline(active, { key, brokerId: leaderAndIsr.leader });
@@ -135,13 +135,13 @@ function finishFailover(work: Work, deletions: readonly string[]): void {
   runFirst(work, [
     { type: 'sendMetadata', brokers: 'all', than: [], partitions: [] },
     ...startReplicas(work),
-    ...GO_ON,
+    ...RESUME_TASKS,
   ]);
   initDeletions(work, deletions);
   scheduleRebalance(work, 5000);
 }
 
-const GO_ON: readonly Task[] = [
+const RESUME_TASKS: readonly Task[] = [
   { type: 'triggerOnline', topic: null },
   { type: 'readZkReassignment' },
   { type: 'resumeReassignments', except: [], brokers: null },
@@ -157,7 +157,7 @@ function startReplicas(work: Work): readonly Task[] {
   const { active } = work.state;
   if (active === null) return [];
   const all = allPartitions(active).flatMap((part) =>
-    part.replicas.map((brokerId): ReplicaOf => ({ key: keyOf(part), brokerId })),
+    part.replicas.map((brokerId): PartitionReplica => ({ key: keyOf(part), brokerId })),
   );
   const online = all.filter((replica) => isReplicaOnline(active, replica));
   const offline = all.filter((replica) => !isReplicaOnline(active, replica));

@@ -1,5 +1,5 @@
 import { mapDelete, mapGet, mapSet } from '../../../kernel/persistent-map.ts';
-import { compareTexts } from '../../../kernel/order.ts';
+import { compareStrings } from '../../../kernel/order.ts';
 import type { BrokerId } from '../../../kernel/units.ts';
 import { isBeingReassigned } from '../../../protocol/assignment.ts';
 import {
@@ -24,7 +24,7 @@ import {
   type Work,
 } from './state.ts';
 import type { ReadStep } from './steps.ts';
-import { childrenOf, found, listen, read } from './zookeeper-calls.ts';
+import { childrenOf, znodeContentOf, watchChildren, read } from './zookeeper-calls.ts';
 
 /**
  * Handles the notifications that brokers write as sequential znodes: log dir failures and, before KIP-497, ISR changes.
@@ -32,7 +32,7 @@ import { childrenOf, found, listen, read } from './zookeeper-calls.ts';
 
 /** Reads the log dir failure notifications, each of which names a broker (processLogDirEventNotification). */
 export function readLogDirEvents(work: Work): void {
-  awaitZooKeeper(work, [listen(LOG_DIR_EVENTS_PATH)], { type: 'logDirEvents' });
+  awaitZooKeeper(work, [watchChildren(LOG_DIR_EVENTS_PATH)], { type: 'logDirEvents' });
 }
 
 export function onLogDirEvents(work: Work, results: readonly ZkResult[]): void {
@@ -52,7 +52,7 @@ export function onLogDirEvents(work: Work, results: readonly ZkResult[]): void {
 export function onLogDirEventData(work: Work, paths: readonly string[], results: readonly ZkResult[]): void {
   const { active } = work.state;
   if (active === null) return;
-  const named = new Set(results.flatMap((result) => decodeLogDirEvent(found(result)?.data ?? '') ?? []));
+  const named = new Set(results.flatMap((result) => decodeLogDirEvent(znodeContentOf(result)?.data ?? '') ?? []));
   const brokers = [...named].filter((id) => isRegistered(active, id)).sort((a, b) => a - b);
   work.scope.effects.push({
     type: 'trace',
@@ -80,7 +80,7 @@ export function onLeaderAndIsrResponse(
   if (active === null) return;
   const before = mapGet(active.offlineDirReplicas, String(brokerId)) ?? [];
   const fresh = offline.filter((key) => !before.includes(key));
-  const now = [...before.filter((key) => !online.includes(key)), ...fresh].sort(compareTexts);
+  const now = [...before.filter((key) => !online.includes(key)), ...fresh].sort(compareStrings);
   const id = String(brokerId);
   updateActive(work, {
     offlineDirReplicas:
@@ -102,7 +102,7 @@ export function onLeaderAndIsrResponse(
  * (processIsrChangeNotification).
  */
 export function readIsrChanges(work: Work): void {
-  awaitZooKeeper(work, [listen(ISR_CHANGES_PATH)], { type: 'isrChanges' });
+  awaitZooKeeper(work, [watchChildren(ISR_CHANGES_PATH)], { type: 'isrChanges' });
 }
 
 export function onIsrChanges(work: Work, results: readonly ZkResult[]): void {
@@ -119,7 +119,7 @@ export function onIsrChangeData(work: Work, paths: readonly string[], results: r
   const { active } = work.state;
   if (active === null) return;
   const named = results.flatMap((result) =>
-    decodePartitions(found(result)?.data ?? '').map(({ topic, partition }) => partitionKey(topic, partition)),
+    decodePartitions(znodeContentOf(result)?.data ?? '').map(({ topic, partition }) => partitionKey(topic, partition)),
   );
   const keys = [...new Set(named)].filter((key) => partitionOf(active, key) !== undefined);
   if (keys.length === 0) return runFirst(work, [{ type: 'deleteZnodes', paths }]);
@@ -148,7 +148,7 @@ export function onIsrChangeStates(
   step.keys.forEach((key, i) => {
     const { active } = work.state;
     const part = active === null ? undefined : partitionOf(active, key);
-    const stored = found(results[i]);
+    const stored = znodeContentOf(results[i]);
     const state = stored === null ? null : decodeLeaderAndIsr(stored.data);
     if (part === undefined || stored === null || state === null) return;
     const fresh = { ...part, leaderAndIsr: state, version: stored.stat.version };

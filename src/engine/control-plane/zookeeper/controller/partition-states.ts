@@ -1,7 +1,7 @@
 import { NO_EPOCH } from '../../../kernel/units.ts';
 import { encodeLeaderAndIsr, partitionPath, partitionsPath, statePath } from '../../../protocol/znodes.ts';
-import { canStep, stepChart } from '../../../kernel/chart.ts';
-import { PARTITION_CHART } from './charts.ts';
+import { canTransition, applyTransition } from '../../../kernel/transition-table.ts';
+import { PARTITION_TRANSITIONS } from './transitions.ts';
 import { createStates } from './state-writes.ts';
 import {
   allPartitions,
@@ -22,13 +22,13 @@ import { guarded } from './zookeeper-calls.ts';
  * Moves partitions to a state (PartitionStateMachine). Invalid transitions are skipped, as in Kafka, which only logs
  * them.
  */
-export function partitionsTo(work: Work, { keys, state }: Extract<Task, { type: 'partitionsTo' }>): void {
+export function transitionPartitions(work: Work, { keys, state }: Extract<Task, { type: 'partitionsTo' }>): void {
   const event = { NewPartition: 'NEW', OfflinePartition: 'OFFLINE', NonExistentPartition: 'NON_EXISTENT' }[state];
   for (const key of keys) {
     const { active } = work.state;
     const part = active === null ? undefined : partitionOf(active, key);
-    if (part !== undefined && canStep(PARTITION_CHART, part.state, event))
-      putPartition(work, { ...part, state: stepChart(PARTITION_CHART, part.state, event) });
+    if (part !== undefined && canTransition(PARTITION_TRANSITIONS, part.state, event))
+      putPartition(work, { ...part, state: applyTransition(PARTITION_TRANSITIONS, part.state, event) });
   }
 }
 
@@ -42,7 +42,7 @@ export function offlineLeaders(work: Work): void {
       !isBeingDeleted(active, part.topic) &&
       !isReplicaOnline(active, { key: keyOf(part), brokerId: part.leaderAndIsr.leader }),
   );
-  partitionsTo(work, { type: 'partitionsTo', keys: parts.map(keyOf), state: 'OfflinePartition' });
+  transitionPartitions(work, { type: 'partitionsTo', keys: parts.map(keyOf), state: 'OfflinePartition' });
 }
 
 /** Tries to elect leaders for all new and offline partitions (triggerOnlinePartitionStateChange). */
@@ -78,7 +78,7 @@ export function partitionsOnline(
       ? []
       : keys
           .flatMap((key) => partitionOf(active, key) ?? [])
-          .filter((part) => canStep(PARTITION_CHART, part.state, 'ONLINE'));
+          .filter((part) => canTransition(PARTITION_TRANSITIONS, part.state, 'ONLINE'));
   const fresh = parts.filter((part) => part.state === 'NewPartition');
   const others = parts.filter((part) => part.state !== 'NewPartition').map(keyOf);
   runFirst(work, [

@@ -18,12 +18,12 @@ export function allocateProducerIds(
 ): void {
   const { brokerId, brokerEpoch } = frame.body;
   const broker = work.state.active === null ? undefined : mapGet(work.state.active.brokers, String(brokerId));
-  if (broker === undefined) return refuse(work, requestId, 'BROKER_ID_NOT_REGISTERED');
-  if (broker.epoch !== brokerEpoch) return refuse(work, requestId, 'STALE_BROKER_EPOCH');
+  if (broker === undefined) return respondWithError(work, requestId, 'BROKER_ID_NOT_REGISTERED');
+  if (broker.epoch !== brokerEpoch) return respondWithError(work, requestId, 'STALE_BROKER_EPOCH');
   readBlock(work, { requestId, brokerId, written: null });
 }
 
-function refuse(work: Work, requestId: number, error: ErrorName): void {
+function respondWithError(work: Work, requestId: number, error: ErrorName): void {
   work.scope.effects.push({
     type: 'respond',
     requestId,
@@ -57,9 +57,9 @@ export function onProducerIdsRead(
 ): void {
   const { requestId, brokerId, written } = step;
   const result = results[0];
-  if (result?.ok !== true || result.op !== 'getData') return refuse(work, requestId, 'UNKNOWN_SERVER_ERROR');
+  if (result?.ok !== true || result.op !== 'getData') return respondWithError(work, requestId, 'UNKNOWN_SERVER_ERROR');
   const last = decodeProducerIdBlock(result.data);
-  if (last !== null && last.brokerId === brokerId && last.firstId === written) return answer(work, requestId, written);
+  if (last !== null && last.brokerId === brokerId && last.firstId === written) return respond(work, requestId, written);
   const firstId = last === null ? 0 : last.lastId + 1;
   const data = encodeProducerIdBlock({ brokerId, firstId, lastId: firstId + BLOCK_SIZE - 1 });
   awaitZooKeeper(work, [{ op: 'setData', path: PRODUCER_ID_BLOCK_PATH, data, version: result.stat.version }], {
@@ -75,11 +75,11 @@ export function onProducerIdsWritten(
   step: Extract<ReadStep, { type: 'writeProducerIds' }>,
   results: readonly ZkResult[],
 ): void {
-  if (results[0]?.ok === true) answer(work, step.requestId, step.written);
+  if (results[0]?.ok === true) respond(work, step.requestId, step.written);
   else readBlock(work, step);
 }
 
-function answer(work: Work, requestId: number, producerIdStart: number): void {
+function respond(work: Work, requestId: number, producerIdStart: number): void {
   work.scope.effects.push({
     type: 'respond',
     requestId,

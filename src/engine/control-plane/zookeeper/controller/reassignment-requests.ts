@@ -1,6 +1,6 @@
 import { errorCode } from '../../../protocol/errors.ts';
 import type { BrokerId } from '../../../kernel/units.ts';
-import { assigned, isBeingReassigned, reassignTo } from '../../../protocol/assignment.ts';
+import { createAssignment, isBeingReassigned, reassignTo } from '../../../protocol/assignment.ts';
 import {
   alterPartitionReassignmentsResponse,
   alterPartitionReassignmentsResponseReassignablePartitionResponse,
@@ -12,7 +12,7 @@ import {
   listPartitionReassignmentsResponseOngoingTopicReassignment,
 } from '../../../protocol/generated/list-partition-reassignments-response.ts';
 import type { RequestFrameOf } from '../../../protocol/wire.ts';
-import { planReassignments, type Wish } from './reassignment.ts';
+import { planReassignments, type ReassignmentRequest } from './reassignment.ts';
 import {
   allPartitions,
   isLive,
@@ -39,21 +39,21 @@ export function beginReassignments(
 ): void {
   const { active } = work.state;
   if (active === null) return;
-  const wishes = frame.body.topics.flatMap(({ name, partitions }) =>
-    partitions.map(({ partitionIndex, replicas }): Wish => ({
+  const requests = frame.body.topics.flatMap(({ name, partitions }) =>
+    partitions.map(({ partitionIndex, replicas }): ReassignmentRequest => ({
       key: partitionKey(name, partitionIndex),
       target: replicas,
     })),
   );
-  const invalid = wishes.flatMap((wish) =>
-    wish.target === null ? [] : (problemOf(active, wish.key, wish.target) ?? []),
+  const invalid = requests.flatMap((wish) =>
+    wish.target === null ? [] : (validateReplicas(active, wish.key, wish.target) ?? []),
   );
   const { tasks, refusals } = planReassignments(
     active,
-    wishes.filter((wish) => !invalid.some((one) => one.key === wish.key)),
+    requests.filter((wish) => !invalid.some((one) => one.key === wish.key)),
   );
   const refused = [...invalid, ...refusals];
-  const outcomes = wishes.map(
+  const outcomes = requests.map(
     ({ key }): Outcome => refused.find((one) => one.key === key) ?? { key, error: 'NONE', message: null },
   );
   const granted = tasks.flatMap((task) => (task.type === 'reassign' ? [task.key] : []));
@@ -66,13 +66,13 @@ export function beginReassignments(
 }
 
 /** Validates a target replica list (validateReplicas). The messages match Kafka's, including Scala's list format. */
-function problemOf(active: ActiveController, key: string, replicas: readonly BrokerId[]): Outcome | null {
+function validateReplicas(active: ActiveController, key: string, replicas: readonly BrokerId[]): Outcome | null {
   const refuse = (message: string): Outcome => ({ key, error: 'INVALID_REPLICA_ASSIGNMENT', message });
   if (replicas.length === 0) return refuse('Empty replica list specified in partition reassignment.');
   if (new Set(replicas).size !== replicas.length)
     return refuse(`Duplicate replica ids in partition reassignment replica list: ${scalaBuffer(replicas)}`);
   if (replicas.some((id) => id < 0)) return refuse(`Invalid broker id in replica list: ${scalaBuffer(replicas)}`);
-  const { adding } = reassignTo(partitionOf(active, key) ?? assigned([]), replicas);
+  const { adding } = reassignTo(partitionOf(active, key) ?? createAssignment([]), replicas);
   if (adding.every((id) => isLive(active, id))) return null;
   const live = registeredIds(active).filter((id) => isLive(active, id));
   return refuse(
@@ -84,7 +84,7 @@ function scalaBuffer(ids: readonly BrokerId[]): string {
   return `ArrayBuffer(${ids.join(', ')})`;
 }
 
-export function answerReassignments(work: Work, requestId: number, outcomes: readonly Outcome[]): void {
+export function respondToReassignments(work: Work, requestId: number, outcomes: readonly Outcome[]): void {
   const topics = new Map<
     string,
     ReturnType<typeof alterPartitionReassignmentsResponseReassignablePartitionResponse>[]

@@ -1,7 +1,7 @@
 import { mapGet } from '../../../kernel/persistent-map.ts';
 import type { BrokerId } from '../../../kernel/units.ts';
 import {
-  assigned,
+  createAssignment,
   isBeingReassigned,
   originReplicas,
   reassignTo,
@@ -37,7 +37,7 @@ import {
   type Work,
 } from './state.ts';
 import type { Outcome, ReadStep, Task } from './steps.ts';
-import { found, guarded, read } from './zookeeper-calls.ts';
+import { znodeContentOf, guarded, read } from './zookeeper-calls.ts';
 
 /**
  * Starts or continues a reassignment (KIP-455, KafkaController.onPartitionReassignment), in Kafka's three phases.
@@ -131,7 +131,7 @@ export function proceedReassignment(work: Work, key: string): void {
 export function onReassignmentState(work: Work, key: string, results: readonly ZkResult[]): void {
   const { active } = work.state;
   const part = active === null ? undefined : partitionOf(active, key);
-  const stored = found(results[0]);
+  const stored = znodeContentOf(results[0]);
   const state = stored === null ? null : decodeLeaderAndIsr(stored.data);
   if (part === undefined) return;
   const completed = state !== null && targetReplicas(part).every((id) => state.isr.includes(id));
@@ -147,7 +147,7 @@ export function onReassignmentState(work: Work, key: string, results: readonly Z
 
 function complete(work: Work, part: ControlledPartition): void {
   const key = keyOf(part);
-  const done = assigned(targetReplicas(part));
+  const done = createAssignment(targetReplicas(part));
   runFirst(work, [
     { type: 'replicasTo', replicas: part.adding.map((brokerId) => ({ key, brokerId })), state: 'OnlineReplica' },
     { type: 'assignInMemory', key, assignment: done },
@@ -223,7 +223,7 @@ export function completeReassignments(work: Work, keys: readonly string[]): void
 }
 
 /** A reassignment request for one partition. A null target cancels the reassignment in progress. */
-export interface Wish {
+export interface ReassignmentRequest {
   readonly key: string;
   readonly target: readonly BrokerId[] | null;
 }
@@ -234,11 +234,11 @@ export interface Wish {
  */
 export function planReassignments(
   active: ActiveController,
-  wishes: readonly Wish[],
+  requests: readonly ReassignmentRequest[],
 ): { readonly tasks: readonly Task[]; readonly refusals: readonly Outcome[] } {
   const tasks: Task[] = [];
   const refusals: Outcome[] = [];
-  for (const { key, target } of wishes) {
+  for (const { key, target } of requests) {
     const part = partitionOf(active, key);
     if (target === null && (part === undefined || !isBeingReassigned(part))) {
       refusals.push({
@@ -265,16 +265,16 @@ export function readZkReassignment(work: Work): void {
 
 export function onZkReassignment(work: Work, results: readonly ZkResult[]): void {
   const { active } = work.state;
-  const stored = found(results[1]);
+  const stored = znodeContentOf(results[1]);
   if (active === null) return;
-  const wishes =
+  const requests =
     stored === null
       ? []
       : decodeReassignment(stored.data).map(({ topic, partition, replicas }) => ({
           key: partitionKey(topic, partition),
           target: replicas,
         }));
-  const { tasks, refusals } = planReassignments(active, wishes);
+  const { tasks, refusals } = planReassignments(active, requests);
   runFirst(work, [
     ...tasks,
     ...(refusals.length > 0 ? [{ type: 'trimZkReassignment', keys: refusals.map((one) => one.key) } as const] : []),
@@ -286,7 +286,7 @@ export function trimZkReassignment(work: Work, keys: readonly string[]): void {
 }
 
 export function onZkReassignmentToTrim(work: Work, keys: readonly string[], results: readonly ZkResult[]): void {
-  const stored = found(results[0]);
+  const stored = znodeContentOf(results[0]);
   if (stored === null) return;
   const left = decodeReassignment(stored.data).filter(
     ({ topic, partition }) => !keys.includes(partitionKey(topic, partition)),

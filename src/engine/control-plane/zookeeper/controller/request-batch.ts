@@ -17,7 +17,7 @@ import {
   type ControlledPartition,
   type PartitionForBroker,
   type RequestBatch,
-  type StopOrder,
+  type StopReplicaEntry,
   type Work,
 } from './state.ts';
 
@@ -115,9 +115,9 @@ export function addStop(work: Work, brokerId: BrokerId, part: ControlledPartitio
   const leaderEpoch = isBeingDeleted(active, part.topic)
     ? EPOCH_DURING_DELETE
     : (part.leaderAndIsr?.leaderEpoch ?? NO_EPOCH);
-  const sofar = mapGet(batch.stops, String(brokerId)) ?? emptyMap<StopOrder>();
+  const sofar = mapGet(batch.stops, String(brokerId)) ?? emptyMap<StopReplicaEntry>();
   const alreadyDeletes = mapGet(sofar, keyOf(part))?.deletes === true;
-  const order: StopOrder = {
+  const order: StopReplicaEntry = {
     topic: part.topic,
     partition: part.partition,
     leaderEpoch,

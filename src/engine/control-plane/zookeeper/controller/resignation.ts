@@ -21,7 +21,7 @@ export function resign(work: Work): void {
     closeAllChannels(work);
   }
   for (const event of [...(current === null ? [] : [current.event]), ...queue])
-    if (event.type === 'Request') refuseAll(work, event.requestId, event.frame);
+    if (event.type === 'Request') respondNotController(work, event.requestId, event.frame);
   work.state = {
     ...work.state,
     active: null,
@@ -31,13 +31,13 @@ export function resign(work: Work): void {
 }
 
 /** Resigns after a fenced write and looks up the new controller (ControllerMovedException). */
-export function deposed(work: Work): void {
+export function onControllerMoved(work: Work): void {
   resign(work);
   enqueue(work, { type: 'ControllerChange' });
 }
 
 /** Responds with NOT_CONTROLLER. */
-export function refuseAll(work: Work, requestId: number, frame: RequestFrame): void {
+export function respondNotController(work: Work, requestId: number, frame: RequestFrame): void {
   const code = errorCode('NOT_CONTROLLER');
   const { effects } = work.scope;
   switch (frame.api) {

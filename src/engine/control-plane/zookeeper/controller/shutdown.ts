@@ -18,8 +18,8 @@ export function beginShutdown(work: Work, requestId: number, frame: RequestFrame
   const { brokerId, brokerEpoch } = frame.body;
   const broker = mapGet(active.brokers, String(brokerId));
   // Kafka's controller fails its epoch lookup for an unknown broker, which surfaces as this error.
-  if (broker === undefined) return refuse(work, requestId, 'UNKNOWN_SERVER_ERROR');
-  if (brokerEpoch !== -1 && brokerEpoch < broker.epoch) return refuse(work, requestId, 'STALE_BROKER_EPOCH');
+  if (broker === undefined) return respondWithError(work, requestId, 'UNKNOWN_SERVER_ERROR');
+  if (brokerEpoch !== -1 && brokerEpoch < broker.epoch) return respondWithError(work, requestId, 'STALE_BROKER_EPOCH');
   if (!active.shuttingDown.includes(brokerId)) updateActive(work, { shuttingDown: [...active.shuttingDown, brokerId] });
   const hosted = allPartitions(active).filter(
     (part) =>
@@ -48,7 +48,7 @@ export function beginShutdown(work: Work, requestId: number, frame: RequestFrame
   ]);
 }
 
-function refuse(work: Work, requestId: number, error: ErrorName): void {
+function respondWithError(work: Work, requestId: number, error: ErrorName): void {
   work.scope.effects.push({
     type: 'respond',
     requestId,
@@ -66,7 +66,10 @@ export function stopFollowers(work: Work, { brokerId, keys }: Extract<Task, { ty
 }
 
 /** Responds with the partitions that the broker still leads because no other replica was eligible. */
-export function answerShutdown(work: Work, { requestId, brokerId }: Extract<Task, { type: 'answerShutdown' }>): void {
+export function respondToShutdown(
+  work: Work,
+  { requestId, brokerId }: Extract<Task, { type: 'answerShutdown' }>,
+): void {
   const { active } = work.state;
   if (active === null) return;
   const led = allPartitions(active).filter(

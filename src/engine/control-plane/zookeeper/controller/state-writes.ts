@@ -10,8 +10,8 @@ import {
   type LeaderAndIsr,
 } from '../../../protocol/znodes.ts';
 import type { ZkOperation, ZkResult } from '../client/contract.ts';
-import { stepChart } from '../../../kernel/chart.ts';
-import { PARTITION_CHART } from './charts.ts';
+import { applyTransition } from '../../../kernel/transition-table.ts';
+import { PARTITION_TRANSITIONS } from './transitions.ts';
 import { elect, electionFailure } from './elections.ts';
 import { addLeaderAndIsr, addLeaderAndIsrForReassignment } from './request-batch.ts';
 import {
@@ -29,7 +29,7 @@ import {
   type Work,
 } from './state.ts';
 import type { Outcome, PlannedWrite, ReadStep, StateChange } from './steps.ts';
-import { found, guarded, read, statOfWrite } from './zookeeper-calls.ts';
+import { znodeContentOf, guarded, read, statOfWrite } from './zookeeper-calls.ts';
 
 /**
  * Changes partition states by rereading their znodes, computing the new states and writing them conditionally on the
@@ -77,11 +77,11 @@ export function onStatesRead(
     const { active } = work.state;
     const part = active === null ? undefined : partitionOf(active, key);
     if (active === null || part === undefined) continue;
-    const stored = found(results[i]);
+    const stored = znodeContentOf(results[i]);
     const current = stored === null ? null : decodeLeaderAndIsr(stored.data);
-    if (stored === null || current === null) fail(work, missing(part, change));
+    if (stored === null || current === null) fail(work, missingStateError(part, change));
     else if (current.controllerEpoch > active.epoch)
-      fail(work, { key, error: 'ELIGIBLE_LEADERS_NOT_AVAILABLE', message: writtenByAnother(work, key, current) });
+      fail(work, { key, error: 'ELIGIBLE_LEADERS_NOT_AVAILABLE', message: newerControllerMessage(work, key, current) });
     else {
       const fresh: ControlledPartition = { ...part, leaderAndIsr: current, version: stored.stat.version };
       putPartition(work, fresh);
@@ -98,12 +98,12 @@ export function onStatesRead(
 }
 
 function allowsUnclean(work: Work, result: ZkResult | undefined): boolean {
-  const stored = found(result);
+  const stored = znodeContentOf(result);
   const own = stored === null ? undefined : decodeConfigs(stored.data)['unclean.leader.election.enable'];
   return own === undefined ? work.state.settings.uncleanElection : own.trim().toLowerCase() === 'true';
 }
 
-function missing(part: ControlledPartition, change: StateChange): Outcome {
+function missingStateError(part: ControlledPartition, change: StateChange): Outcome {
   const key = `${part.topic}-${part.partition}`;
   const error =
     change.type === 'elect' && change.strategy === 'preferred'
@@ -112,7 +112,7 @@ function missing(part: ControlledPartition, change: StateChange): Outcome {
   return { key, error, message: `LeaderAndIsr information doesn't exist for partition ${key} in ${part.state} state` };
 }
 
-function writtenByAnother(work: Work, key: string, current: LeaderAndIsr): string {
+function newerControllerMessage(work: Work, key: string, current: LeaderAndIsr): string {
   const { brokerId } = work.state.config;
   return `Aborted leader election for partition ${key} since the LeaderAndIsr path was already written by another controller. This probably means that the current controller ${brokerId} went through a soft failure and another controller was elected with epoch ${current.controllerEpoch}.`;
 }
@@ -131,13 +131,13 @@ export function overwrite(work: Work, { key, next, version }: PlannedWrite): ZkO
 function plan(
   work: Work,
   part: ControlledPartition,
-  how: { readonly change: StateChange; readonly allowUnclean: boolean },
+  params: { readonly change: StateChange; readonly allowUnclean: boolean },
 ): PlannedWrite | null {
   const { active } = work.state;
   const current = part.leaderAndIsr;
   if (active === null || current === null) return null;
   const key = `${part.topic}-${part.partition}`;
-  const { change } = how;
+  const { change } = params;
   const leaderEpoch = current.leaderEpoch + 1;
   const newest = { controllerEpoch: active.epoch, leaderEpoch };
   switch (change.type) {
@@ -145,7 +145,7 @@ function plan(
       const chosen = elect(active, part, {
         current,
         strategy: change.strategy,
-        allowUnclean: change.allowUnclean || how.allowUnclean,
+        allowUnclean: change.allowUnclean || params.allowUnclean,
       });
       if (chosen === null) {
         fail(work, electionFailure(key, change.strategy));
@@ -199,7 +199,7 @@ export function onStatesWritten(
   for (const [i, write] of step.writes.entries()) {
     const result = results[i];
     const stat = statOfWrite(result);
-    if (stat !== null) written(work, write, { change: step.change, version: stat.version });
+    if (stat !== null) applyWrite(work, write, { change: step.change, version: stat.version });
     else if (result?.ok === false && result.error === 'BADVERSION') again.push(write.key);
     else
       fail(work, {
@@ -211,18 +211,18 @@ export function onStatesWritten(
   if (again.length > 0) runFirst(work, [{ type: 'changeStates', keys: again, change: step.change }]);
 }
 
-function written(
+function applyWrite(
   work: Work,
   write: PlannedWrite,
-  facts: { readonly change: StateChange; readonly version: number },
+  info: { readonly change: StateChange; readonly version: number },
 ): void {
-  const { change, version } = facts;
+  const { change, version } = info;
   const before = work.state.active === null ? undefined : partitionOf(work.state.active, write.key);
   if (before === undefined) return;
   const part: ControlledPartition = { ...before, leaderAndIsr: write.next, version };
   switch (change.type) {
     case 'elect':
-      putPartition(work, { ...part, state: stepChart(PARTITION_CHART, part.state, 'ONLINE') });
+      putPartition(work, { ...part, state: applyTransition(PARTITION_TRANSITIONS, part.state, 'ONLINE') });
       traceElection(work, part, required(write.strategy, 'the strategy of an election'));
       updateCurrent(work, { elected: (work.state.current?.elected ?? 0) + 1 });
       return addLeaderAndIsr(work, part, { brokers: write.recipients, isNew: false });
@@ -235,7 +235,7 @@ function written(
       putPartition(work, part);
       work.scope.effects.push({
         type: 'trace',
-        event: { type: 'LeaderEpochRaised', ...factsOf(work, part), adding: part.adding, removing: part.removing },
+        event: { type: 'LeaderEpochRaised', ...traceInfoOf(work, part), adding: part.adding, removing: part.removing },
       });
       return addLeaderAndIsrForReassignment(work, part);
     }
@@ -266,7 +266,7 @@ export function onStatesCreated(work: Work, writes: readonly PlannedWrite[], res
   for (const [i, write] of writes.entries()) {
     const stat = statOfWrite(own[i]);
     const result = own[i];
-    if (stat !== null) created(work, write, stat.version);
+    if (stat !== null) applyCreate(work, write, stat.version);
     else if (result?.ok === false && result.error === 'NODEEXISTS') there.push(write);
   }
   if (there.length === 0) return;
@@ -283,21 +283,21 @@ export function onStatesCreated(work: Work, writes: readonly PlannedWrite[], res
 /** Treats a create retried after a connection loss as successful if the znode holds the intended state. */
 export function onCreatedBefore(work: Work, writes: readonly PlannedWrite[], results: readonly ZkResult[]): void {
   for (const [i, write] of writes.entries()) {
-    const stored = found(results[i]);
+    const stored = znodeContentOf(results[i]);
     const state = stored === null ? null : decodeLeaderAndIsr(stored.data);
     if (stored !== null && state !== null && encodeLeaderAndIsr(state) === encodeLeaderAndIsr(write.next))
-      created(work, write, stored.stat.version);
+      applyCreate(work, write, stored.stat.version);
   }
 }
 
-function created(work: Work, write: PlannedWrite, version: number): void {
+function applyCreate(work: Work, write: PlannedWrite, version: number): void {
   const before = work.state.active === null ? undefined : partitionOf(work.state.active, write.key);
   if (before === undefined) return;
   const part: ControlledPartition = {
     ...before,
     leaderAndIsr: write.next,
     version,
-    state: stepChart(PARTITION_CHART, before.state, 'ONLINE'),
+    state: applyTransition(PARTITION_TRANSITIONS, before.state, 'ONLINE'),
   };
   putPartition(work, part);
   traceElection(work, part, 'newPartition');
@@ -305,7 +305,7 @@ function created(work: Work, write: PlannedWrite, version: number): void {
   addLeaderAndIsr(work, part, { brokers: write.recipients, isNew: true });
 }
 
-interface StateFacts {
+interface PartitionTraceInfo {
   readonly topic: string;
   readonly topicId: string;
   readonly partition: number;
@@ -317,7 +317,7 @@ interface StateFacts {
   readonly controllerEpoch: number;
 }
 
-function factsOf(work: Work, part: ControlledPartition): StateFacts {
+function traceInfoOf(work: Work, part: ControlledPartition): PartitionTraceInfo {
   const { active } = work.state;
   const state = part.leaderAndIsr;
   assert(active !== null && state !== null, 'a state that a controller has written');
@@ -333,7 +333,7 @@ function factsOf(work: Work, part: ControlledPartition): StateFacts {
 }
 
 function traceElection(work: Work, part: ControlledPartition, strategy: NonNullable<PlannedWrite['strategy']>): void {
-  work.scope.effects.push({ type: 'trace', event: { type: 'LeaderElected', ...factsOf(work, part), strategy } });
+  work.scope.effects.push({ type: 'trace', event: { type: 'LeaderElected', ...traceInfoOf(work, part), strategy } });
 }
 
 export function traceIsr(
@@ -345,5 +345,8 @@ export function traceIsr(
   },
 ): void {
   const { part, previousIsr, by } = change;
-  work.scope.effects.push({ type: 'trace', event: { type: 'IsrChanged', ...factsOf(work, part), previousIsr, by } });
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'IsrChanged', ...traceInfoOf(work, part), previousIsr, by },
+  });
 }

@@ -7,9 +7,9 @@ import type { Assignment } from '../../../protocol/assignment.ts';
 import type { RequestFrame } from '../../../protocol/wire.ts';
 import type { LeaderAndIsr, LiveBroker } from '../../../protocol/znodes.ts';
 import type { ZkOperation } from '../client/contract.ts';
-import type { PartitionState, ReplicaState } from './charts.ts';
+import type { PartitionState, ReplicaState } from './transitions.ts';
 import type { ControllerConfig, ControllerEffect } from './contract.ts';
-import type { Outcome, ReadStep, ReplicaOf, Task } from './steps.ts';
+import type { Outcome, ReadStep, PartitionReplica, Task } from './steps.ts';
 
 export interface ControllerState {
   readonly config: ControllerConfig;
@@ -93,10 +93,10 @@ export interface BrokerChannel {
 export type ChannelRequest =
   | { readonly api: 'LeaderAndIsr'; readonly partitions: readonly PartitionForBroker[] }
   | { readonly api: 'UpdateMetadata'; readonly partitions: readonly PartitionForBroker[] }
-  | { readonly api: 'StopReplica'; readonly partitions: readonly StopOrder[] };
+  | { readonly api: 'StopReplica'; readonly partitions: readonly StopReplicaEntry[] };
 
 /** One partition of a StopReplica. */
-export interface StopOrder {
+export interface StopReplicaEntry {
   readonly topic: string;
   readonly partition: PartitionId;
   /** -2 if the topic is being deleted, and -1 if the partition has no epoch. */
@@ -120,7 +120,7 @@ export interface RequestBatch {
   readonly leaderAndIsr: PersistentMap<PersistentMap<PartitionForBroker>>;
   readonly metadataBrokers: readonly BrokerId[];
   readonly metadata: PersistentMap<PartitionForBroker>;
-  readonly stops: PersistentMap<PersistentMap<StopOrder>>;
+  readonly stops: PersistentMap<PersistentMap<StopReplicaEntry>>;
 }
 
 export const EMPTY_BATCH: RequestBatch = {
@@ -241,7 +241,7 @@ export function keyOf(part: ControlledPartition): string {
 }
 
 /** Key of a replica in `ActiveController.replicas`. */
-export function replicaKey({ key, brokerId }: ReplicaOf): string {
+export function replicaKey({ key, brokerId }: PartitionReplica): string {
   return `${brokerId}/${key}`;
 }
 
@@ -295,7 +295,7 @@ export function registeredIds(active: ActiveController): readonly BrokerId[] {
 /** Returns whether the replica's broker is live and its log dir has not failed (ControllerContext.isReplicaOnline). */
 export function isReplicaOnline(
   active: ActiveController,
-  { key, brokerId }: ReplicaOf,
+  { key, brokerId }: PartitionReplica,
   orShuttingDown = false,
 ): boolean {
   const alive = orShuttingDown ? isRegistered(active, brokerId) : isLive(active, brokerId);
@@ -313,9 +313,11 @@ export function onlineReplicas(
 }
 
 /** Returns all replicas assigned to these brokers. */
-export function replicasOn(active: ActiveController, brokers: readonly BrokerId[]): readonly ReplicaOf[] {
+export function replicasOn(active: ActiveController, brokers: readonly BrokerId[]): readonly PartitionReplica[] {
   return allPartitions(active).flatMap((part) =>
-    part.replicas.filter((id) => brokers.includes(id)).map((brokerId): ReplicaOf => ({ key: keyOf(part), brokerId })),
+    part.replicas
+      .filter((id) => brokers.includes(id))
+      .map((brokerId): PartitionReplica => ({ key: keyOf(part), brokerId })),
   );
 }
 
@@ -365,4 +367,4 @@ export function newActive(epoch: ControllerEpoch, epochVersion: number): ActiveC
   };
 }
 
-export type { Outcome, ReadStep, ReplicaOf, Task };
+export type { Outcome, ReadStep, PartitionReplica, Task };

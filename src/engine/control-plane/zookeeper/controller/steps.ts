@@ -2,7 +2,7 @@ import type { BrokerId, ControllerEpoch, InstantUs } from '../../../kernel/units
 import type { Assignment } from '../../../protocol/assignment.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
 import type { LeaderAndIsr, LiveBroker } from '../../../protocol/znodes.ts';
-import type { PartitionState, ReplicaState } from './charts.ts';
+import type { PartitionState, ReplicaState } from './transitions.ts';
 import type { ElectionStrategy } from './contract.ts';
 
 /** The steps of a controller event as plain data: sequential tasks, and the ZooKeeper calls between them. */
@@ -14,7 +14,7 @@ export interface Outcome {
   readonly message: string | null;
 }
 
-export interface ReplicaOf {
+export interface PartitionReplica {
   readonly key: string;
   readonly brokerId: BrokerId;
 }
@@ -54,7 +54,7 @@ export type Task =
       readonly strategy: ElectionStrategy;
       readonly allowUnclean: boolean;
     }
-  | { readonly type: 'replicasTo'; readonly replicas: readonly ReplicaOf[]; readonly state: ReplicaState }
+  | { readonly type: 'replicasTo'; readonly replicas: readonly PartitionReplica[]; readonly state: ReplicaState }
   /** Applies to every replica that these brokers host when the task runs. */
   | {
       readonly type: 'hostedTo';
@@ -108,7 +108,7 @@ export type Task =
   | { readonly type: 'resumeDeletionOf'; readonly topics: readonly string[] }
   /** Resumes the deletion of topics that have replicas on these brokers. */
   | { readonly type: 'resumeDeletionOn'; readonly brokers: readonly BrokerId[] }
-  | { readonly type: 'failDeletion'; readonly replicas: readonly ReplicaOf[] }
+  | { readonly type: 'failDeletion'; readonly replicas: readonly PartitionReplica[] }
   | { readonly type: 'failDeletionOn'; readonly brokers: readonly BrokerId[] }
   | { readonly type: 'deletionBegun'; readonly topics: readonly string[] }
   | { readonly type: 'deleteReplicas'; readonly topics: readonly string[] }

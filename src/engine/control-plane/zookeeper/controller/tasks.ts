@@ -1,18 +1,18 @@
 import { unreachable } from '../../../kernel/assert.ts';
-import { brokersCame, brokersGone, metadataUnlessTold, sendMetadata } from './broker-changes.ts';
+import { addBrokers, removeBrokers, sendMetadataIfNoneSent, sendMetadata } from './broker-changes.ts';
 import {
   completeDeletion,
   deleteReplicas,
-  deletionBegun,
+  markDeletionStarted,
   failDeletion,
   failDeletionOn,
   resumeDeletionOf,
   resumeDeletionOn,
   resumeDeletions,
 } from './deletion.ts';
-import { answerElection, readZkElection } from './elect-leaders.ts';
-import { offlineLeaders, partitionsOnline, partitionsTo, triggerOnline } from './partition-states.ts';
-import { answerReassignments } from './reassignment-requests.ts';
+import { respondToElection, readZkElection } from './elect-leaders.ts';
+import { offlineLeaders, partitionsOnline, transitionPartitions, triggerOnline } from './partition-states.ts';
+import { respondToReassignments } from './reassignment-requests.ts';
 import {
   assignInMemory,
   completeReassignments,
@@ -25,9 +25,9 @@ import {
   trimZkReassignment,
   writeAssignment,
 } from './reassignment.ts';
-import { hostedTo, replicasTo, takeOffline } from './replica-states.ts';
+import { transitionHostedReplicas, transitionReplicas, takeOffline } from './replica-states.ts';
 import { sendBatch } from './request-batch.ts';
-import { answerShutdown, stopFollowers } from './shutdown.ts';
+import { respondToShutdown, stopFollowers } from './shutdown.ts';
 import { changeStates } from './state-writes.ts';
 import { awaitZooKeeper, type Work } from './state.ts';
 import type { Task } from './steps.ts';
@@ -37,21 +37,21 @@ import { guarded } from './zookeeper-calls.ts';
 export function runTask(work: Work, task: Task): void {
   switch (task.type) {
     case 'brokersGone':
-      return brokersGone(work, task.brokers);
+      return removeBrokers(work, task.brokers);
     case 'brokersCame':
-      return brokersCame(work, task.brokers);
+      return addBrokers(work, task.brokers);
     case 'offlineLeaders':
       return offlineLeaders(work);
     case 'triggerOnline':
       return triggerOnline(work, task.topic);
     case 'partitionsTo':
-      return partitionsTo(work, task);
+      return transitionPartitions(work, task);
     case 'partitionsOnline':
       return partitionsOnline(work, task);
     case 'replicasTo':
-      return replicasTo(work, task);
+      return transitionReplicas(work, task);
     case 'hostedTo':
-      return hostedTo(work, task);
+      return transitionHostedReplicas(work, task);
     case 'takeOffline':
       return takeOffline(work, task.brokerId, task.keys);
     case 'changeStates':
@@ -61,15 +61,15 @@ export function runTask(work: Work, task: Task): void {
     case 'sendMetadata':
       return sendMetadata(work, task);
     case 'metadataUnlessTold':
-      return metadataUnlessTold(work, task.brokers);
+      return sendMetadataIfNoneSent(work, task.brokers);
     case 'deleteZnodes':
       return deleteZnodes(work, task.paths);
     case 'stopFollowers':
       return stopFollowers(work, task);
     case 'answerShutdown':
-      return answerShutdown(work, task);
+      return respondToShutdown(work, task);
     case 'answerElection':
-      return answerElection(work, task);
+      return respondToElection(work, task);
     case 'readZkElection':
       return readZkElection(work);
     default:
@@ -101,7 +101,7 @@ function runLongTask(work: Work, task: LongTask): void {
     case 'trimZkReassignment':
       return trimZkReassignment(work, task.keys);
     case 'answerReassignments':
-      return answerReassignments(work, task.requestId, task.outcomes);
+      return respondToReassignments(work, task.requestId, task.outcomes);
     case 'resumeDeletions':
       return resumeDeletions(work);
     case 'resumeDeletionOf':
@@ -113,7 +113,7 @@ function runLongTask(work: Work, task: LongTask): void {
     case 'failDeletionOn':
       return failDeletionOn(work, task.brokers);
     case 'deletionBegun':
-      return deletionBegun(work, task.topics);
+      return markDeletionStarted(work, task.topics);
     case 'deleteReplicas':
       return deleteReplicas(work, task.topics);
     case 'completeDeletion':

@@ -1,7 +1,7 @@
 import { mapGet, mapKeys, mapSet } from '../../../kernel/persistent-map.ts';
 import { decodeTopic, encodeTopic, TOPICS_PATH, topicPath } from '../../../protocol/znodes.ts';
 import type { ZkResult } from '../client/contract.ts';
-import { forgetTopic } from './deletion.ts';
+import { removeTopic } from './deletion.ts';
 import {
   awaitZooKeeper,
   isBeingDeleted,
@@ -13,12 +13,12 @@ import {
   type ControlledPartition,
   type Work,
 } from './state.ts';
-import type { ReadStep, ReplicaOf } from './steps.ts';
-import { childrenOf, found, guarded, listen, read } from './zookeeper-calls.ts';
+import type { ReadStep, PartitionReplica } from './steps.ts';
+import { childrenOf, znodeContentOf, guarded, watchChildren, read } from './zookeeper-calls.ts';
 
 /** Reads and watches the topic list, to detect added and vanished topics (processTopicChange). */
 export function readTopicList(work: Work): void {
-  awaitZooKeeper(work, [listen(TOPICS_PATH)], { type: 'topicList' });
+  awaitZooKeeper(work, [watchChildren(TOPICS_PATH)], { type: 'topicList' });
 }
 
 export function onTopicList(work: Work, results: readonly ZkResult[]): void {
@@ -27,7 +27,7 @@ export function onTopicList(work: Work, results: readonly ZkResult[]): void {
   if (active === null || list?.ok !== true) return;
   const topics = childrenOf(list);
   const known = mapKeys(active.topics);
-  for (const topic of known) if (!topics.includes(topic)) forgetTopic(work, topic);
+  for (const topic of known) if (!topics.includes(topic)) removeTopic(work, topic);
   const fresh = topics.filter((topic) => !known.includes(topic));
   if (fresh.length > 0) readTopics(work, fresh);
 }
@@ -41,9 +41,9 @@ export function readTopics(work: Work, topics: readonly string[]): void {
 }
 
 /** Stores a topic's assignment and returns the keys of its new partitions. */
-export function takeTopic(work: Work, topic: string, data: ZkResult | undefined): string[] {
+export function storeTopic(work: Work, topic: string, data: ZkResult | undefined): string[] {
   const { active } = work.state;
-  const stored = found(data);
+  const stored = znodeContentOf(data);
   const assignment = stored === null ? null : decodeTopic(stored.data);
   if (active === null || assignment === null) return [];
   updateActive(work, { topics: mapSet(active.topics, topic, assignment.topicId) });
@@ -69,7 +69,7 @@ export function onTopicData(
     if (active === null) return;
     if (isBeingDeleted(active, topic)) return restore(work, topic, results[i]);
     const isNew = mapGet(active.topics, topic) === undefined;
-    const added = takeTopic(work, topic, results[i]);
+    const added = storeTopic(work, topic, results[i]);
     keys.push(...added);
     if (added.length === 0) return;
     const facts = { topic, partitionCount: added.length, controllerEpoch: active.epoch };
@@ -78,7 +78,7 @@ export function onTopicData(
       event: isNew ? { type: 'TopicCreated', ...facts } : { type: 'PartitionsAdded', ...facts },
     });
   });
-  const replicas = keys.flatMap((key): ReplicaOf[] => {
+  const replicas = keys.flatMap((key): PartitionReplica[] => {
     const part = work.state.active === null ? undefined : mapGet(work.state.active.partitions, key);
     return (part?.replicas ?? []).map((brokerId) => ({ key, brokerId }));
   });
@@ -93,7 +93,7 @@ export function onTopicData(
 /** Reverts the znode of a topic that gained partitions while it was being deleted. */
 function restore(work: Work, topic: string, data: ZkResult | undefined): void {
   const { active } = work.state;
-  const stored = found(data);
+  const stored = znodeContentOf(data);
   const assignment = stored === null ? null : decodeTopic(stored.data);
   if (active === null || assignment === null) return;
   const parts: readonly ControlledPartition[] = partitionsOfTopic(active, topic);

@@ -5,7 +5,7 @@ import type { Work } from './state.ts';
 
 /** Helpers that build ZooKeeper operations and read their results. */
 export const read = (path: string, watch = false): ZkOperation => ({ op: 'getData', path, watch });
-export const listen = (path: string): ZkOperation => ({ op: 'getChildren', path, watch: true });
+export const watchChildren = (path: string): ZkOperation => ({ op: 'getChildren', path, watch: true });
 
 /** Wraps a write in a multi that fails if another broker has become the controller. */
 export function guarded(work: Work, operation: ZkMultiOperation): ZkOperation {
@@ -28,11 +28,11 @@ export function childrenOf(result: ZkResult | undefined): readonly string[] {
   return result?.ok === true && result.op === 'getChildren' ? result.children : [];
 }
 
-export interface Found {
+export interface ZnodeContent {
   readonly data: string;
   readonly stat: WireStat;
 }
 
-export function found(result: ZkResult | undefined): Found | null {
+export function znodeContentOf(result: ZkResult | undefined): ZnodeContent | null {
   return result?.ok === true && result.op === 'getData' ? { data: result.data, stat: result.stat } : null;
 }

@@ -1,12 +1,12 @@
 import type { Zxid } from '../../../kernel/units.ts';
 import type { ForwardedOperation, TransactionBody, ZabTransaction } from '../../../protocol/zookeeper-types.ts';
-import { answerSync } from './clients.ts';
+import { respondToSync } from './clients.ts';
 import { applyCommitted } from './commit.ts';
 import { failed, prepareBody, prepareCloseSession } from './prepare.ts';
-import { checkSession, dueSessions, forgetSession, setSessionClosing, trackSession } from './sessions.ts';
+import { checkSession, expiredSessions, untrackSession, setSessionClosing, trackSession } from './sessions.ts';
 import {
   isQuorum,
-  sayZab,
+  sendZab,
   setTimer,
   traceZooKeeper,
   updateLeading,
@@ -67,7 +67,7 @@ function propose(
   updateLeading(work, { lastProposedZxid: zxid, prepared });
   logTransaction(work, transaction);
   for (const learner of leading.learners)
-    if (learner.synchronised) sayZab(work, learner.connection, { kind: 'zabProposal', transaction });
+    if (learner.synchronised) sendZab(work, learner.connection, { kind: 'zabProposal', transaction });
 }
 
 function proposeSync(work: Work, request: LearnerRequest): void {
@@ -84,10 +84,10 @@ function proposeSync(work: Work, request: LearnerRequest): void {
 }
 
 function finishSync(work: Work, sync: PendingSync): void {
-  if (sync.learner === work.state.config.myid) return answerSync(work, sync.sessionId, sync.xid);
+  if (sync.learner === work.state.config.myid) return respondToSync(work, sync.sessionId, sync.xid);
   const learner = work.state.leading?.learners.find((one) => one.id === sync.learner);
   if (learner !== undefined)
-    sayZab(work, learner.connection, { kind: 'zabSynced', sessionId: sync.sessionId, xid: sync.xid });
+    sendZab(work, learner.connection, { kind: 'zabSynced', sessionId: sync.sessionId, xid: sync.xid });
 }
 
 /** Records that a learner has flushed everything up to `zxid`. */
@@ -116,9 +116,9 @@ export function commitInOrder(work: Work): void {
       leading.learners.filter((one) => one.ackedZxid >= first.zxid).length + (log.flushedZxid >= first.zxid ? 1 : 0);
     if (!isQuorum(config, acks)) return;
     for (const learner of leading.learners)
-      if (learner.synchronised) sayZab(work, learner.connection, { kind: 'zabCommit', zxid: first.zxid });
+      if (learner.synchronised) sendZab(work, learner.connection, { kind: 'zabCommit', zxid: first.zxid });
     applyCommitted(work, first);
-    if (first.body.type === 'closeSession') forgetSession(work, first.sessionId);
+    if (first.body.type === 'closeSession') untrackSession(work, first.sessionId);
     finishSyncs(work, first.zxid);
   }
 }
@@ -137,7 +137,7 @@ function finishSyncs(work: Work, committedZxid: Zxid): void {
 export function expireSessions(work: Work): void {
   const tickUs = work.state.config.tickTime * 1000;
   setTimer(work, 'expire', (tickUs - (work.scope.context.nowUs % tickUs)) / 1000);
-  for (const sessionId of dueSessions(work)) {
+  for (const sessionId of expiredSessions(work)) {
     const { leading, config } = work.state;
     if (leading === null) return;
     traceZooKeeper(work, { type: 'ZooKeeperSessionExpiring', server: config.myid, sessionId });

@@ -3,8 +3,8 @@ import { listPaths } from '../../../kernel/files.ts';
 import { arrayFrom } from '../../../kernel/persistent-array.ts';
 import type { LogEntry } from './log-file.ts';
 import {
-  answer,
-  ask,
+  resultsOf,
+  sendCall,
   command,
   leaders,
   link,
@@ -29,7 +29,7 @@ const SERVERS = ['zk1', 'zk2', 'zk3'];
 function write(ensemble: Ensemble, name: string, count: number): void {
   for (let from = 0; from < count; from += 100) {
     const length = Math.min(100, count - from);
-    ask(
+    sendCall(
       ensemble,
       'c1',
       `${name}${from}`,
@@ -108,10 +108,14 @@ function loneWrite(ensemble: Ensemble): void {
   expect([leaders(ensemble), serverOf(ensemble, 'c1')]).toEqual([['zk3'], 'zk3']);
   for (const host of ['zk1', 'zk2']) link(ensemble, 'zk3', host, true);
   run(ensemble, 0.5);
-  ask(ensemble, 'c1', 'w', [create('/x', 'once')]);
+  sendCall(ensemble, 'c1', 'w', [create('/x', 'once')]);
   run(ensemble, 20);
   expect(serverState(ensemble, 'zk3')?.log.lastZxid).toBeGreaterThan(serverState(ensemble, 'zk3')?.tree.lastZxid ?? 0);
-  expect([leaders(ensemble), answer(ensemble, 'c1', 'w'), znode(ensemble, 'zk3', '/x')]).toEqual([['zk2'], null, null]);
+  expect([leaders(ensemble), resultsOf(ensemble, 'c1', 'w'), znode(ensemble, 'zk3', '/x')]).toEqual([
+    ['zk2'],
+    null,
+    null,
+  ]);
 }
 
 function heal(ensemble: Ensemble): void {
@@ -126,7 +130,7 @@ describe('an isolated leader with an uncommitted write', () => {
     heal(ensemble);
     run(ensemble, 20);
     expect(taken(ensemble)).toMatchObject({ Trunc: 1, Snap: 0 });
-    expect(answer(ensemble, 'c1', 'w')?.[0]).toMatchObject({ ok: true, path: '/x' });
+    expect(resultsOf(ensemble, 'c1', 'w')?.[0]).toMatchObject({ ok: true, path: '/x' });
     expect(trees(ensemble).size).toBe(1);
     powerCut(ensemble);
     expect([trees(ensemble).size, znode(ensemble, 'zk3', '/x')]).toEqual([1, 'once']);
@@ -135,15 +139,15 @@ describe('an isolated leader with an uncommitted write', () => {
   test('gets SNAP instead of TRUNC when the next epoch has transactions', () => {
     const ensemble = newEnsemble(3, 2);
     loneWrite(ensemble);
-    ask(ensemble, 'c2', 'w2', [create('/y', 'other')]);
+    sendCall(ensemble, 'c2', 'w2', [create('/y', 'other')]);
     run(ensemble, 20);
-    expect(answer(ensemble, 'c2', 'w2')?.[0]?.ok).toBe(true);
+    expect(resultsOf(ensemble, 'c2', 'w2')?.[0]?.ok).toBe(true);
     taken(ensemble);
     heal(ensemble);
     run(ensemble, 20);
     expect(taken(ensemble)).toMatchObject({ Trunc: 0, Snap: 1 });
     // The client's session has expired, so the write is not retried.
-    expect([answer(ensemble, 'c1', 'w')?.[0], trees(ensemble).size]).toEqual([
+    expect([resultsOf(ensemble, 'c1', 'w')?.[0], trees(ensemble).size]).toEqual([
       { ok: false, op: 'create', error: 'SESSIONEXPIRED' },
       1,
     ]);

@@ -3,7 +3,7 @@ import { mapEntries, mapHas } from '../../../kernel/persistent-map.ts';
 import { drawAt, streamKey } from '../../../kernel/random.ts';
 import type { MachineCommand, TraceRecord } from '../../../machine/contract.ts';
 import {
-  ask,
+  sendCall,
   command,
   leaders,
   link,
@@ -40,10 +40,10 @@ function trouble(ensemble: Ensemble, seed: number): void {
   for (let round = 0; round < ROUNDS; round++) {
     harm(ensemble, pick);
     for (const client of CLIENTS) {
-      ask(ensemble, client, `${client}-${round}`, [
+      sendCall(ensemble, client, `${client}-${round}`, [
         { op: 'create', path: `/${client}-${round}`, data: String(round), ephemeral: pick(4) === 0, sequential: false },
       ]);
-      ask(ensemble, client, `read-${round}`, [{ op: 'getChildren', path: '/', watch: true }]);
+      sendCall(ensemble, client, `read-${round}`, [{ op: 'getChildren', path: '/', watch: true }]);
     }
     run(ensemble, pick(3) === 0 ? pick(40) / 1000 : 0.2 + pick(60) / 10);
   }

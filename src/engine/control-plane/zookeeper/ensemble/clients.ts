@@ -11,8 +11,8 @@ import type {
 } from '../../../protocol/zookeeper-types.ts';
 import { bindSession, clientOf, clientOfSession, putClient, removeClient } from './client-table.ts';
 import { revalidateSession, touchSession } from './sessions.ts';
-import { isServing, NO_SESSION, say, sayZab, update, type ClientConnection, type Work } from './state.ts';
-import { fireWatches, forgetWatches, NO_WATCHES, setWatches, watch } from './watches.ts';
+import { isServing, NO_SESSION, sendMessage, sendZab, update, type ClientConnection, type Work } from './state.ts';
+import { fireWatches, removeWatches, NO_WATCHES, setWatches, watch } from './watches.ts';
 import { childrenOf, statOf, type TreeChange, type ZnodeTree } from './znode-tree.ts';
 
 /** Serves this server's own clients: session handshakes, request ordering, local reads and responses to writes. */
@@ -35,27 +35,31 @@ export function onClientAccepted(work: Work, connection: ConnectionId, peer: Hos
   });
 }
 
-function answer(work: Work, connection: ConnectionId, message: Parameters<typeof say<ZkServerMessage>>[2]): void {
-  say<ZkServerMessage>(work, connection, message);
+function sendToClient(
+  work: Work,
+  connection: ConnectionId,
+  message: Parameters<typeof sendMessage<ZkServerMessage>>[2],
+): void {
+  sendMessage<ZkServerMessage>(work, connection, message);
 }
 
 /** Handles a client message. A server without a quorum closes the connection instead. */
 export function onClientMessage(work: Work, connection: ConnectionId, message: ZkClientMessage): void {
   const known = clientOf(work, connection);
   if (known === undefined) return;
-  if (!isServing(work.state)) return hangUp(work, known);
+  if (!isServing(work.state)) return disconnectClient(work, known);
   const client: ClientConnection = { ...known, lastHeardUs: work.scope.context.nowUs };
   if (message.kind === 'zkConnect') return onConnect(work, client, message);
-  if (client.sessionId === null || !client.established) return hangUp(work, client);
+  if (client.sessionId === null || !client.established) return disconnectClient(work, client);
   touchSession(work, client.sessionId);
   if (message.kind === 'zkPing') {
     putClient(work, client);
-    return answer(work, connection, { kind: 'zkPong', zxid: work.state.tree.lastZxid });
+    return sendToClient(work, connection, { kind: 'zkPong', zxid: work.state.tree.lastZxid });
   }
   putClient(work, { ...client, queue: [...client.queue, { xid: message.xid, operation: message.operation }] });
   if (isWrite(message.operation))
     work.forwards.push({ sessionId: client.sessionId, xid: message.xid, operation: message.operation });
-  answerReads(work, connection);
+  serveReads(work, connection);
 }
 
 function isWrite(operation: WireOperation): boolean {
@@ -73,7 +77,7 @@ function isWrite(operation: WireOperation): boolean {
  */
 function onConnect(work: Work, client: ClientConnection, message: ConnectMessage): void {
   const { config, tree } = work.state;
-  if (client.sessionId !== null || message.lastZxidSeen > tree.lastZxid) return hangUp(work, client);
+  if (client.sessionId !== null || message.lastZxidSeen > tree.lastZxid) return disconnectClient(work, client);
   const timeoutMs = Math.min(Math.max(message.timeoutMs, 2 * config.tickTime), 20 * config.tickTime);
   if (message.sessionId === NO_SESSION) {
     const sessionId = newSessionId(work);
@@ -84,11 +88,11 @@ function onConnect(work: Work, client: ClientConnection, message: ConnectMessage
   const { sessionId } = message;
   // The client has abandoned any older connection of the same session.
   const before = clientOfSession(work, sessionId);
-  if (before !== undefined) hangUp(work, before);
+  if (before !== undefined) disconnectClient(work, before);
   bindSession(work, { ...client, sessionId, timeoutMs });
   const { leading, following } = work.state;
   if (leading !== null) onRevalidated(work, sessionId, revalidateSession(work, sessionId, config.myid));
-  else if (following !== null) sayZab(work, following.connection, { kind: 'zabRevalidate', sessionId, timeoutMs });
+  else if (following !== null) sendZab(work, following.connection, { kind: 'zabRevalidate', sessionId, timeoutMs });
 }
 
 /**
@@ -114,8 +118,8 @@ export function onRevalidated(work: Work, sessionId: string, valid: boolean): vo
   const client = clientOfSession(work, sessionId);
   if (client === undefined || client.established) return;
   if (!valid) {
-    answer(work, client.connection, { kind: 'zkConnected', timeoutMs: 0, sessionId: NO_SESSION });
-    return hangUp(work, client);
+    sendToClient(work, client.connection, { kind: 'zkConnected', timeoutMs: 0, sessionId: NO_SESSION });
+    return disconnectClient(work, client);
   }
   establish(work, client, sessionId);
 }
@@ -123,10 +127,10 @@ export function onRevalidated(work: Work, sessionId: string, valid: boolean): vo
 function establish(work: Work, client: ClientConnection, sessionId: string): void {
   touchSession(work, sessionId);
   putClient(work, { ...client, established: true });
-  answer(work, client.connection, { kind: 'zkConnected', timeoutMs: client.timeoutMs, sessionId });
+  sendToClient(work, client.connection, { kind: 'zkConnected', timeoutMs: client.timeoutMs, sessionId });
 }
 
-function hangUp(work: Work, client: ClientConnection): void {
+function disconnectClient(work: Work, client: ClientConnection): void {
   work.scope.effects.push({ type: 'close', connection: client.connection });
   onClientClosed(work, client.connection);
 }
@@ -134,24 +138,24 @@ function hangUp(work: Work, client: ClientConnection): void {
 export function onClientClosed(work: Work, connection: ConnectionId): void {
   const client = clientOf(work, connection);
   if (client === undefined) return;
-  forgetWatches(work, client);
+  removeWatches(work, client);
   removeClient(work, client);
 }
 
 /** Closes all client connections when the server stops serving. */
-export function hangUpAll(work: Work): void {
-  for (const client of mapValues(work.state.clients)) hangUp(work, client);
+export function disconnectAllClients(work: Work): void {
+  for (const client of mapValues(work.state.clients)) disconnectClient(work, client);
 }
 
 /** Closes the connections that have been idle for longer than their session timeout. */
-export function hangUpSilent(work: Work): void {
+export function disconnectIdleClients(work: Work): void {
   const { nowUs } = work.scope.context;
   for (const client of mapValues(work.state.clients))
-    if (client.lastHeardUs + msToUs(client.timeoutMs) < nowUs) hangUp(work, client);
+    if (client.lastHeardUs + msToUs(client.timeoutMs) < nowUs) disconnectClient(work, client);
 }
 
 /** Serves the reads at the head of the queue. A write blocks the queue until it commits. */
-function answerReads(work: Work, connection: ConnectionId): void {
+function serveReads(work: Work, connection: ConnectionId): void {
   for (;;) {
     const client = clientOf(work, connection);
     const head = client?.queue[0];
@@ -162,7 +166,7 @@ function answerReads(work: Work, connection: ConnectionId): void {
 }
 
 function reply(work: Work, connection: ConnectionId, xid: number, result: WireResult): void {
-  answer(work, connection, { kind: 'zkReply', xid, zxid: work.state.tree.lastZxid, result });
+  sendToClient(work, connection, { kind: 'zkReply', xid, zxid: work.state.tree.lastZxid, result });
 }
 
 function readNow(work: Work, connection: ConnectionId, operation: WireOperation): WireResult {
@@ -201,15 +205,15 @@ export function afterCommit(work: Work, transaction: ZabTransaction, changes: re
     if (!client.established) establish(work, client, sessionId);
     return;
   }
-  if (client.queue[0]?.xid === xid) answerWrite(work, client, transaction);
-  if (body.type === 'closeSession') hangUp(work, client);
+  if (client.queue[0]?.xid === xid) respondToWrite(work, client, transaction);
+  if (body.type === 'closeSession') disconnectClient(work, client);
 }
 
-function answerWrite(work: Work, client: ClientConnection, transaction: ZabTransaction): void {
-  if (isMoved(transaction.body)) return hangUp(work, client);
+function respondToWrite(work: Work, client: ClientConnection, transaction: ZabTransaction): void {
+  if (isMoved(transaction.body)) return disconnectClient(work, client);
   putClient(work, { ...client, queue: client.queue.slice(1) });
   reply(work, client.connection, transaction.xid, resultOf(work.state.tree, transaction.body));
-  if (transaction.body.type !== 'closeSession') answerReads(work, client.connection);
+  if (transaction.body.type !== 'closeSession') serveReads(work, client.connection);
 }
 
 /** Returns whether the write was rejected because its session has moved to another server. */
@@ -256,10 +260,10 @@ function failedResult({
 }
 
 /** Responds to a `sync` once all earlier proposals have been applied here, and serves the reads behind it. */
-export function answerSync(work: Work, sessionId: string, xid: number): void {
+export function respondToSync(work: Work, sessionId: string, xid: number): void {
   const client = clientOfSession(work, sessionId);
   if (client === undefined || client.queue[0]?.xid !== xid) return;
   putClient(work, { ...client, queue: client.queue.slice(1) });
   reply(work, client.connection, xid, { error: null });
-  answerReads(work, client.connection);
+  serveReads(work, client.connection);
 }

@@ -1,16 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import type { ZabState, ZabVote } from '../../../protocol/zookeeper-types.ts';
 import { beats } from './election.ts';
-import { ELECTION, feed, hear, messages, started, type Lone } from './lone-server.test-support.ts';
+import {
+  ELECTION,
+  feed,
+  receive,
+  messages,
+  startedServer,
+  type IsolatedServer,
+} from './isolated-server.test-support.ts';
 
 const vote = (leader: number, zxid = 0, peerEpoch = 0): ZabVote => ({ leader, zxid, peerEpoch });
 
 function notify(
-  lone: Lone,
+  lone: IsolatedServer,
   from: number,
   what: { readonly vote: ZabVote; readonly round?: number; readonly state?: ZabState },
 ): void {
-  hear(lone, ELECTION, {
+  receive(lone, ELECTION, {
     kind: 'zabNotification',
     from,
     vote: what.vote,
@@ -20,15 +27,15 @@ function notify(
 }
 
 /** Returns a LOOKING server with open connections to its peers. */
-function looking(): Lone {
-  const lone = started();
+function looking(): IsolatedServer {
+  const lone = startedServer();
   for (const { connection } of lone.state.election.connections)
     feed(lone, { type: 'connected', owner: 'election', connection });
   return lone;
 }
 
-const ring = (lone: Lone, name: string): void => feed(lone, { type: 'timer', owner: 'zk', name });
-const timers = (lone: Lone): Record<string, number> =>
+const ring = (lone: IsolatedServer, name: string): void => feed(lone, { type: 'timer', owner: 'zk', name });
+const timers = (lone: IsolatedServer): Record<string, number> =>
   Object.fromEntries(
     lone.effects.flatMap((effect) => (effect.type === 'setTimer' ? [[effect.name, effect.atUs - lone.nowUs]] : [])),
   );

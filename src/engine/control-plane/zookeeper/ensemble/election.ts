@@ -3,7 +3,7 @@ import type { ZabMessage, ZabVote } from '../../../protocol/zookeeper-types.ts';
 import {
   ELECTION_PORT,
   isQuorum,
-  sayZab,
+  sendZab,
   setTimer,
   traceZooKeeper,
   update,
@@ -20,7 +20,7 @@ export const NO_ELECTION: Omit<ElectionState, 'vote' | 'notifyMs'> = {
   settled: [],
   connections: [],
   finalizing: false,
-  restsUntilUs: 0,
+  delayedUntilUs: 0,
 };
 
 type Notification = Extract<ZabMessage, { kind: 'zabNotification' }>;
@@ -61,10 +61,10 @@ export function lookForLeader(work: Work): void {
 /**
  * Enters LOOKING after one tick. Without the delay, a server with a failing disk would rejoin and fail in a tight loop.
  */
-export function restBeforeLooking(work: Work): void {
+export function lookAfterDelay(work: Work): void {
   const { tickTime } = work.state.config;
   updateElection(work, {
-    restsUntilUs: work.scope.context.nowUs + tickTime * 1000,
+    delayedUntilUs: work.scope.context.nowUs + tickTime * 1000,
     received: [],
     settled: [],
     finalizing: false,
@@ -81,7 +81,7 @@ function notifyAll(work: Work): void {
 /** Resends the vote with exponential backoff while the election is undecided. */
 export function onNotifyTimer(work: Work): void {
   const { phase, election, config } = work.state;
-  if (phase !== 'looking' || work.scope.context.nowUs < election.restsUntilUs) return;
+  if (phase !== 'looking' || work.scope.context.nowUs < election.delayedUntilUs) return;
   updateElection(work, { notifyMs: Math.min(election.notifyMs * 2, config.maxNotificationMs) });
   notifyAll(work);
 }
@@ -110,7 +110,7 @@ function notify(work: Work, peer: number): void {
 
 function sendNotification(work: Work, connection: ConnectionId): void {
   const { config, election, phase } = work.state;
-  sayZab(work, connection, {
+  sendZab(work, connection, {
     kind: 'zabNotification',
     from: config.myid,
     vote: election.vote,
@@ -137,7 +137,7 @@ export function onNotification(work: Work, message: Notification): void {
     if (message.state === 'looking') notify(work, message.from);
     return;
   }
-  if (work.scope.context.nowUs < work.state.election.restsUntilUs) return;
+  if (work.scope.context.nowUs < work.state.election.delayedUntilUs) return;
   // Every notification restarts both the resend timer and the finalize timer.
   setTimer(work, 'notify', work.state.election.notifyMs);
   if (work.state.election.finalizing) setTimer(work, 'finalize', work.state.config.finalizeWaitMs);
@@ -208,7 +208,7 @@ export function onFinalizeTimer(work: Work): number | null {
  * Returns the leader that a quorum already follows, provided that the leader has confirmed it, or null
  * (FastLeaderElection.receivedFollowingNotification). This server's own vote counts only in the same round.
  */
-export function settledLeader(work: Work, message: Notification): number | null {
+export function establishedLeader(work: Work, message: Notification): number | null {
   const { election, config, phase } = work.state;
   if (phase !== 'looking' || message.state === 'looking') return null;
   const { leader, peerEpoch } = message.vote;
@@ -221,6 +221,6 @@ export function settledLeader(work: Work, message: Notification): number | null 
 }
 
 /** Updates the vote to the leader's epoch, for peers that join later (QuorumPeer.updateElectionVote). */
-export function settleVote(work: Work, epoch: number): void {
+export function updateElectionVote(work: Work, epoch: number): void {
   updateElection(work, { vote: { ...work.state.election.vote, peerEpoch: epoch } });
 }

@@ -11,9 +11,9 @@ import {
   runEvent,
   type Runner,
 } from '../../../machine/runner.ts';
-import { surroundingsOf, TEST_PROFILE } from '../../../machine/surroundings.test-support.ts';
+import { topologyOf, TEST_PROFILE } from '../../../machine/topology.test-support.ts';
 import type { WireMessage } from '../../../protocol/wire.ts';
-import type { ZkOperation, ZkResult, ZkTold } from '../client/contract.ts';
+import type { ZkOperation, ZkResult, ZkEvent } from '../client/contract.ts';
 import {
   callZooKeeper,
   closeSession,
@@ -31,7 +31,7 @@ import { withEnsemble, type ZnodeTree } from './znode-tree.ts';
 type ClientCommand = { readonly operations: readonly ZkOperation[]; readonly tag: string } | { readonly close: true };
 interface ClientState {
   readonly session: ZooKeeperSession;
-  readonly told: readonly ZkTold[];
+  readonly told: readonly ZkEvent[];
 }
 
 const TEST_PROGRAMS = {
@@ -97,7 +97,7 @@ export function newEnsemble(
     ...Array.from({ length: serverCount }, (_, i) => `zk${i + 1}`),
     ...Array.from({ length: clientCount }, (_, i) => `c${i + 1}`),
   ];
-  const surroundings = surroundingsOf(hosts, (_, rank) => (rank < serverCount ? 'zookeeper' : 'broker'), LINK);
+  const surroundings = topologyOf(hosts, (_, rank) => (rank < serverCount ? 'zookeeper' : 'broker'), LINK);
   const servers = hosts.slice(0, serverCount).map((host, i) => ({ id: i + 1, host }));
   const runners = hosts.map((host, rank) => {
     const config: ZooKeeperServerConfig = {
@@ -158,7 +158,7 @@ export function link(ensemble: Ensemble, a: string, b: string, cut: boolean): vo
   command(ensemble, b, { type: 'setLink', to: rank(a), cut, settings: null });
 }
 
-export function ask(ensemble: Ensemble, client: string, tag: string, operations: readonly ZkOperation[]): void {
+export function sendCall(ensemble: Ensemble, client: string, tag: string, operations: readonly ZkOperation[]): void {
   command(ensemble, client, { type: 'client', command: { tag, operations } as never });
 }
 
@@ -186,11 +186,11 @@ export function serverState(ensemble: Ensemble, host: string): ZooKeeperState | 
   return process?.state ?? null;
 }
 
-export function told(ensemble: Ensemble, client: string): readonly ZkTold[] {
+export function told(ensemble: Ensemble, client: string): readonly ZkEvent[] {
   return (runnerOf(ensemble, client).state.process.state as unknown as { state: ClientState }).state.told;
 }
 
-export function answer(ensemble: Ensemble, client: string, tag: string): readonly ZkResult[] | null {
+export function resultsOf(ensemble: Ensemble, client: string, tag: string): readonly ZkResult[] | null {
   const found = told(ensemble, client).find((one) => one.type === 'zkAnswer' && one.tag === tag);
   return found?.type === 'zkAnswer' ? found.results : null;
 }

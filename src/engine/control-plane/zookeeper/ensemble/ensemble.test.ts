@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../../../machine/contract.ts';
 import {
-  answer,
-  ask,
+  resultsOf,
+  sendCall,
   command,
   eventsOf,
   leaders,
@@ -26,13 +26,13 @@ describe('election and broadcast', () => {
       const ensemble = newEnsemble(size, 1);
       run(ensemble, 3);
       expect(leaders(ensemble)).toEqual([`zk${size}`]);
-      ask(ensemble, 'c1', 'w', [
+      sendCall(ensemble, 'c1', 'w', [
         create('/a', 'one'),
         { op: 'setData', path: '/a', data: 'two', version: 0 },
         read('/a'),
       ]);
       run(ensemble, 1);
-      const results = answer(ensemble, 'c1', 'w');
+      const results = resultsOf(ensemble, 'c1', 'w');
       expect(results?.map((result) => result.ok)).toEqual([true, true, true]);
       expect(results?.[2]).toMatchObject({ data: 'two', stat: { version: 1 } });
       for (let i = 1; i <= size; i++) expect(znode(ensemble, `zk${i}`, '/a')).toBe('two');
@@ -42,14 +42,14 @@ describe('election and broadcast', () => {
   test('elects a new leader in a higher epoch without losing acknowledged writes when the leader dies', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
-    ask(ensemble, 'c1', 'w', [create('/a', '1')]);
+    sendCall(ensemble, 'c1', 'w', [create('/a', '1')]);
     run(ensemble, 1);
     command(ensemble, 'zk3', { type: 'kill' });
     run(ensemble, 15);
     expect(leaders(ensemble)).toEqual(['zk2']);
-    ask(ensemble, 'c1', 'w2', [create('/b', '2')]);
+    sendCall(ensemble, 'c1', 'w2', [create('/b', '2')]);
     run(ensemble, 20);
-    expect(answer(ensemble, 'c1', 'w2')?.[0]?.ok).toBe(true);
+    expect(resultsOf(ensemble, 'c1', 'w2')?.[0]?.ok).toBe(true);
     command(ensemble, 'zk3', { type: 'start' });
     run(ensemble, 10);
     expect(leaders(ensemble)).toEqual(['zk2']);
@@ -68,11 +68,11 @@ describe('election and broadcast', () => {
     // Only zk2 receives the write, and its ACK never reaches the leader.
     link(ensemble, 'zk3', 'zk1', true);
     command(ensemble, 'zk2', { type: 'setLink', to: 2, cut: true, settings: null });
-    ask(ensemble, 'c1', 'w', [create('/seen')]);
+    sendCall(ensemble, 'c1', 'w', [create('/seen')]);
     run(ensemble, 0.1);
-    expect([znode(ensemble, 'zk3', '/seen'), answer(ensemble, 'c1', 'w')]).toEqual([null, null]);
+    expect([znode(ensemble, 'zk3', '/seen'), resultsOf(ensemble, 'c1', 'w')]).toEqual([null, null]);
     link(ensemble, 'zk3', 'zk2', true);
-    ask(ensemble, 'c1', 'w2', [create('/unseen')]);
+    sendCall(ensemble, 'c1', 'w2', [create('/unseen')]);
     run(ensemble, 0.1);
     command(ensemble, 'zk3', { type: 'kill' });
     run(ensemble, 20);
@@ -84,7 +84,7 @@ describe('election and broadcast', () => {
     for (const host of ['zk1', 'zk2']) link(ensemble, 'c1', host, false);
     run(ensemble, 10);
     // On retry, the first create finds the znode that it had already created.
-    expect([answer(ensemble, 'c1', 'w')?.[0], answer(ensemble, 'c1', 'w2')?.[0]?.ok]).toEqual([
+    expect([resultsOf(ensemble, 'c1', 'w')?.[0], resultsOf(ensemble, 'c1', 'w2')?.[0]?.ok]).toEqual([
       { ok: false, op: 'create', error: 'NODEEXISTS' },
       true,
     ]);
@@ -93,18 +93,18 @@ describe('election and broadcast', () => {
   test('blocks writes and session expiry without a majority, and resumes when it returns', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
-    ask(ensemble, 'c1', 'e', [create('/e', '', { ephemeral: true })]);
+    sendCall(ensemble, 'c1', 'e', [create('/e', '', { ephemeral: true })]);
     run(ensemble, 1);
     command(ensemble, 'zk2', { type: 'kill' });
     command(ensemble, 'zk3', { type: 'kill' });
     run(ensemble, 20);
     expect(leaders(ensemble)).toEqual([]);
-    ask(ensemble, 'c1', 'w', [create('/later')]);
+    sendCall(ensemble, 'c1', 'w', [create('/later')]);
     run(ensemble, 40);
-    expect(answer(ensemble, 'c1', 'w')).toBeNull();
+    expect(resultsOf(ensemble, 'c1', 'w')).toBeNull();
     command(ensemble, 'zk2', { type: 'start' });
     run(ensemble, 15);
-    expect(answer(ensemble, 'c1', 'w')?.[0]?.ok).toBe(true);
+    expect(resultsOf(ensemble, 'c1', 'w')?.[0]?.ok).toBe(true);
     expect(znodes(ensemble, 'zk1')).toContain('/e');
     expect(eventsOf(ensemble, 'ZooKeeperSessionClosed')).toEqual([]);
   });
@@ -112,9 +112,9 @@ describe('election and broadcast', () => {
   test('keeps an acknowledged write after all three servers lose power', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
-    ask(ensemble, 'c1', 'w', [create('/safe', 'yes')]);
+    sendCall(ensemble, 'c1', 'w', [create('/safe', 'yes')]);
     run(ensemble, 0.05);
-    expect(answer(ensemble, 'c1', 'w')?.[0]?.ok).toBe(true);
+    expect(resultsOf(ensemble, 'c1', 'w')?.[0]?.ok).toBe(true);
     for (const host of ['zk1', 'zk2', 'zk3'])
       command(ensemble, host, { type: 'powerOff', exactDevice: null, torn: false });
     run(ensemble, 1);
@@ -141,7 +141,7 @@ describe('znodes', () => {
   test('returns errors, checks versions, numbers sequential names and applies multi atomically', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
-    ask(ensemble, 'c1', 'w', [
+    sendCall(ensemble, 'c1', 'w', [
       create('/p'),
       create('/p/s-', '', { sequential: true }),
       create('/p/s-', '', { sequential: true }),
@@ -156,7 +156,7 @@ describe('znodes', () => {
     ]);
     run(ensemble, 1);
     expect(
-      answer(ensemble, 'c1', 'w')?.map((result) =>
+      resultsOf(ensemble, 'c1', 'w')?.map((result) =>
         result.ok ? ('path' in result ? result.path : result.op) : result.error,
       ),
     ).toEqual([
@@ -172,7 +172,7 @@ describe('znodes', () => {
       'BADVERSION',
       'multi',
     ]);
-    expect(answer(ensemble, 'c1', 'w')?.[9]).toMatchObject({
+    expect(resultsOf(ensemble, 'c1', 'w')?.[9]).toMatchObject({
       failedIndex: 1,
       errors: [null, 'BADVERSION', 'RUNTIMEINCONSISTENCY'],
     });
@@ -192,21 +192,21 @@ describe('znodes', () => {
   test('fires watches once and before newer data, including for changes made while disconnected', () => {
     const ensemble = newEnsemble(3, 2);
     run(ensemble, 3);
-    ask(ensemble, 'c1', 'r', [
+    sendCall(ensemble, 'c1', 'r', [
       { op: 'exists', path: '/w', watch: true },
       { op: 'getChildren', path: '/', watch: true },
     ]);
     run(ensemble, 1);
-    ask(ensemble, 'c2', 'w', [create('/w', '1'), { op: 'setData', path: '/w', data: '2', version: -1 }]);
+    sendCall(ensemble, 'c2', 'w', [create('/w', '1'), { op: 'setData', path: '/w', data: '2', version: -1 }]);
     run(ensemble, 1);
     const fired = (): string[] =>
       told(ensemble, 'c1').flatMap((one) => (one.type === 'zkWatch' ? [`${one.kind} ${one.path}`] : []));
     expect(fired()).toEqual(['created /w', 'childrenChanged /']);
-    ask(ensemble, 'c1', 'r2', [read('/w', true)]);
+    sendCall(ensemble, 'c1', 'r2', [read('/w', true)]);
     run(ensemble, 1);
     for (const host of ['zk1', 'zk2', 'zk3']) link(ensemble, 'c1', host, true);
     run(ensemble, 8);
-    ask(ensemble, 'c2', 'w2', [{ op: 'setData', path: '/w', data: '3', version: -1 }]);
+    sendCall(ensemble, 'c2', 'w2', [{ op: 'setData', path: '/w', data: '3', version: -1 }]);
     run(ensemble, 1);
     for (const host of ['zk1', 'zk2', 'zk3']) link(ensemble, 'c1', host, false);
     run(ensemble, 10);
@@ -219,19 +219,19 @@ describe('ordering', () => {
   test('orders reads after earlier writes, and sync after all proposals', () => {
     const ensemble = newEnsemble(3, 2);
     run(ensemble, 3);
-    ask(ensemble, 'c1', 'w', [
+    sendCall(ensemble, 'c1', 'w', [
       create('/n', '0'),
       ...[1, 2, 3].flatMap((i) => [{ op: 'setData', path: '/n', data: String(i), version: -1 } as const, read('/n')]),
     ]);
     run(ensemble, 1);
     expect(
-      answer(ensemble, 'c1', 'w')?.flatMap((result) => (result.ok && result.op === 'getData' ? [result.data] : [])),
+      resultsOf(ensemble, 'c1', 'w')?.flatMap((result) => (result.ok && result.op === 'getData' ? [result.data] : [])),
     ).toEqual(['1', '2', '3']);
-    ask(ensemble, 'c1', 'more', [{ op: 'setData', path: '/n', data: 'fresh', version: -1 }]);
+    sendCall(ensemble, 'c1', 'more', [{ op: 'setData', path: '/n', data: 'fresh', version: -1 }]);
     run(ensemble, 0.004);
-    ask(ensemble, 'c2', 'synced', [{ op: 'sync', path: '/n' }, read('/n')]);
+    sendCall(ensemble, 'c2', 'synced', [{ op: 'sync', path: '/n' }, read('/n')]);
     run(ensemble, 1);
-    expect(answer(ensemble, 'c2', 'synced')?.[1]).toMatchObject({ data: 'fresh' });
+    expect(resultsOf(ensemble, 'c2', 'synced')?.[1]).toMatchObject({ data: 'fresh' });
   });
 });
 
@@ -240,8 +240,8 @@ describe('sessions', () => {
     for (const seed of [1, 2, 3, 4]) {
       const ensemble = newEnsemble(3, 2, seed);
       run(ensemble, 3 + seed * 0.7);
-      ask(ensemble, 'c1', 'e', [create('/e1', '', { ephemeral: true })]);
-      ask(ensemble, 'c2', 'e', [create('/e2', '', { ephemeral: true })]);
+      sendCall(ensemble, 'c1', 'e', [create('/e1', '', { ephemeral: true })]);
+      sendCall(ensemble, 'c2', 'e', [create('/e2', '', { ephemeral: true })]);
       run(ensemble, 1);
       command(ensemble, 'c2', { type: 'client', command: { close: true } as never });
       run(ensemble, 0.5);
@@ -264,14 +264,14 @@ describe('sessions', () => {
   test('rejects a late write on a connection that the client has abandoned', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
-    ask(ensemble, 'c1', 'first', [create('/n')]);
+    sendCall(ensemble, 'c1', 'first', [create('/n')]);
     run(ensemble, 1);
     const left = serverOf(ensemble, 'c1');
     link(ensemble, 'c1', left, true);
-    ask(ensemble, 'c1', 'late', [{ op: 'setData', path: '/n', data: 'late', version: -1 }]);
+    sendCall(ensemble, 'c1', 'late', [{ op: 'setData', path: '/n', data: 'late', version: -1 }]);
     run(ensemble, 15);
-    expect([serverOf(ensemble, 'c1') === left, answer(ensemble, 'c1', 'late')?.[0]?.ok]).toEqual([false, true]);
-    ask(ensemble, 'c1', 'newer', [{ op: 'setData', path: '/n', data: 'newer', version: -1 }]);
+    expect([serverOf(ensemble, 'c1') === left, resultsOf(ensemble, 'c1', 'late')?.[0]?.ok]).toEqual([false, true]);
+    sendCall(ensemble, 'c1', 'newer', [{ op: 'setData', path: '/n', data: 'newer', version: -1 }]);
     run(ensemble, 0.5);
     link(ensemble, 'c1', left, false);
     run(ensemble, 3);
@@ -290,7 +290,7 @@ describe('sessions', () => {
   test('keeps a session under a new leader and restarts its timeout', () => {
     const ensemble = newEnsemble(3, 1);
     run(ensemble, 3);
-    ask(ensemble, 'c1', 'e', [create('/e', '', { ephemeral: true })]);
+    sendCall(ensemble, 'c1', 'e', [create('/e', '', { ephemeral: true })]);
     run(ensemble, 1);
     command(ensemble, 'c1', { type: 'kill' });
     run(ensemble, 10);

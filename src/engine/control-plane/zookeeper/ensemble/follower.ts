@@ -1,12 +1,12 @@
 import { msToUs, type ConnectionId, type Zxid } from '../../../kernel/units.ts';
 import type { ZabMessage, ZabTransaction } from '../../../protocol/zookeeper-types.ts';
-import { answerSync, onRevalidated } from './clients.ts';
+import { respondToSync, onRevalidated } from './clients.ts';
 import { applyCommitted } from './commit.ts';
-import { settleVote } from './election.ts';
+import { updateElectionVote } from './election.ts';
 import { NO_VOTE_FOR_EPOCH } from './leader.ts';
 import {
   QUORUM_PORT,
-  sayZab,
+  sendZab,
   setTimer,
   traceZooKeeper,
   update,
@@ -19,7 +19,7 @@ import {
   catchUpTree,
   flushLog,
   logTransaction,
-  takesTransactions,
+  acceptsAppends,
   truncateLog,
   writeAcceptedEpoch,
   writeCurrentEpoch,
@@ -29,7 +29,7 @@ import {
 
 /** The attempts and backoff of Learner.connectToLeader. */
 const CONNECT_ATTEMPTS = 5;
-const CONNECT_PAUSE_MS = 100;
+const CONNECT_BACKOFF_MS = 100;
 /** ExitCode.QUORUM_PACKET_ERROR. */
 const QUORUM_PACKET_ERROR = 13;
 
@@ -79,7 +79,7 @@ export function onLeaderClosed(work: Work): boolean {
   const { following } = work.state;
   if (following === null || following.epoch > 0 || following.attempts >= CONNECT_ATTEMPTS) return false;
   updateFollowing(work, { stage: 'connecting', connection: 0 });
-  setTimer(work, 'connect', CONNECT_PAUSE_MS);
+  setTimer(work, 'connect', CONNECT_BACKOFF_MS);
   return true;
 }
 
@@ -97,7 +97,7 @@ export function onQuorumConnected(work: Work, connection: ConnectionId): void {
   const { following, acceptedEpoch, config } = work.state;
   if (following === null || following.connection !== connection) return;
   updateFollowing(work, { stage: 'discovery' });
-  sayZab(work, connection, { kind: 'zabFollowerInfo', from: config.myid, acceptedEpoch });
+  sendZab(work, connection, { kind: 'zabFollowerInfo', from: config.myid, acceptedEpoch });
 }
 
 /** Handles a message from the leader. Returns false if a new election is needed. */
@@ -112,9 +112,9 @@ export function onLeaderMessage(work: Work, message: ZabMessage): boolean {
       updateFollowing(work, { stage: 'synchronisation' });
       return true;
     case 'zabTrunc':
-      return onOtherHistory(work, truncateLog(work, message.zxid));
+      return onHistoryReplaced(work, truncateLog(work, message.zxid));
     case 'zabSnap':
-      return onOtherHistory(work, installSnapshot(work, message.zxid, message.snapshot));
+      return onHistoryReplaced(work, installSnapshot(work, message.zxid, message.snapshot));
     case 'zabProposal':
       return onProposal(work, message.transaction);
     case 'zabCommit':
@@ -126,14 +126,14 @@ export function onLeaderMessage(work: Work, message: ZabMessage): boolean {
     case 'zabUpToDate':
       return onUpToDate(work);
     case 'zabPing':
-      sayZab(work, following.connection, { kind: 'zabPong', touched: following.touched });
+      sendZab(work, following.connection, { kind: 'zabPong', touched: following.touched });
       updateFollowing(work, { touched: [] });
       return true;
     case 'zabRevalidated':
       onRevalidated(work, message.sessionId, message.valid);
       return true;
     case 'zabSynced':
-      answerSync(work, message.sessionId, message.xid);
+      respondToSync(work, message.sessionId, message.xid);
       return true;
     default:
       return true;
@@ -160,11 +160,11 @@ export function onFollowerEpochAccepted(work: Work): void {
 function ackEpoch(work: Work, currentEpoch: number): void {
   const { following, log } = work.state;
   if (following !== null)
-    sayZab(work, following.connection, { kind: 'zabAckEpoch', currentEpoch, lastZxid: log.lastZxid });
+    sendZab(work, following.connection, { kind: 'zabAckEpoch', currentEpoch, lastZxid: log.lastZxid });
 }
 
 /** Resets the follower's position after a TRUNC or SNAP. The process exits if that operation failed. */
-function onOtherHistory(work: Work, done: boolean): boolean {
+function onHistoryReplaced(work: Work, done: boolean): boolean {
   if (!done)
     work.scope.effects.push({ type: 'exit', code: QUORUM_PACKET_ERROR, reason: 'Not able to truncate the log' });
   const { lastZxid } = work.state.tree;
@@ -190,7 +190,7 @@ function onProposal(work: Work, transaction: ZabTransaction): boolean {
 /** Logs the outstanding proposals, unless a truncation or snapshot is still being flushed. */
 function logOutstanding(work: Work): void {
   const { following, log } = work.state;
-  if (following === null || !takesTransactions(log)) return;
+  if (following === null || !acceptsAppends(log)) return;
   for (const transaction of following.outstanding)
     if (transaction.zxid > log.lastZxid) logTransaction(work, transaction);
 }
@@ -202,7 +202,7 @@ export function onFollowerLogFlushed(work: Work): void {
   if (following.stage !== 'broadcast') return maybeWriteEpoch(work);
   for (const { zxid } of following.outstanding)
     if (zxid > following.ackedZxid && zxid <= log.flushedZxid)
-      sayZab(work, following.connection, { kind: 'zabAck', zxid });
+      sendZab(work, following.connection, { kind: 'zabAck', zxid });
   updateFollowing(work, { ackedZxid: Math.max(following.ackedZxid, log.flushedZxid) });
 }
 
@@ -224,7 +224,7 @@ function ackNewLeader(work: Work): void {
   const { following, log } = work.state;
   if (following === null || following.stage !== 'synchronisation') return;
   const ackedZxid = Math.max(following.newLeader?.zxid ?? 0, log.flushedZxid);
-  sayZab(work, following.connection, { kind: 'zabAckNewLeader', epoch: following.epoch, zxid: ackedZxid });
+  sendZab(work, following.connection, { kind: 'zabAckNewLeader', epoch: following.epoch, zxid: ackedZxid });
   updateFollowing(work, { stage: 'broadcast', newLeader: null, ackedZxid });
 }
 
@@ -263,7 +263,7 @@ function onUpToDate(work: Work): boolean {
     digest: tree.digest,
   });
   update(work, { committed: tree });
-  settleVote(work, epoch);
+  updateElectionVote(work, epoch);
   updateFollowing(work, { upToDate: true });
   applyCommittedSoFar(work);
   return true;

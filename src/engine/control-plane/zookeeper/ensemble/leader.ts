@@ -2,12 +2,12 @@ import { emptyMap } from '../../../kernel/persistent-map.ts';
 import { msToUs, type ConnectionId, type Zxid } from '../../../kernel/units.ts';
 import type { ZabMessage } from '../../../protocol/zookeeper-types.ts';
 import { commitInOrder, expireSessions, onAck, proposeRequest } from './broadcast.ts';
-import { settleVote } from './election.ts';
+import { updateElectionVote } from './election.ts';
 import { revalidateSession, touchSession, trackAllSessions } from './sessions.ts';
 import { encodeSnapshot } from './snapshot-file.ts';
 import {
   isQuorum,
-  sayZab,
+  sendZab,
   setTimer,
   startOfEpoch,
   traceZooKeeper,
@@ -100,7 +100,7 @@ export function onLearnerMessage(work: Work, connection: ConnectionId, message: 
       for (const sessionId of message.touched) touchSession(work, sessionId);
       return true;
     case 'zabRevalidate':
-      sayZab(work, connection, {
+      sendZab(work, connection, {
         kind: 'zabRevalidated',
         sessionId: message.sessionId,
         valid: revalidateSession(work, message.sessionId, learner.id),
@@ -133,7 +133,7 @@ function onFollowerInfo(
     lastHeardUs: work.scope.context.nowUs,
   };
   updateLeading(work, { learners: [...(work.state.leading?.learners ?? []), learner] });
-  if (leading.ownEpochAccepted) sayZab(work, connection, { kind: 'zabLeaderInfo', epoch: leading.epoch });
+  if (leading.ownEpochAccepted) sendZab(work, connection, { kind: 'zabLeaderInfo', epoch: leading.epoch });
   else chooseEpoch(work);
 }
 
@@ -162,7 +162,7 @@ export function onLeaderEpochAccepted(work: Work): void {
   if (leading === null) return;
   updateLeading(work, { ownEpochAccepted: true });
   for (const learner of leading.learners)
-    sayZab(work, learner.connection, { kind: 'zabLeaderInfo', epoch: leading.epoch });
+    sendZab(work, learner.connection, { kind: 'zabLeaderInfo', epoch: leading.epoch });
   maybeSynchronise(work);
 }
 
@@ -215,22 +215,22 @@ function synchroniseLearner(work: Work, connection: ConnectionId, peerLastZxid: 
   if (leading === null) return;
   changeLearner(work, connection, { synchronised: true });
   const catchUp = catchUpOf(log, tree.lastZxid, peerLastZxid);
-  if (catchUp.by === 'diff') sayZab(work, connection, { kind: 'zabDiff', zxid: tree.lastZxid });
-  else if (catchUp.by === 'trunc') sayZab(work, connection, { kind: 'zabTrunc', zxid: catchUp.zxid });
+  if (catchUp.by === 'diff') sendZab(work, connection, { kind: 'zabDiff', zxid: tree.lastZxid });
+  else if (catchUp.by === 'trunc') sendZab(work, connection, { kind: 'zabTrunc', zxid: catchUp.zxid });
   // A snapshot holds only committed state, because it cannot be truncated like a log.
-  else sayZab(work, connection, { kind: 'zabSnap', zxid: committed.lastZxid, snapshot: encodeSnapshot(committed) });
+  else sendZab(work, connection, { kind: 'zabSnap', zxid: committed.lastZxid, snapshot: encodeSnapshot(committed) });
   forEachAfter(log, catchUp.by === 'snap' ? committed.lastZxid : catchUp.zxid, (transaction) => {
-    sayZab(work, connection, { kind: 'zabProposal', transaction });
-    if (transaction.zxid <= tree.lastZxid) sayZab(work, connection, { kind: 'zabCommit', zxid: transaction.zxid });
+    sendZab(work, connection, { kind: 'zabProposal', transaction });
+    if (transaction.zxid <= tree.lastZxid) sendZab(work, connection, { kind: 'zabCommit', zxid: transaction.zxid });
   });
-  sayZab(work, connection, { kind: 'zabNewLeader', epoch: leading.epoch });
+  sendZab(work, connection, { kind: 'zabNewLeader', epoch: leading.epoch });
 }
 
 function onAckNewLeader(work: Work, learner: Learner, zxid: Zxid): void {
   changeLearner(work, learner.connection, { ackedNewLeader: true, ackedZxid: Math.max(learner.ackedZxid, zxid) });
   if (work.state.leading?.stage !== 'broadcast') return maybeEstablish(work);
   changeLearner(work, learner.connection, { upToDate: true });
-  sayZab(work, learner.connection, { kind: 'zabUpToDate' });
+  sendZab(work, learner.connection, { kind: 'zabUpToDate' });
   commitInOrder(work);
 }
 
@@ -247,7 +247,7 @@ function maybeEstablish(work: Work): void {
     work,
     acked.map((one) => one.id),
   );
-  for (const learner of acked) sayZab(work, learner.connection, { kind: 'zabUpToDate' });
+  for (const learner of acked) sendZab(work, learner.connection, { kind: 'zabUpToDate' });
 }
 
 /** Commits the entire log, takes a snapshot (ZooKeeperServer.loadData) and starts accepting requests. */
@@ -255,7 +255,7 @@ function serve(work: Work, followers: readonly number[]): void {
   const { leading, config, tree } = work.state;
   if (leading === null) return;
   update(work, { committed: tree });
-  settleVote(work, leading.epoch);
+  updateElectionVote(work, leading.epoch);
   updateLeading(work, { stage: 'broadcast', prepared: tree });
   const { lastZxid: zxid, digest } = tree;
   traceZooKeeper(work, {
@@ -272,7 +272,7 @@ function serve(work: Work, followers: readonly number[]): void {
 }
 
 /** Starts serving in epoch 0 without an election, like ZooKeeper's standalone server. */
-export function serveAlone(work: Work): void {
+export function serveStandalone(work: Work): void {
   startLeading(work);
   updateLeading(work, { lastProposedZxid: work.state.tree.lastZxid });
   serve(work, []);
@@ -287,11 +287,11 @@ export function onLeaderLogFlushed(work: Work): void {
 /** Drops timed-out learners and pings the rest, every half tick. Returns false if the quorum is lost. */
 export function onLeaderTick(work: Work): boolean {
   const { config } = work.state;
-  dropSilentLearners(work);
+  dropTimedOutLearners(work);
   const { leading } = work.state;
   if (leading === null) return true;
   for (const learner of leading.learners)
-    if (learner.synchronised) sayZab(work, learner.connection, { kind: 'zabPing' });
+    if (learner.synchronised) sendZab(work, learner.connection, { kind: 'zabPing' });
   if (leading.stage === 'broadcast' && !isQuorum(config, leading.learners.filter((one) => one.upToDate).length + 1))
     return false;
   setTimer(work, 'tick', config.tickTime / 2);
@@ -302,7 +302,7 @@ export function onLeaderTick(work: Work): boolean {
  * Drops learners that are silent, or have left a proposal unacknowledged, for syncLimit ticks (initLimit while
  * synchronising).
  */
-function dropSilentLearners(work: Work): void {
+function dropTimedOutLearners(work: Work): void {
   const { leading, config, log } = work.state;
   const { nowUs, nowMs } = work.scope.context;
   for (const learner of leading?.learners ?? []) {

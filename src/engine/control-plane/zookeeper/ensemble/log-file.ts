@@ -20,7 +20,7 @@ const ENTRY_HEADER_BYTES = 12;
 const ENTRY_END = 0x42;
 /** A file grows by this much whenever fewer than 4 KiB are left (FilePadding). */
 const PREALLOCATED_BYTES = 65536 * 1024;
-const LEAST_LEFT_BYTES = 4096;
+const MIN_PADDING_BYTES = 4096;
 
 export function logPath(firstZxid: Zxid): string {
   return LOG_PREFIX + firstZxid.toString(16);
@@ -43,7 +43,7 @@ export function encodeLogHeader(): Uint8Array {
 
 /** Returns the file size to use before an append at `endBytes`. It is `sizeBytes` if enough padding is left. */
 export function paddedBytes(sizeBytes: number, endBytes: number): number {
-  return endBytes + LEAST_LEFT_BYTES < sizeBytes ? sizeBytes : sizeBytes + PREALLOCATED_BYTES;
+  return endBytes + MIN_PADDING_BYTES < sizeBytes ? sizeBytes : sizeBytes + PREALLOCATED_BYTES;
 }
 
 export function encodeLogEntry(transaction: ZabTransaction): Uint8Array {
@@ -72,7 +72,7 @@ export interface LogFileContent {
 
 export function readLogFile(bytes: Uint8Array): LogFileContent {
   if (bytes.length < FILE_HEADER_BYTES) return { entries: [], isDamaged: false };
-  const header = decoded(() => FILE_HEADER.read(newReader(bytes)));
+  const header = tryDecode(() => FILE_HEADER.read(newReader(bytes)));
   if (header === null || header.magic !== MAGIC || header.version !== FILE_VERSION)
     return { entries: [], isDamaged: true };
   const entries: LogEntry[] = [];
@@ -97,11 +97,11 @@ function readEntry(bytes: Uint8Array, at: number): LogEntry | 'end' | 'damaged' 
     view.getUint32(at + 4) !== adler32(bytes, bodyAt, bodyEnd)
   )
     return 'damaged';
-  const transaction = decoded(() => decodeTransaction(bytes.subarray(bodyAt, bodyEnd)));
+  const transaction = tryDecode(() => decodeTransaction(bytes.subarray(bodyAt, bodyEnd)));
   return transaction === null ? 'damaged' : { transaction, endBytes: bodyEnd + 1 };
 }
 
-function decoded<T>(decode: () => T): T | null {
+function tryDecode<T>(decode: () => T): T | null {
   try {
     return decode();
   } catch (error) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { drawAt, streamKey } from '../../../kernel/random.ts';
 import {
-  ask,
+  sendCall,
   command,
   leaders,
   newEnsemble,
@@ -26,7 +26,9 @@ function acknowledged(ensemble: Ensemble): readonly string[] {
 /** Starts writes and cuts power to all servers within 0.1 ms of acknowledgment number `count`. */
 function cutAtAcknowledgement(ensemble: Ensemble, count: number): readonly string[] {
   for (let i = 0; i < WRITES; i++)
-    ask(ensemble, 'c1', `w${i}`, [{ op: 'create', path: `/n${i}`, data: '', ephemeral: false, sequential: false }]);
+    sendCall(ensemble, 'c1', `w${i}`, [
+      { op: 'create', path: `/n${i}`, data: '', ephemeral: false, sequential: false },
+    ]);
   for (let steps = 0; acknowledged(ensemble).length < count && steps < 20_000; steps++) run(ensemble, 0.0001);
   const known = acknowledged(ensemble);
   expect(known.length).toBeGreaterThanOrEqual(count);

@@ -1,4 +1,4 @@
-import { compareTexts } from '../../../kernel/order.ts';
+import { compareStrings } from '../../../kernel/order.ts';
 import { mapGet } from '../../../kernel/persistent-map.ts';
 import type {
   ForwardedOperation,
@@ -10,7 +10,7 @@ import { applyTransaction, isOwnPath, parentOf, type Znode, type ZnodeTree } fro
 
 const ANY_VERSION = -1;
 
-export interface PrepareFacts {
+export interface PrepareContext {
   readonly sessionId: string;
   readonly zxid: number;
   readonly timeMs: number;
@@ -20,14 +20,14 @@ export interface PrepareFacts {
  * Turns a request into an idempotent transaction body or an error body (PrepRequestProcessor). `tree` must include all
  * outstanding proposals. Sequential names and new versions are assigned here.
  */
-export function prepareBody(tree: ZnodeTree, operation: ForwardedOperation, facts: PrepareFacts): TransactionBody {
+export function prepareBody(tree: ZnodeTree, operation: ForwardedOperation, context: PrepareContext): TransactionBody {
   switch (operation.op) {
     case 'createSession':
       return { type: 'createSession', timeoutMs: operation.timeoutMs };
     case 'closeSession':
-      return prepareCloseSession(tree, facts.sessionId);
+      return prepareCloseSession(tree, context.sessionId);
     case 'multi':
-      return prepareMulti(tree, operation.operations, facts);
+      return prepareMulti(tree, operation.operations, context);
     default:
       return prepareOne(tree, operation);
   }
@@ -35,7 +35,7 @@ export function prepareBody(tree: ZnodeTree, operation: ForwardedOperation, fact
 
 /** Returns the transaction that closes a session and deletes its ephemerals. */
 export function prepareCloseSession(tree: ZnodeTree, sessionId: string): TransactionBody {
-  const paths = (mapGet(tree.ephemerals, sessionId) ?? []).slice().sort(compareTexts);
+  const paths = (mapGet(tree.ephemerals, sessionId) ?? []).slice().sort(compareStrings);
   return { type: 'closeSession', paths };
 }
 
@@ -43,7 +43,7 @@ export function failed(error: WireErrorName): TransactionBody {
   return { type: 'error', error };
 }
 
-function prepareMulti(tree: ZnodeTree, operations: readonly WireOperation[], facts: PrepareFacts): TransactionBody {
+function prepareMulti(tree: ZnodeTree, operations: readonly WireOperation[], context: PrepareContext): TransactionBody {
   const bodies: TransactionBody[] = [];
   let speculative = tree;
   for (const operation of operations) {
@@ -51,7 +51,7 @@ function prepareMulti(tree: ZnodeTree, operations: readonly WireOperation[], fac
     if (body.type === 'error')
       return { type: 'failedMulti', error: body.error, prepared: bodies, operationCount: operations.length };
     bodies.push(body);
-    speculative = applyTransaction(speculative, { ...facts, body }).tree;
+    speculative = applyTransaction(speculative, { ...context, body }).tree;
   }
   return { type: 'multi', bodies };
 }
@@ -64,20 +64,20 @@ function prepareOne(tree: ZnodeTree, operation: ForwardedOperation): Transaction
       if (isOwnPath(operation.path)) return failed('BADARGUMENTS');
       const node = mapGet(tree.nodes, operation.path);
       if (node === undefined) return failed('NONODE');
-      if (!versionFits(node, operation.version)) return failed('BADVERSION');
+      if (!versionMatches(node, operation.version)) return failed('BADVERSION');
       return node.children.size > 0 ? failed('NOTEMPTY') : { type: 'delete', path: operation.path };
     }
     case 'setData': {
       const node = mapGet(tree.nodes, operation.path);
       if (node === undefined) return failed('NONODE');
-      return versionFits(node, operation.version)
+      return versionMatches(node, operation.version)
         ? { type: 'setData', path: operation.path, data: operation.data, version: node.version + 1 }
         : failed('BADVERSION');
     }
     case 'check': {
       const node = mapGet(tree.nodes, operation.path);
       if (node === undefined) return failed('NONODE');
-      return versionFits(node, operation.version)
+      return versionMatches(node, operation.version)
         ? { type: 'check', path: operation.path, version: node.version + 1 }
         : failed('BADVERSION');
     }
@@ -86,7 +86,7 @@ function prepareOne(tree: ZnodeTree, operation: ForwardedOperation): Transaction
   }
 }
 
-function versionFits(node: Znode, version: number): boolean {
+function versionMatches(node: Znode, version: number): boolean {
   return version === ANY_VERSION || version === node.version;
 }
 

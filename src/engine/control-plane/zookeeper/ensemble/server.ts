@@ -13,7 +13,13 @@ import type { WireMessage } from '../../../protocol/wire.ts';
 import type { ZabMessage } from '../../../protocol/zookeeper-types.ts';
 import { expireSessions, proposeRequest } from './broadcast.ts';
 import { clientOf } from './client-table.ts';
-import { hangUpAll, hangUpSilent, onClientAccepted, onClientClosed, onClientMessage } from './clients.ts';
+import {
+  disconnectAllClients,
+  disconnectIdleClients,
+  onClientAccepted,
+  onClientClosed,
+  onClientMessage,
+} from './clients.ts';
 import {
   lookForLeader,
   NO_ELECTION,
@@ -22,8 +28,8 @@ import {
   onFinalizeTimer,
   onNotification,
   onNotifyTimer,
-  restBeforeLooking,
-  settledLeader,
+  lookAfterDelay,
+  establishedLeader,
 } from './election.ts';
 import {
   connectToLeader,
@@ -44,7 +50,7 @@ import {
   onLeaderTick,
   onLearnerClosed,
   onLearnerMessage,
-  serveAlone,
+  serveStandalone,
   startLeading,
 } from './leader.ts';
 import {
@@ -52,7 +58,7 @@ import {
   ELECTION_PORT,
   isServing,
   QUORUM_PORT,
-  sayZab,
+  sendZab,
   traceZooKeeper,
   update,
   type AwaitedFlush,
@@ -84,17 +90,19 @@ export const zooKeeperServer: Machine<ProcessStart<ZooKeeperServerConfig>, ZooKe
       flushLog(work);
     }
     const failure = context.diskFailure(work.scope.effects);
-    return failure === null ? { state: work.state, effects: work.scope.effects } : ended(work.state, failure);
+    return failure === null
+      ? { state: work.state, effects: work.scope.effects }
+      : exitOnDiskFailure(work.state, failure);
   },
 
   step(state, input, context) {
     const work = newWork(state, context);
     onInput(work, input);
-    handForwardsOn(work);
+    forwardToLeader(work);
     const failure = context.diskFailure(work.scope.effects);
     return failure === null
       ? { state: work.state, effects: work.scope.effects }
-      : withoutDisk(settled(state, input), { failure, refused: work.scope.effects }, context);
+      : onDiskFailure(markFlushDone(state, input), { failure, refused: work.scope.effects }, context);
   },
 };
 
@@ -104,36 +112,36 @@ function newWork(state: ZooKeeperState, context: StepContext): Work {
 
 /** ExitCode.UNEXPECTED_ERROR, and the exit code of a JVM stopped by SIGTERM. */
 const UNEXPECTED_ERROR = 1;
-const ENDED_BY_SIGTERM = 143;
+const SIGTERM_EXIT_CODE = 143;
 
 /**
  * Handles a failed disk write by discarding the step's effects (ZooKeeperCriticalThread). An ensemble member stops
  * serving and retries the election until its writes succeed. A leader's proposals are still sent, because ZooKeeper
  * sends them before logging, so the followers have a newer history in the next election.
  */
-function withoutDisk(
+function onDiskFailure(
   state: ZooKeeperState,
   what: { readonly failure: DiskFailure; readonly refused: readonly Effect[] },
   context: StepContext,
 ): Step<ZooKeeperState, Effect> {
-  if (!state.isOpen || state.config.servers.length === 1) return ended(state, what.failure);
+  if (!state.isOpen || state.config.servers.length === 1) return exitOnDiskFailure(state, what.failure);
   if (state.phase === 'looking') return { state, effects: [] };
   const work = newWork(state, context);
   for (const effect of what.refused)
     if (effect.type === 'send' && effect.message.kind === 'zabProposal') work.scope.effects.push(effect);
-  giveUpForDisk(work, what.failure);
+  stopOnDiskFailure(work, what.failure);
   return { state: work.state, effects: work.scope.effects };
 }
 
-function giveUpForDisk(work: Work, { path, error }: DiskFailure): void {
+function stopOnDiskFailure(work: Work, { path, error }: DiskFailure): void {
   if (isServing(work.state))
     traceZooKeeper(work, { type: 'ZooKeeperDiskRefused', server: work.state.config.myid, path, error });
   stopServing(work);
-  restBeforeLooking(work);
+  lookAfterDelay(work);
 }
 
 /** Marks a flush as complete even though the step that handled it is discarded. */
-function settled(state: ZooKeeperState, input: Input): ZooKeeperState {
+function markFlushDone(state: ZooKeeperState, input: Input): ZooKeeperState {
   if (input.type !== 'diskDone') return state;
   const { log, awaiting } = state;
   const flushOperation = log.flushOperation === input.operation ? null : log.flushOperation;
@@ -144,7 +152,7 @@ function settled(state: ZooKeeperState, input: Input): ZooKeeperState {
   };
 }
 
-function ended(state: ZooKeeperState, failure: DiskFailure): Step<ZooKeeperState, Effect> {
+function exitOnDiskFailure(state: ZooKeeperState, failure: DiskFailure): Step<ZooKeeperState, Effect> {
   const reason = `Severe unrecoverable error, from thread SyncThread:${state.config.myid}: ${failure.error} at ${failure.path}`;
   return { state, effects: [{ type: 'exit', code: UNEXPECTED_ERROR, reason }] };
 }
@@ -152,13 +160,13 @@ function ended(state: ZooKeeperState, failure: DiskFailure): Step<ZooKeeperState
 /** Opens the ports and starts the election, once the recovered state has been flushed. */
 function open(work: Work): void {
   update(work, { isOpen: true });
-  const ports = isAlone(work) ? [CLIENT_PORT] : [CLIENT_PORT, QUORUM_PORT, ELECTION_PORT];
+  const ports = isStandalone(work) ? [CLIENT_PORT] : [CLIENT_PORT, QUORUM_PORT, ELECTION_PORT];
   for (const port of ports) work.scope.effects.push({ type: 'listen', port });
-  if (isAlone(work)) decide(work, work.state.config.myid);
+  if (isStandalone(work)) decide(work, work.state.config.myid);
   else lookForLeader(work);
 }
 
-function isAlone(work: Work): boolean {
+function isStandalone(work: Work): boolean {
   return work.state.config.servers.length === 1;
 }
 
@@ -211,7 +219,7 @@ function onInput(work: Work, input: Input): void {
     case 'diskDone':
       return onDiskDone(work, input);
     case 'signal':
-      work.scope.effects.push({ type: 'exit', code: ENDED_BY_SIGTERM, reason: 'SIGTERM' });
+      work.scope.effects.push({ type: 'exit', code: SIGTERM_EXIT_CODE, reason: 'SIGTERM' });
       return;
     case 'command':
       return;
@@ -250,23 +258,23 @@ function onReceived(work: Work, connection: ConnectionId, message: WireMessage):
 
 function onVote(work: Work, message: Extract<ZabMessage, { kind: 'zabNotification' }>): void {
   onNotification(work, message);
-  const leader = settledLeader(work, message);
+  const leader = establishedLeader(work, message);
   if (leader !== null) decide(work, leader);
 }
 
 function onZab(work: Work, connection: ConnectionId, message: ZabMessage): void {
-  const goesOn =
+  const stackDirection =
     work.state.following?.connection === connection
       ? onLeaderMessage(work, message)
       : onLearnerMessage(work, connection, message);
-  if (!goesOn) goLooking(work);
+  if (!stackDirection) enterLooking(work);
 }
 
 function onClosed(work: Work, input: Extract<Input, { type: 'closed' }>): void {
   const { connection, owner } = input;
   if (owner === 'election') return onElectionClosed(work, connection);
   if (owner === 'quorum') {
-    if (work.state.following?.connection === connection && !onLeaderClosed(work)) goLooking(work);
+    if (work.state.following?.connection === connection && !onLeaderClosed(work)) enterLooking(work);
     return;
   }
   if (owner === ACCEPTED && clientOf(work, connection) !== undefined) return onClientClosed(work, connection);
@@ -293,7 +301,7 @@ function onTimer(work: Work, name: string): void {
       if (work.state.leading?.stage === 'broadcast') expireSessions(work);
       return;
     case 'init':
-      if (work.state.phase === 'leading' && !onInitTimer(work)) goLooking(work);
+      if (work.state.phase === 'leading' && !onInitTimer(work)) enterLooking(work);
       return;
     default:
       return;
@@ -303,16 +311,16 @@ function onTimer(work: Work, name: string): void {
 /** Runs twice per tickTime while leading or following. */
 function onTick(work: Work): void {
   if (work.state.phase === 'looking') return;
-  hangUpSilent(work);
-  const goesOn = work.state.leading !== null ? onLeaderTick(work) : onFollowerTick(work);
-  if (!goesOn) goLooking(work);
+  disconnectIdleClients(work);
+  const stackDirection = work.state.leading !== null ? onLeaderTick(work) : onFollowerTick(work);
+  if (!stackDirection) enterLooking(work);
 }
 
 /** Starts leading or following after an election. */
 function decide(work: Work, leader: number): void {
   const leads = leader === work.state.config.myid;
   enterPhase(work, leads ? 'leading' : 'following');
-  if (isAlone(work)) serveAlone(work);
+  if (isStandalone(work)) serveStandalone(work);
   else if (leads) startLeading(work);
   else startFollowing(work, leader);
 }
@@ -321,7 +329,7 @@ function enterPhase(work: Work, phase: ZooKeeperState['phase']): void {
   update(work, { phase, phaseSinceUs: work.scope.context.nowUs, phaseCount: work.state.phaseCount + 1 });
 }
 
-function goLooking(work: Work): void {
+function enterLooking(work: Work): void {
   if (isServing(work.state)) traceZooKeeper(work, { type: 'ZooKeeperQuorumLost', server: work.state.config.myid });
   stopServing(work);
   lookForLeader(work);
@@ -330,7 +338,7 @@ function goLooking(work: Work): void {
 /** Closes all client and quorum connections. */
 function stopServing(work: Work): void {
   const { leading, following } = work.state;
-  hangUpAll(work);
+  disconnectAllClients(work);
   for (const learner of leading?.learners ?? [])
     work.scope.effects.push({ type: 'close', connection: learner.connection });
   if (following !== null) work.scope.effects.push({ type: 'close', connection: following.connection });
@@ -346,8 +354,9 @@ function onDiskDone(work: Work, input: Extract<Input, { type: 'diskDone' }>): vo
   if (input.error === null) return onFlushed(work, awaited);
   onLogFlushFailed(work, awaited);
   const failure: DiskFailure = { path: input.path, error: input.error };
-  if (!work.state.isOpen || isAlone(work)) work.scope.effects.push(...ended(work.state, failure).effects);
-  else if (work.state.phase !== 'looking') giveUpForDisk(work, failure);
+  if (!work.state.isOpen || isStandalone(work))
+    work.scope.effects.push(...exitOnDiskFailure(work.state, failure).effects);
+  else if (work.state.phase !== 'looking') stopOnDiskFailure(work, failure);
 }
 
 /** Runs a flush's continuation. Epoch continuations are skipped if the phase has changed since. */
@@ -375,12 +384,12 @@ function onFlushed(work: Work, awaited: AwaitedFlush): void {
 }
 
 /** Passes client writes to the leader in order, either locally or over the quorum connection. */
-function handForwardsOn(work: Work): void {
+function forwardToLeader(work: Work): void {
   for (let i = 0; i < work.forwards.length; i++) {
     const request = work.forwards[i];
     const { leading, following, config } = work.state;
     if (request === undefined) return;
     if (leading !== null) proposeRequest(work, { ...request, learner: config.myid });
-    else if (following !== null) sayZab(work, following.connection, { kind: 'zabRequest', ...request });
+    else if (following !== null) sendZab(work, following.connection, { kind: 'zabRequest', ...request });
   }
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { ZkTold } from '../client/contract.ts';
+import type { ZkEvent } from '../client/contract.ts';
 import {
-  answer,
-  ask,
+  resultsOf,
+  sendCall,
   command,
   eventsOf,
   leaders,
@@ -27,7 +27,7 @@ const SERVERS = ['zk1', 'zk2', 'zk3'];
 
 /** Returns the data from the last result of the tagged call. */
 function seen(ensemble: Ensemble, client: string, tag: string): string | null {
-  const result = answer(ensemble, client, tag)?.at(-1);
+  const result = resultsOf(ensemble, client, tag)?.at(-1);
   return result?.ok === true && result.op === 'getData' ? result.data : null;
 }
 
@@ -43,7 +43,7 @@ function withReaders(): Ensemble {
   bind(ensemble, 'c2', 'zk3');
   run(ensemble, 30);
   expect([leaders(ensemble), serverOf(ensemble, 'c1'), serverOf(ensemble, 'c2')]).toEqual([['zk3'], 'zk1', 'zk3']);
-  ask(ensemble, 'c2', 'old', [create('/n', 'old')]);
+  sendCall(ensemble, 'c2', 'old', [create('/n', 'old')]);
   run(ensemble, 1);
   return ensemble;
 }
@@ -52,17 +52,17 @@ describe('reads', () => {
   test('a partitioned follower serves stale data until syncLimit, then its client reconnects and reads current data', () => {
     const ensemble = withReaders();
     for (const other of ['zk2', 'zk3']) link(ensemble, 'zk1', other, true);
-    ask(ensemble, 'c2', 'new', [set('/n', 'new')]);
+    sendCall(ensemble, 'c2', 'new', [set('/n', 'new')]);
     run(ensemble, 8);
-    ask(ensemble, 'c1', 'stale', [read('/n')]);
+    sendCall(ensemble, 'c1', 'stale', [read('/n')]);
     run(ensemble, 0.5);
     expect([seen(ensemble, 'c1', 'stale'), znode(ensemble, 'zk3', '/n')]).toEqual(['old', 'new']);
     run(ensemble, 3);
-    const states = (one: readonly ZkTold[]): string[] =>
+    const states = (one: readonly ZkEvent[]): string[] =>
       one.flatMap((each) => (each.type === 'zkSession' ? [each.state] : []));
     expect(states(told(ensemble, 'c1')).at(-1)).toBe('disconnected');
     for (const host of SERVERS) link(ensemble, 'c1', host, false);
-    ask(ensemble, 'c1', 'fresh', [read('/n')]);
+    sendCall(ensemble, 'c1', 'fresh', [read('/n')]);
     run(ensemble, 5);
     expect([seen(ensemble, 'c1', 'fresh'), states(told(ensemble, 'c1')).at(-1)]).toEqual(['new', 'connected']);
     expect(serverOf(ensemble, 'c1')).not.toBe('zk1');
@@ -71,13 +71,13 @@ describe('reads', () => {
   test('a server rejects a client that has seen a newer zxid', () => {
     const ensemble = withReaders();
     for (const other of ['zk2', 'zk3']) link(ensemble, 'zk1', other, true);
-    ask(ensemble, 'c2', 'new', [set('/n', 'new'), read('/n')]);
+    sendCall(ensemble, 'c2', 'new', [set('/n', 'new'), read('/n')]);
     run(ensemble, 1);
     bind(ensemble, 'c2', 'zk1');
-    ask(ensemble, 'c2', 'again', [read('/n')]);
+    sendCall(ensemble, 'c2', 'again', [read('/n')]);
     // zk1 still serves its own client, but not the one that has seen newer data.
     run(ensemble, 7);
-    ask(ensemble, 'c1', 'stale', [read('/n')]);
+    sendCall(ensemble, 'c1', 'stale', [read('/n')]);
     run(ensemble, 0.5);
     expect([seen(ensemble, 'c1', 'stale'), seen(ensemble, 'c2', 'again')]).toEqual(['old', null]);
     for (const host of SERVERS) link(ensemble, 'c2', host, false);
@@ -90,11 +90,11 @@ describe('reads', () => {
     // Messages from the leader take 400 ms to reach zk1, in order.
     const slow = { latencyUs: 400_000, jitterUs: 0, lossPerMillion: 0, bytesPerSecond: 1_000_000_000 };
     command(ensemble, 'zk3', { type: 'setLink', to: 0, cut: null, settings: slow });
-    ask(ensemble, 'c2', 'new', [set('/n', 'new')]);
+    sendCall(ensemble, 'c2', 'new', [set('/n', 'new')]);
     run(ensemble, 0.1);
-    expect(answer(ensemble, 'c2', 'new')?.[0]?.ok).toBe(true);
-    ask(ensemble, 'c1', 'plain', [read('/n')]);
-    ask(ensemble, 'c1', 'synced', [{ op: 'sync', path: '/n' }, read('/n')]);
+    expect(resultsOf(ensemble, 'c2', 'new')?.[0]?.ok).toBe(true);
+    sendCall(ensemble, 'c1', 'plain', [read('/n')]);
+    sendCall(ensemble, 'c1', 'synced', [{ op: 'sync', path: '/n' }, read('/n')]);
     run(ensemble, 2);
     expect([seen(ensemble, 'c1', 'plain'), seen(ensemble, 'c1', 'synced')]).toEqual(['old', 'new']);
   });
@@ -110,17 +110,17 @@ describe('majorities', () => {
     run(ensemble, 3);
     for (let i = 0; i < spare; i++) command(ensemble, `zk${size - i}`, { type: 'kill' });
     run(ensemble, 25);
-    ask(ensemble, 'c1', 'go on', [create('/a')]);
+    sendCall(ensemble, 'c1', 'go on', [create('/a')]);
     run(ensemble, 5);
-    expect(answer(ensemble, 'c1', 'go on')?.[0]?.ok).toBe(true);
+    expect(resultsOf(ensemble, 'c1', 'go on')?.[0]?.ok).toBe(true);
     command(ensemble, `zk${size - spare}`, { type: 'kill' });
     run(ensemble, 25);
-    ask(ensemble, 'c1', 'wait', [create('/b')]);
+    sendCall(ensemble, 'c1', 'wait', [create('/b')]);
     run(ensemble, 30);
-    expect([answer(ensemble, 'c1', 'wait'), leaders(ensemble)]).toEqual([null, []]);
+    expect([resultsOf(ensemble, 'c1', 'wait'), leaders(ensemble)]).toEqual([null, []]);
     command(ensemble, `zk${size - spare}`, { type: 'start' });
     run(ensemble, 40);
-    expect(answer(ensemble, 'c1', 'wait')?.[0]?.ok).toBe(true);
+    expect(resultsOf(ensemble, 'c1', 'wait')?.[0]?.ok).toBe(true);
   });
 
   test('a leader stops serving after syncLimit without a majority', () => {
@@ -139,7 +139,7 @@ describe('majorities', () => {
 describe('sessions', () => {
   test('pings to a follower keep a session alive on the leader', () => {
     const ensemble = withReaders();
-    ask(ensemble, 'c1', 'e', [create('/e', '', true)]);
+    sendCall(ensemble, 'c1', 'e', [create('/e', '', true)]);
     run(ensemble, 90);
     expect(znodes(ensemble, 'zk3')).toContain('/e');
     expect(eventsOf(ensemble, 'ZooKeeperSessionExpiring')).toEqual([]);
@@ -147,7 +147,7 @@ describe('sessions', () => {
 
   test('sessions on a follower expire when it is partitioned from the leader', () => {
     const ensemble = withReaders();
-    ask(ensemble, 'c1', 'e', [create('/e', '', true)]);
+    sendCall(ensemble, 'c1', 'e', [create('/e', '', true)]);
     run(ensemble, 1);
     for (const other of ['zk2', 'zk3']) link(ensemble, 'zk1', other, true);
     run(ensemble, 30);
@@ -163,14 +163,14 @@ describe('disk faults', () => {
     const ensemble = withReaders();
     command(ensemble, 'zk3', { type: 'fillDisk', freeBytes: 0 });
     for (const host of SERVERS) link(ensemble, 'c2', host, false);
-    ask(ensemble, 'c2', 'new', [set('/n', 'new')]);
+    sendCall(ensemble, 'c2', 'new', [set('/n', 'new')]);
     run(ensemble, 30);
     expect([
       leaders(ensemble),
       isRunning(ensemble, 'zk3'),
       serverState(ensemble, 'zk3')?.following?.upToDate ?? false,
     ]).toEqual([['zk2'], true, false]);
-    expect(answer(ensemble, 'c2', 'new')?.[0]?.ok).toBe(true);
+    expect(resultsOf(ensemble, 'c2', 'new')?.[0]?.ok).toBe(true);
     expect(eventsOf(ensemble, 'ZooKeeperDiskRefused').map(({ event }) => event)).toMatchObject([
       { server: 3, error: 'ENOSPC' },
     ]);
@@ -183,9 +183,9 @@ describe('disk faults', () => {
   test('a follower with a slow disk is dropped after syncLimit without blocking writes', () => {
     const ensemble = withReaders();
     command(ensemble, 'zk1', { type: 'slowDisk', factor: 20_000 });
-    ask(ensemble, 'c2', 'new', [set('/n', 'new')]);
+    sendCall(ensemble, 'c2', 'new', [set('/n', 'new')]);
     run(ensemble, 1);
-    expect(answer(ensemble, 'c2', 'new')?.[0]?.ok).toBe(true);
+    expect(resultsOf(ensemble, 'c2', 'new')?.[0]?.ok).toBe(true);
     run(ensemble, 8);
     expect(serverState(ensemble, 'zk3')?.leading?.learners.map((one) => one.id)).toContain(1);
     run(ensemble, 3);
@@ -200,8 +200,8 @@ describe('disk faults', () => {
     const ensemble = newEnsemble(1, 1);
     run(ensemble, 3);
     command(ensemble, 'zk1', { type: 'failDisk', dir: '', fails: true });
-    ask(ensemble, 'c1', 'w', [create('/a')]);
+    sendCall(ensemble, 'c1', 'w', [create('/a')]);
     run(ensemble, 1);
-    expect([isRunning(ensemble, 'zk1'), answer(ensemble, 'c1', 'w')]).toEqual([false, null]);
+    expect([isRunning(ensemble, 'zk1'), resultsOf(ensemble, 'c1', 'w')]).toEqual([false, null]);
   });
 });

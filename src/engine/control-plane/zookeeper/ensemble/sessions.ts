@@ -12,11 +12,11 @@ import { updateFollowing, updateLeading, type TrackedSession, type Work } from '
 export function trackSession(
   work: Work,
   sessionId: string,
-  facts: { readonly timeoutMs: number; readonly owner: number | null },
+  params: { readonly timeoutMs: number; readonly owner: number | null },
 ): void {
   const { leading } = work.state;
   if (leading === null) return;
-  const session: TrackedSession = { ...facts, deadlineUs: deadlineUs(work, facts.timeoutMs), closing: false };
+  const session: TrackedSession = { ...params, deadlineUs: deadlineUs(work, params.timeoutMs), closing: false };
   updateLeading(work, { sessions: mapSet(leading.sessions, sessionId, session) });
 }
 
@@ -77,13 +77,13 @@ export function setSessionClosing(work: Work, sessionId: string): void {
   if (session !== undefined) putSession(work, sessionId, { ...session, closing: true });
 }
 
-export function forgetSession(work: Work, sessionId: string): void {
+export function untrackSession(work: Work, sessionId: string): void {
   const { leading } = work.state;
   if (leading !== null) updateLeading(work, { sessions: mapDelete(leading.sessions, sessionId) });
 }
 
 /** Sessions whose deadline has passed, in order of their ids. */
-export function dueSessions(work: Work): string[] {
+export function expiredSessions(work: Work): string[] {
   const { nowUs } = work.scope.context;
   return mapEntries(trackedSessions(work)).flatMap(([sessionId, session]) =>
     !session.closing && session.deadlineUs <= nowUs ? [sessionId] : [],

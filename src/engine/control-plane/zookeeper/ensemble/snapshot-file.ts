@@ -16,7 +16,7 @@ import { adler32 } from './adler32.ts';
 import {
   childrenOf,
   CONFIG_PATH,
-  digested,
+  withDigest,
   isOwnPath,
   nameOf,
   parentOf,
@@ -193,7 +193,7 @@ function readTree(reader: Reader, lastZxid: Zxid): ZnodeTree | null {
 function withZnode(tree: ZnodeTree, path: string, stored: StoredZnode): ZnodeTree {
   const { data, czxid, mzxid, pzxid, ctimeMs, mtimeMs, version, createdChildren, ephemeralOwner } = stored;
   const children = mapFrom<true>([]);
-  const node = digested(path, {
+  const node = withDigest(path, {
     data,
     czxid,
     mzxid,

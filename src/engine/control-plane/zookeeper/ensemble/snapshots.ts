@@ -2,15 +2,15 @@ import { mapGet } from '../../../kernel/persistent-map.ts';
 import type { Zxid } from '../../../kernel/units.ts';
 import { snapshotPath } from './log-file.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot-file.ts';
-import { update, type FlushThen, type Work } from './state.ts';
+import { update, type FlushContinuation, type Work } from './state.ts';
 import { logAfter } from './stored-state.ts';
-import { cutAfter, indexAfter, replaceAtomically } from './transaction-log.ts';
+import { truncateToCount, indexAfter, replaceAtomically } from './transaction-log.ts';
 import { CONFIG_PATH, withEnsemble } from './znode-tree.ts';
 
 /** ZooKeeper's default of `zookeeper.snapCount`. */
 const SNAP_COUNT = 100_000;
-const LOG_FLUSHED: FlushThen = { type: 'logFlushed' };
-const NOTHING: FlushThen = { type: 'snapshotFlushed' };
+const LOG_FLUSHED: FlushContinuation = { type: 'logFlushed' };
+const NOTHING: FlushContinuation = { type: 'snapshotFlushed' };
 
 /**
  * Writes a snapshot of the current tree (ZooKeeperServer.takeSnapshot), which must be fully committed because a
@@ -72,7 +72,7 @@ export function installSnapshot(work: Work, zxid: Zxid, bytes: Uint8Array): bool
   const own = mapGet(work.state.tree.nodes, CONFIG_PATH);
   const tree = own === undefined ? decoded : withEnsemble(decoded, own.data, own.mtimeMs);
   // Transactions after the snapshot were never committed and must not be replayed after a restart.
-  cutAfter(work, indexAfter(work.state.log.transactions, zxid));
+  truncateToCount(work, indexAfter(work.state.log.transactions, zxid));
   update(work, { tree, committed: tree, log: logAfter(tree, zxid) });
   const operation = replaceAtomically(work, snapshotPath(zxid), { bytes, then: LOG_FLUSHED });
   update(work, { log: { ...work.state.log, flushOperation: operation, commitsToSnapshot: drawCommits(work) } });

@@ -78,13 +78,13 @@ export interface ZooKeeperState {
 }
 
 /** The continuation to run when a flush completes. */
-export type FlushThen =
+export type FlushContinuation =
   | { readonly type: 'logFlushed' | 'epochAccepted' | 'snapshotFlushed' }
   | { readonly type: 'epochCurrent'; readonly epoch: number };
 
 export interface AwaitedFlush {
   readonly operation: number;
-  readonly then: FlushThen;
+  readonly then: FlushContinuation;
   /** The last logged zxid when the flush was requested. */
   readonly coversZxid: Zxid;
   readonly phaseCount: number;
@@ -130,7 +130,7 @@ export interface ElectionState {
   readonly connections: readonly ElectionConnection[];
   readonly finalizing: boolean;
   /** After a disk failure, notifications are ignored until this time. */
-  readonly restsUntilUs: InstantUs;
+  readonly delayedUntilUs: InstantUs;
 }
 
 export interface ReceivedVote {
@@ -276,12 +276,16 @@ export function updateFollowing(work: Work, change: Partial<FollowingState>): vo
   if (following !== null) update(work, { following: { ...following, ...change } });
 }
 
-export function say<T extends ZooKeeperMessage>(work: Work, connection: ConnectionId, message: Unsized<T>): void {
+export function sendMessage<T extends ZooKeeperMessage>(
+  work: Work,
+  connection: ConnectionId,
+  message: Unsized<T>,
+): void {
   work.scope.effects.push({ type: 'send', connection, message: sized<T>(message) });
 }
 
-export function sayZab(work: Work, connection: ConnectionId, message: Unsized<ZabMessage>): void {
-  say<ZabMessage>(work, connection, message);
+export function sendZab(work: Work, connection: ConnectionId, message: Unsized<ZabMessage>): void {
+  sendMessage<ZabMessage>(work, connection, message);
 }
 
 export function setTimer(work: Work, name: string, afterMs: number): void {

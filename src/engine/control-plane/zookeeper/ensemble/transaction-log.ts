@@ -25,7 +25,7 @@ import {
   OWNER,
   update,
   type AwaitedFlush,
-  type FlushThen,
+  type FlushContinuation,
   type LogFile,
   type TransactionLog,
   type Work,
@@ -39,7 +39,7 @@ import { replayTransaction } from './znode-tree.ts';
  */
 export const COMMITTED_LOG_COUNT = 501;
 
-const LOG_FLUSHED: FlushThen = { type: 'logFlushed' };
+const LOG_FLUSHED: FlushContinuation = { type: 'logFlushed' };
 
 /** Returns whether the log is fully flushed, including truncations and snapshots. */
 export function isLogFlushed(log: TransactionLog): boolean {
@@ -47,7 +47,7 @@ export function isLogFlushed(log: TransactionLog): boolean {
 }
 
 /** Returns whether the log accepts appends. A truncation or snapshot must be flushed first. */
-export function takesTransactions(log: TransactionLog): boolean {
+export function acceptsAppends(log: TransactionLog): boolean {
   return log.flushedZxid !== NOT_FLUSHED;
 }
 
@@ -70,14 +70,14 @@ export function transactionAfter(log: TransactionLog, zxid: Zxid): ZabTransactio
 
 /** Appends a transaction and starts a flush unless one is in progress. `logFlushed` signals its completion. */
 export function logTransaction(work: Work, transaction: ZabTransaction): void {
-  assert(takesTransactions(work.state.log), 'a log whose beginning is on the device');
+  assert(acceptsAppends(work.state.log), 'a log whose beginning is on the device');
   assert(
     transaction.zxid > work.state.log.lastZxid,
     `a zxid above ${work.state.log.lastZxid}, got ${transaction.zxid}`,
   );
-  forgetOldTransactions(work);
+  evictOldTransactions(work);
   const bytes = encodeLogEntry(transaction);
-  const { path, startBytes } = placeInFile(work, transaction.zxid);
+  const { path, startBytes } = nextWritePosition(work, transaction.zxid);
   work.scope.effects.push({ type: 'append', path, bytes });
   const { log } = work.state;
   const transactions = arrayPush(log.transactions, { transaction, endBytes: startBytes + bytes.length });
@@ -86,7 +86,7 @@ export function logTransaction(work: Work, transaction: ZabTransaction): void {
 }
 
 /** Evicts old committed transactions from memory, about 500 at a time. It retains those needed for DIFF or TRUNC. */
-function forgetOldTransactions(work: Work): void {
+function evictOldTransactions(work: Work): void {
   const { log, committed } = work.state;
   if (log.transactions.length < 2 * COMMITTED_LOG_COUNT) return;
   const dropped = indexAfter(log.transactions, committed.lastZxid) - COMMITTED_LOG_COUNT;
@@ -106,7 +106,7 @@ function forgetOldTransactions(work: Work): void {
 }
 
 /** Returns the file and position for the next transaction, rolling or padding the file if needed. */
-function placeInFile(work: Work, zxid: Zxid): { readonly path: string; readonly startBytes: number } {
+function nextWritePosition(work: Work, zxid: Zxid): { readonly path: string; readonly startBytes: number } {
   const { log } = work.state;
   const last = log.files[log.files.length - 1];
   const startsFile = last === undefined || (log.beginsFile && isLogFlushed(log));
@@ -173,7 +173,7 @@ export function onLogFlushFailed(work: Work, awaited: AwaitedFlush): void {
 }
 
 /** Requests a flush of `path` with the continuation `then`, and returns the operation id. */
-function awaitFlush(work: Work, path: string, then: FlushThen): number {
+function awaitFlush(work: Work, path: string, then: FlushContinuation): number {
   const { nextOperation, awaiting, phaseCount, log } = work.state;
   work.scope.effects.push({ type: 'flush', owner: OWNER, operation: nextOperation, path });
   update(work, {
@@ -183,7 +183,7 @@ function awaitFlush(work: Work, path: string, then: FlushThen): number {
   return nextOperation;
 }
 
-const ACCEPTED_EPOCH: FlushThen = { type: 'epochAccepted' };
+const ACCEPTED_EPOCH: FlushContinuation = { type: 'epochAccepted' };
 
 /** Persists the accepted epoch, below which no leader is followed. The continuation is `epochAccepted`. */
 export function writeAcceptedEpoch(work: Work, epoch: number): void {
@@ -208,7 +208,7 @@ export function writeCurrentEpoch(work: Work, epoch: number): void {
 export function replaceAtomically(
   work: Work,
   path: string,
-  content: { readonly bytes: Uint8Array; readonly then: FlushThen },
+  content: { readonly bytes: Uint8Array; readonly then: FlushContinuation },
 ): number {
   work.scope.effects.push({ type: 'replace', path: `${path}.tmp`, bytes: content.bytes });
   const operation = awaitFlush(work, `${path}.tmp`, content.then);
@@ -223,7 +223,7 @@ export function replaceAtomically(
 export function truncateLog(work: Work, zxid: Zxid): boolean {
   const { log, committed } = work.state;
   if (zxid < committed.lastZxid) return false;
-  cutAfter(work, indexAfter(log.transactions, zxid));
+  truncateToCount(work, indexAfter(log.transactions, zxid));
   update(work, { tree: committed });
   catchUpTree(work);
   startFlush(work);
@@ -231,22 +231,24 @@ export function truncateLog(work: Work, zxid: Zxid): boolean {
 }
 
 /** Truncates the log to its first `retainedCount` in-memory transactions. The next transaction starts a new file. */
-export function cutAfter(work: Work, kept: number): void {
+export function truncateToCount(work: Work, retainedCount: number): void {
   const { log } = work.state;
   const files: LogFile[] = [];
   for (const [i, file] of log.files.entries()) {
     const end = log.files[i + 1]?.from ?? log.transactions.length;
-    if (kept >= end) files.push(file);
-    else if (kept <= file.from && file.from > 0) work.scope.effects.push({ type: 'delete', path: file.path });
+    if (retainedCount >= end) files.push(file);
+    else if (retainedCount <= file.from && file.from > 0) work.scope.effects.push({ type: 'delete', path: file.path });
     else {
       const sizeBytes =
-        kept === file.from ? file.fromBytes : (arrayGet(log.transactions, kept - 1)?.endBytes ?? file.fromBytes);
+        retainedCount === file.from
+          ? file.fromBytes
+          : (arrayGet(log.transactions, retainedCount - 1)?.endBytes ?? file.fromBytes);
       work.scope.effects.push({ type: 'resize', path: file.path, sizeBytes });
       files.push({ ...file, sizeBytes });
     }
   }
-  const transactions = arrayTruncate(log.transactions, kept);
-  const lastZxid = arrayGet(transactions, kept - 1)?.transaction.zxid ?? log.windowZxid;
+  const transactions = arrayTruncate(log.transactions, retainedCount);
+  const lastZxid = arrayGet(transactions, retainedCount - 1)?.transaction.zxid ?? log.windowZxid;
   update(work, {
     log: { ...log, files, transactions, lastZxid, beginsFile: true, flushedZxid: NOT_FLUSHED, flushOperation: null },
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ask, link, newEnsemble, run, told, type Ensemble } from './ensemble.test-support.ts';
+import { sendCall, link, newEnsemble, run, told, type Ensemble } from './ensemble.test-support.ts';
 
 const create = (path: string) => ({ op: 'create', path, data: '', ephemeral: false, sequential: false }) as const;
 const remove = (path: string) => ({ op: 'delete', path, version: -1 }) as const;
@@ -18,11 +18,11 @@ function watched(
 ): string[] {
   const ensemble = newEnsemble(3, 2);
   run(ensemble, 3);
-  ask(ensemble, 'c2', 'before', [create('/p'), create('/p/a'), create('/p/b')]);
+  sendCall(ensemble, 'c2', 'before', [create('/p'), create('/p/a'), create('/p/b')]);
   run(ensemble, 1);
-  ask(ensemble, 'c1', 'watch', watches);
+  sendCall(ensemble, 'c1', 'watch', watches);
   run(ensemble, 1);
-  ask(ensemble, 'c2', 'act', acts);
+  sendCall(ensemble, 'c2', 'act', acts);
   run(ensemble, 1);
   return fired(ensemble, 'c1');
 }
@@ -65,9 +65,9 @@ test.each([
 test('fires each missed watch once on reconnect, except for a znode that was created and deleted meanwhile', () => {
   const ensemble = newEnsemble(3, 2);
   run(ensemble, 3);
-  ask(ensemble, 'c1', 'make', [create('/a'), create('/b'), create('/quiet')]);
+  sendCall(ensemble, 'c1', 'make', [create('/a'), create('/b'), create('/quiet')]);
   run(ensemble, 1);
-  ask(ensemble, 'c1', 'watch', [
+  sendCall(ensemble, 'c1', 'watch', [
     watchOf('getData', '/a'),
     watchOf('getData', '/b'),
     watchOf('getChildren', '/quiet'),
@@ -78,13 +78,20 @@ test('fires each missed watch once on reconnect, except for a znode that was cre
   for (const host of SERVERS) link(ensemble, 'c1', host, true);
   // This is long enough to drop the connection but not to expire the session.
   run(ensemble, 13);
-  ask(ensemble, 'c2', 'act', [set('/a'), set('/a'), remove('/b'), create('/short'), remove('/short'), create('/new')]);
+  sendCall(ensemble, 'c2', 'act', [
+    set('/a'),
+    set('/a'),
+    remove('/b'),
+    create('/short'),
+    remove('/short'),
+    create('/new'),
+  ]);
   run(ensemble, 1);
   expect(fired(ensemble, 'c1')).toEqual([]);
   for (const host of SERVERS) link(ensemble, 'c1', host, false);
   run(ensemble, 8);
   expect(fired(ensemble, 'c1').toSorted()).toEqual(['created /new', 'dataChanged /a', 'deleted /b']);
-  ask(ensemble, 'c2', 'later', [create('/quiet/child')]);
+  sendCall(ensemble, 'c2', 'later', [create('/quiet/child')]);
   run(ensemble, 1);
   expect(fired(ensemble, 'c1').at(-1)).toBe('childrenChanged /quiet');
 });

@@ -2,7 +2,7 @@ import { emptyMap, mapDelete, mapGet, mapKeys, mapSet } from '../../../kernel/pe
 import type { ConnectionId } from '../../../kernel/units.ts';
 import type { WatchEventType, WireOperation, ZkServerMessage } from '../../../protocol/zookeeper-types.ts';
 import { clientOf, putClient } from './client-table.ts';
-import { say, update, type ClientConnection, type Work } from './state.ts';
+import { sendMessage, update, type ClientConnection, type Work } from './state.ts';
 import { parentOf, type TreeChange } from './znode-tree.ts';
 
 /** One-shot watches (WatchManager), local to the server that the client is connected to. */
@@ -26,7 +26,7 @@ export function watch(
 }
 
 /** Removes the watches of a closed connection. */
-export function forgetWatches(work: Work, client: ClientConnection): void {
+export function removeWatches(work: Work, client: ClientConnection): void {
   for (const key of mapKeys(client.watching)) {
     const left = (mapGet(work.state.watches, key) ?? []).filter((other) => other !== client.connection);
     update(work, {
@@ -65,7 +65,7 @@ export function setWatches(
 }
 
 function fire(work: Work, connection: ConnectionId, event: WatchEventType, path: string): void {
-  say<ZkServerMessage>(work, connection, { kind: 'zkWatchEvent', event, path });
+  sendMessage<ZkServerMessage>(work, connection, { kind: 'zkWatchEvent', event, path });
 }
 
 /**
@@ -73,19 +73,20 @@ function fire(work: Work, connection: ConnectionId, event: WatchEventType, path:
  * deletion the znode's own.
  */
 export function fireWatches(work: Work, change: TreeChange): void {
-  const told = take(work, keyOf('data', change.path));
+  const told = takeWatchers(work, keyOf('data', change.path));
   for (const connection of told) fire(work, connection, change.event, change.path);
   if (change.event === 'dataChanged') return;
   // A connection that watches both the data and the children of a deleted znode gets one event.
   if (change.event === 'deleted')
-    for (const connection of take(work, keyOf('child', change.path)))
+    for (const connection of takeWatchers(work, keyOf('child', change.path)))
       if (!told.includes(connection)) fire(work, connection, 'deleted', change.path);
   const parent = parentOf(change.path);
-  for (const connection of take(work, keyOf('child', parent))) fire(work, connection, 'childrenChanged', parent);
+  for (const connection of takeWatchers(work, keyOf('child', parent)))
+    fire(work, connection, 'childrenChanged', parent);
 }
 
 /** Removes and returns the connections that watch a key. */
-function take(work: Work, key: string): readonly ConnectionId[] {
+function takeWatchers(work: Work, key: string): readonly ConnectionId[] {
   const waiting = mapGet(work.state.watches, key);
   if (waiting === undefined) return [];
   update(work, { watches: mapDelete(work.state.watches, key) });

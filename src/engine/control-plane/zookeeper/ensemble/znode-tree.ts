@@ -73,7 +73,7 @@ const OWN_PATHS = ['/', '/zookeeper', CONFIG_PATH, '/zookeeper/quota'];
 export function emptyZnodeTree(): ZnodeTree {
   const withChildren = (path: string, names: readonly string[]): [string, Znode] => [
     path,
-    digested(path, { ...EMPTY, children: mapFrom(names.map((name): [string, true] => [name, true])) }),
+    withDigest(path, { ...EMPTY, children: mapFrom(names.map((name): [string, true] => [name, true])) }),
   ];
   const own = [
     withChildren('/', ['zookeeper']),
@@ -102,7 +102,7 @@ export function withEnsemble(tree: ZnodeTree, data: string, nowMs: number): Znod
  * Returns the znode with its digest recomputed (DigestCalculator). Znodes under `/zookeeper` differ between servers and
  * have none.
  */
-export function digested(path: string, node: Znode): Znode {
+export function withDigest(path: string, node: Znode): Znode {
   if (path.startsWith('/zookeeper/')) return node;
   let crc = addText(addText(CRC_START, path === '/' ? '' : path), node.data);
   crc = addInt64(addInt64(addInt64(crc, node.czxid), node.mzxid), node.pzxid);
@@ -152,12 +152,12 @@ export function childrenOf(node: Znode): readonly string[] {
 }
 
 /** A transaction before its digest is known. */
-export type Undigested = Omit<ZabTransaction, 'digest' | 'xid'>;
+export type TransactionWithoutDigest = Omit<ZabTransaction, 'digest' | 'xid'>;
 
 /** Applies a prepared transaction and returns the new tree and the changes for watches. */
 export function applyTransaction(
   tree: ZnodeTree,
-  transaction: Undigested,
+  transaction: TransactionWithoutDigest,
 ): { readonly tree: ZnodeTree; readonly changes: readonly TreeChange[] } {
   const changes: TreeChange[] = [];
   const applied = applyBody({ ...tree, lastZxid: transaction.zxid }, transaction, { body: transaction.body, changes });
@@ -177,7 +177,7 @@ export function replayTransaction(tree: ZnodeTree, transaction: ZabTransaction):
 
 function applyBody(
   tree: ZnodeTree,
-  transaction: Undigested,
+  transaction: TransactionWithoutDigest,
   part: { body: TransactionBody; changes: TreeChange[] },
 ): ZnodeTree {
   const { body, changes } = part;
@@ -238,14 +238,14 @@ function deletionOf(tree: ZnodeTree, path: string): TreeChange {
 
 /** Adds or replaces a znode and updates the tree digest. */
 function withNode(tree: ZnodeTree, path: string, node: Znode): ZnodeTree {
-  const now = digested(path, node);
+  const now = withDigest(path, node);
   const before = mapGet(tree.nodes, path)?.digest ?? 0;
   return { ...tree, nodes: mapSet(tree.nodes, path, now), digest: tree.digest - before + now.digest };
 }
 
 function createNode(
   tree: ZnodeTree,
-  transaction: Undigested,
+  transaction: TransactionWithoutDigest,
   body: Extract<TransactionBody, { type: 'create' }>,
 ): ZnodeTree {
   const parentPath = parentOf(body.path);

@@ -1,0 +1,82 @@
+import type { Scenario } from '../../engine/world/scenario.ts';
+import type { InputFile } from './dropped-file.ts';
+import { MAX_SCENARIO_CHARS, parseScenarioText } from '../../scenario/format/parse-scenario.ts';
+import { decodeLink } from '../../scenario/links/link.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import type { ImportNote } from '../../kafka-tools/import/import-notes.ts';
+import { importCluster } from '../../kafka-tools/import/imported-scenario.ts';
+import { readToolOutput } from '../../kafka-tools/import/read-tool-output.ts';
+
+/** The result of parsing pasted text or a file that the user wants to open. */
+export type ImportResult =
+  | {
+      readonly ok: true;
+      readonly kind: 'link' | 'scenario' | 'cluster';
+      readonly run: SharedRun;
+      readonly notes: readonly ImportNote[];
+    }
+  | { readonly ok: false; readonly place: ImportErrorLocation | null; readonly reason: string };
+
+/** The location of a parse error: a line or a link character, both one-based, or a scenario field. */
+export type ImportErrorLocation =
+  | { readonly kind: 'line'; readonly line: number }
+  | { readonly kind: 'character'; readonly character: number }
+  | { readonly kind: 'field'; readonly path: string };
+
+/** Parses a link, a scenario or the output of Kafka's tools, detecting the format from the text. */
+export function parseImport(source: string, options: { readonly withProducers: boolean }): ImportResult {
+  const text = source.trim();
+  const link = /^\S*(#\/\d+\/\S*)$/.exec(text)?.[1];
+  if (link !== undefined) {
+    const decoded = decodeLink(link);
+    return decoded.ok
+      ? { ok: true, kind: 'link', run: decoded.run, notes: [] }
+      : {
+          ok: false,
+          place: { kind: 'character', character: decoded.position + 1 + text.indexOf('#/') },
+          reason: decoded.reason,
+        };
+  }
+  if (text.startsWith('{') && !/"(partitions|topics)"\s*:/.test(text.slice(0, 200))) {
+    const parsed = parseScenarioText(source);
+    if (parsed.ok) return { ok: true, kind: 'scenario', run: runOf(parsed.value, 0), notes: [] };
+    return {
+      ok: false,
+      place: parsed.path === '' ? null : { kind: 'field', path: parsed.path },
+      reason: parsed.reason,
+    };
+  }
+  const read = readToolOutput(source);
+  if (!read.ok) return { ok: false, place: { kind: 'line', line: read.line }, reason: read.reason };
+  const imported = importCluster(read.cluster, options);
+  return imported.ok
+    ? { ok: true, kind: 'cluster', run: runOf(imported.scenario, imported.openAtMs * 1000), notes: imported.notes }
+    : { ok: false, place: null, reason: imported.reason };
+}
+
+/** Wraps a scenario as a run. A time of 0 selects the default opening time. */
+function runOf(scenario: Scenario, momentUs: number): SharedRun {
+  return {
+    scenario,
+    seed: scenario.seed,
+    script: 'played',
+    commands: [],
+    momentUs,
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  };
+}
+
+/** Returns a non-Kafka file's text, or null if it is binary or too long to be a scenario. */
+export async function readImportText(file: InputFile): Promise<string | null> {
+  if (file.size > 4 * MAX_SCENARIO_CHARS) return null;
+  try {
+    const text = new TextDecoder('utf-8', { fatal: true }).decode(await file.arrayBuffer());
+    return text.includes('\0') ? null : text;
+  } catch {
+    // The bytes are not text, it is a folder, or the file has been removed.
+    return null;
+  }
+}

@@ -1,0 +1,12 @@
+/** Why a run is unavailable: it was replaced, it never started, or its Worker crashed. */
+export type UnavailableReason = 'replaced' | 'notStarted' | 'died';
+
+/** The error with which `requestRun` rejects. The UI has a message for each reason. */
+export class RunUnavailableError extends Error {
+  readonly reason: UnavailableReason;
+
+  constructor(reason: UnavailableReason) {
+    super(`The run is gone: ${reason}.`);
+    this.reason = reason;
+  }
+}

@@ -1,0 +1,58 @@
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { firstLook } from '../../scenario/built-in/first-look.ts';
+import type { ScenarioTitle } from '../../runtime/api/session.ts';
+
+/** The built-in scenarios. The default one is available immediately and the rest are loaded lazily. */
+export interface ScenarioCatalog {
+  readonly titles: () => readonly ScenarioTitle[];
+  /** Loads the missing scenarios and notifies the caller. When offline, the list stays as it is. */
+  readonly fill: () => void;
+  /**
+   * Passes the named scenario to the callback, synchronously if it is loaded. `own` provides a scenario that is not
+   * built in. A newer request cancels a pending one.
+   */
+  readonly take: (name: string, own: () => Promise<Scenario>, taken: (scenario: Scenario) => void) => Promise<void>;
+  /** Cancels the pending request. */
+  readonly cancelRequest: () => void;
+}
+
+export function createScenarioCatalog(load: () => Promise<readonly Scenario[]>, onLoaded: () => void): ScenarioCatalog {
+  let scenarios: readonly Scenario[] = [firstLook];
+  let titles = scenarios.map(titleOf);
+  let requestCount = 0;
+  const find = (name: string): Scenario | undefined => scenarios.find((scenario) => scenario.name === name);
+  const fetch = async (): Promise<void> => {
+    const all = await load();
+    if (all === scenarios) return;
+    scenarios = all;
+    titles = all.map(titleOf);
+    onLoaded();
+  };
+  return {
+    titles: () => titles,
+    fill: () => void fetch().catch(() => undefined),
+    take: async (name, own, taken) => {
+      requestCount += 1;
+      const wish = requestCount;
+      const found = find(name);
+      if (found !== undefined) return taken(found);
+      try {
+        await fetch();
+        const scenario = find(name) ?? (await own());
+        if (wish === requestCount) taken(scenario);
+      } catch (error) {
+        if (wish === requestCount) throw error;
+      }
+    },
+    cancelRequest: () => void (requestCount += 1),
+  };
+}
+
+function titleOf({ name, title, text }: Scenario): ScenarioTitle {
+  return { name, title, opening: { en: openingOf(text?.en), ko: openingOf(text?.ko) } };
+}
+
+/** Returns the first paragraph of a scenario's text. */
+function openingOf(text: string | undefined): string {
+  return text?.split('\n\n')[0] ?? '';
+}

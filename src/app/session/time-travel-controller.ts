@@ -1,0 +1,181 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { EventFilter } from '../../engine/world/markers.ts';
+import type { BranchesStatus, FromViewPort, SeekTarget } from '../../runtime/api/messages.ts';
+import { INITIAL_TIME_STATUS, type BranchId, type TimeStatus } from '../../runtime/api/time.ts';
+
+export interface TimeTravelControllerOptions {
+  /** Requests a time from the history Worker, which responds with `looked`. */
+  readonly look: (at: SeekTarget) => void;
+  /** Suspends the machines at the head. */
+  readonly hold: () => void;
+  /** Releases the machines, optionally restoring the previous playback state. */
+  readonly release: (resumePlayback: boolean) => void;
+  /** Fast-forwards the machines to a time and pauses. The response is `ranPast` if they are already beyond it. */
+  readonly runTo: (atUs: InstantUs) => void;
+  readonly tell: (status: TimeStatus) => void;
+}
+
+type SeekResult = Extract<FromViewPort, { type: 'looked' }>;
+
+/** A past time and the run's trace hash at that time. */
+export interface PastPosition {
+  readonly atUs: InstantUs;
+  readonly hash: string;
+}
+
+/**
+ * Tracks the displayed time, with one seek in flight at a time. A newer seek replaces a queued one, while steps
+ * accumulate.
+ */
+export class TimeTravelController {
+  status: TimeStatus = INITIAL_TIME_STATUS;
+  /** The displayed past time, or null at the head. */
+  past: PastPosition | null = null;
+  private readonly options: TimeTravelControllerOptions;
+  private wishes: SeekTarget[] = [];
+  private asked = false;
+  private resumePlayback = true;
+  private replayUs = 0;
+  /** The target of the latest `reach`, until another request replaces it. */
+  private reachTargetUs: InstantUs | null = null;
+  private leftFrom: 'live' | 'history' = 'live';
+
+  constructor(options: TimeTravelControllerOptions) {
+    this.options = options;
+  }
+
+  seekTo(atUs: InstantUs): void {
+    if (this.leaveLiveMode()) this.queueSeek(atUs);
+  }
+
+  reach(atUs: InstantUs): void {
+    if (!this.leaveLiveMode()) return;
+    this.resumePlayback = false;
+    this.reachTargetUs = atUs;
+    this.queueSeek(atUs);
+  }
+
+  /** Handles the case where the machines were ahead of the history Worker. */
+  ranPast(atUs: InstantUs): void {
+    if (atUs === this.reachTargetUs && this.status.standing === 'live') this.reach(atUs);
+  }
+
+  step(kind: 'previousEvent' | 'nextEvent', of: EventFilter): void {
+    if (!this.leaveLiveMode()) return;
+    this.resumePlayback = false;
+    this.wishes.push({ kind, of });
+    this.sendNextSeek();
+  }
+
+  returnToLive(resumePlayback: boolean): void {
+    if (!this.isInPast()) return;
+    // Otherwise the next replay frame would replace this request.
+    this.stay();
+    this.resumePlayback = resumePlayback;
+    this.reachTargetUs = null;
+    this.wishes = [{ kind: 'edge' }];
+    this.sendNextSeek();
+  }
+
+  /** Starts replaying from `fromUs`, the displayed time. */
+  replayHistory(fromUs: InstantUs): void {
+    if (this.status.standing !== 'history') return;
+    this.replayUs = fromUs;
+    this.reachTargetUs = null;
+    this.tell({ standing: 'replaying' });
+  }
+
+  /** Pauses the replay. */
+  stay(): void {
+    if (this.status.standing === 'replaying') this.tell({ standing: 'history' });
+  }
+
+  /** Advances the replay by one frame's virtual time. */
+  passed(virtualUs: number): void {
+    if (this.status.standing !== 'replaying') return;
+    this.replayUs += virtualUs;
+    this.queueSeek(this.replayUs);
+  }
+
+  looked({ atUs, atHead, headUs, hash, kept }: SeekResult): void {
+    this.asked = false;
+    this.past = atHead ? null : { atUs, hash };
+    if (!this.isInPast()) return;
+    // A replay queues a new seek on every frame.
+    if (atHead && this.status.standing === 'replaying') this.wishes = [];
+    if (atHead && this.wishes.length === 0) {
+      this.options.release(this.resumePlayback);
+      if (this.reachTargetUs !== null) this.options.runTo(this.reachTargetUs);
+      return this.tell({ standing: 'live', headUs, kept });
+    }
+    if (headUs !== this.status.headUs || kept.checkpointCount !== this.status.kept.checkpointCount)
+      this.tell({ headUs, kept });
+    this.sendNextSeek();
+  }
+
+  /** Starts a branch switch, which `travelled` completes. */
+  travel(): void {
+    if (this.status.standing !== 'branching') this.leftFrom = this.status.standing === 'live' ? 'live' : 'history';
+    this.wishes = [];
+    this.tell({ standing: 'branching' });
+  }
+
+  travelled(arrived: boolean): void {
+    if (arrived) this.past = null;
+    this.tell({ standing: arrived ? 'live' : this.leftFrom });
+  }
+
+  branches(branches: BranchesStatus): void {
+    const { comparedWith } = this.status;
+    const isThere = branches.openBranch !== comparedWith && branches.branches.some((one) => one.id === comparedWith);
+    this.tell({ ...branches, comparedWith: isThere ? comparedWith : null });
+  }
+
+  compares(comparedWith: BranchId | null): void {
+    this.tell({ comparedWith });
+  }
+
+  /** Resets the state for another run. */
+  forget(): void {
+    this.past = null;
+    this.wishes = [];
+    this.asked = false;
+    if (this.status === INITIAL_TIME_STATUS) return;
+    this.status = INITIAL_TIME_STATUS;
+    this.options.tell(this.status);
+  }
+
+  private tell(change: Partial<TimeStatus>): void {
+    this.status = { ...this.status, ...change };
+    this.options.tell(this.status);
+  }
+
+  private isInPast(): boolean {
+    return this.status.standing === 'history' || this.status.standing === 'replaying';
+  }
+
+  /** Leaves live mode. Returns false during a branch switch. */
+  private leaveLiveMode(): boolean {
+    const { standing } = this.status;
+    if (standing === 'branching') return false;
+    this.reachTargetUs = null;
+    if (standing === 'live') {
+      this.options.hold();
+      this.resumePlayback = true;
+    }
+    if (standing !== 'history') this.tell({ standing: 'history' });
+    return true;
+  }
+
+  private queueSeek(atUs: InstantUs): void {
+    this.wishes = [{ kind: 'moment', atUs }];
+    this.sendNextSeek();
+  }
+
+  private sendNextSeek(): void {
+    const target = this.asked ? undefined : this.wishes.shift();
+    if (target === undefined) return;
+    this.asked = true;
+    this.options.look(target);
+  }
+}

@@ -1,0 +1,30 @@
+import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
+import type { Session } from '../../runtime/api/session.ts';
+import type { PlaygroundStore } from '../store/playground-store.ts';
+import { branchOf, toSharedUiState } from './shared-ui-state.ts';
+import { validateFork, type SharedRun } from '../../scenario/links/shared-run.ts';
+
+/** Returns the run up to the displayed time, with its branch and UI state, for a link. */
+export async function requestCurrentRun({
+  session,
+  store,
+}: {
+  readonly session: Session;
+  readonly store: PlaygroundStore;
+}): Promise<SharedRun> {
+  const state = store.getState();
+  const look = toSharedUiState(state);
+  const ownBranch = branchOf(state.time);
+  const run = await session.requestRun();
+  const branch = ownBranch ?? run.branch;
+  // The branch does not exist before its fork.
+  return { ...omitScriptedCommands(run), look, branch: validateFork(branch, run.momentUs) === null ? branch : null };
+}
+
+/** Omits the commands if they are exactly the scenario's own. */
+export function omitScriptedCommands(run: SharedRun): SharedRun {
+  const own = commandsOfRun({ ...run, script: 'played', commands: [] });
+  return run.script === 'replaced' && JSON.stringify(run.commands) === JSON.stringify(own)
+    ? { ...run, script: 'played', commands: [] }
+    : run;
+}

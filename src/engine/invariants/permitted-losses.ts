@@ -1,0 +1,151 @@
+import type { TraceRecord } from '../machine/contract.ts';
+import { cleanedBelow } from './cleaned-below.ts';
+import { partitionKey, type CheckerState, type LeaderAckState } from './invariant.ts';
+import { currentTopicName } from './topic-identities.ts';
+import { batchAt, firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+
+type Part = { readonly topic: string; readonly partition: number };
+type EventOf<Type> = Extract<TraceRecord['event'], { readonly type: Type }>;
+
+/**
+ * Counts acks=1 records that a later leader lacks. This breaks no guarantee and relaxes no invariant, so they are
+ * tracked separately from losses, and both are shown to the user. It must run before the shadow logs are updated,
+ * because it saves the batches that they drop.
+ */
+export function trackPermittedLosses(checkerState: CheckerState, record: TraceRecord): void {
+  const { event } = record;
+  switch (event.type) {
+    case 'BecameLeader':
+      return onLeader(checkerState, event, record);
+    case 'RecordsAcknowledged':
+      return event.acks === 1 ? onAcknowledged(checkerState, event, record) : undefined;
+    case 'LogTruncated':
+      return saveTruncatedBatches(checkerState, event, event.to);
+    case 'LogRecovered':
+      return saveTruncatedBatches(checkerState, event, event.logEndOffset);
+    case 'ReplicaStopped':
+      return event.deleted ? saveTruncatedBatches(checkerState, event, 0) : undefined;
+    case 'TopicDeletionQueued':
+      return removeTopic(checkerState, event.topic);
+    default:
+      return;
+  }
+}
+
+function onLeader(checkerState: CheckerState, event: EventOf<'BecameLeader'>, record: TraceRecord): void {
+  const { brokerId: leader, leaderEpoch } = event;
+  const key = partitionKey(event);
+  const before: LeaderAckState = checkerState.leaderAcks.get(key) ?? {
+    leader,
+    leaderEpoch: 0,
+    leaderships: new Map(),
+    kept: new Set(),
+    cutOff: new Map(),
+  };
+  if (!before.leaderships.has(leaderEpoch))
+    before.leaderships.set(leaderEpoch, { leader, startOffset: event.logEndOffset });
+  if (leaderEpoch < before.leaderEpoch) return;
+  checkerState.leaderAcks.set(key, { ...before, leader, leaderEpoch });
+  const log = shadowLog(checkerState.logs, leader, event.topic, event.partition);
+  const from = cleanedBelow(checkerState, key);
+  let [recordCount, fromOffset] = [0, Infinity];
+  for (const batch of before.kept) {
+    if (batch.baseOffset < from || batchAt(log, batch.baseOffset)?.crc === batch.crc) continue;
+    before.kept.delete(batch);
+    fromOffset = Math.min(fromOffset, batch.baseOffset);
+    recordCount += sizeOf(batch);
+  }
+  if (recordCount > 0) checkerState.permittedLosses.push({ at: record.id, partition: key, fromOffset, recordCount });
+}
+
+function onAcknowledged(
+  checkerState: CheckerState,
+  original: EventOf<'RecordsAcknowledged'>,
+  record: TraceRecord,
+): void {
+  // An acknowledgement that precedes the commit can be misattributed to an earlier topic with the same name, so use the
+  // current one.
+  const topic = currentTopicName(checkerState, original.topic);
+  const event = topic === original.topic ? original : { ...original, topic };
+  const known = checkerState.leaderAcks.get(partitionKey(event));
+  const batch = known === undefined ? null : takeAcknowledged(checkerState, known, event);
+  if (known === undefined || batch === null) return;
+  if (isMissing(checkerState, { part: event, known }, batch))
+    checkerState.permittedLosses.push({
+      at: record.id,
+      partition: partitionKey(event),
+      fromOffset: batch.baseOffset,
+      recordCount: sizeOf(batch),
+    });
+  else known.kept.add(batch);
+}
+
+/**
+ * Finds the not yet acknowledged batch that the responding broker wrote as leader. The broker may since have written
+ * another at that offset.
+ */
+function takeAcknowledged(
+  checkerState: CheckerState,
+  known: LeaderAckState,
+  event: EventOf<'RecordsAcknowledged'>,
+): ShadowBatch | null {
+  const { nodeId, baseOffset, sentCrc } = event;
+  const inLog = batchAt(shadowLog(checkerState.logs, nodeId, event.topic, event.partition), baseOffset);
+  if (inLog?.baseOffset === baseOffset && inLog.sentCrc === sentCrc && isOpen(known, inLog, nodeId)) return inLog;
+  const name = truncatedBatchKey(nodeId, event);
+  const cut = known.cutOff.get(name) ?? null;
+  known.cutOff.delete(name);
+  return cut;
+}
+
+function truncatedBatchKey(
+  brokerId: number,
+  { baseOffset, sentCrc }: Pick<ShadowBatch, 'baseOffset' | 'sentCrc'>,
+): string {
+  return `${brokerId} ${baseOffset} ${sentCrc}`;
+}
+
+/**
+ * Returns whether the leader lacks a batch. In a compacted or deleted range, the batch counts as missing if a later
+ * leader's epoch began before it.
+ */
+function isMissing(
+  checkerState: CheckerState,
+  { part, known }: { readonly part: Part; readonly known: LeaderAckState },
+  batch: ShadowBatch,
+): boolean {
+  const there = batchAt(shadowLog(checkerState.logs, known.leader, part.topic, part.partition), batch.baseOffset);
+  if (there?.crc === batch.crc) return false;
+  if (batch.baseOffset >= cleanedBelow(checkerState, partitionKey(part))) return true;
+  if (there?.leaderEpoch === batch.leaderEpoch) return false;
+  return Array.from(known.leaderships).some(
+    ([leaderEpoch, { startOffset }]) => leaderEpoch > batch.leaderEpoch && startOffset <= batch.baseOffset,
+  );
+}
+
+function saveTruncatedBatches(
+  checkerState: CheckerState,
+  replica: Part & { readonly brokerId: number },
+  endOffset: number,
+): void {
+  const known = checkerState.leaderAcks.get(partitionKey(replica));
+  if (known === undefined) return;
+  const { brokerId, topic, partition } = replica;
+  const log = shadowLog(checkerState.logs, brokerId, topic, partition);
+  for (const batch of log.slice(firstWithin(log, endOffset)))
+    if (isOpen(known, batch, brokerId)) known.cutOff.set(truncatedBatchKey(brokerId, batch), batch);
+}
+
+/** Stops tracking a deleted topic, whose records do not count as lost. */
+function removeTopic({ leaderAcks }: CheckerState, topic: string): void {
+  for (const key of leaderAcks.keys()) if (key.slice(0, key.lastIndexOf('-')) === topic) leaderAcks.delete(key);
+}
+
+/** Returns whether this broker may still acknowledge a batch. */
+function isOpen({ leaderships, kept }: LeaderAckState, batch: ShadowBatch, brokerId: number): boolean {
+  return leaderships.get(batch.leaderEpoch)?.leader === brokerId && !kept.has(batch);
+}
+
+function sizeOf({ baseOffset, endOffset }: ShadowBatch): number {
+  return endOffset - baseOffset;
+}

@@ -1,0 +1,206 @@
+import type { ClientTrace, ClientTransaction } from '../client/trace.ts';
+import type { TraceRecord } from '../machine/contract.ts';
+import { mayBeRewritten } from './client-view.ts';
+import { partitionKey, type CheckerState } from './invariant.ts';
+import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
+
+type Outcome = 'COMMIT' | 'ABORT';
+
+/** A transaction as its application sees it. */
+interface Transaction {
+  readonly client: string;
+  readonly producerId: number;
+  /** The entries are keyed by partition. */
+  readonly shares: Map<string, PartitionWrites>;
+  /** The value of a record that failed in this transaction, or null. */
+  failed: string | null;
+  /** The outcome reported to the application, or else that of the first marker. */
+  outcome: Outcome | null;
+}
+
+/** The acknowledged records of one transaction in one partition. */
+interface PartitionWrites {
+  readonly transaction: Transaction;
+  readonly firstOffset: number;
+  recordCount: number;
+}
+
+/** The checker's state for comparing the logs with the applications' transactions. */
+export interface AtomicityState {
+  /** The open transactions by client. */
+  readonly open: Map<string, Transaction>;
+  /** The acknowledged records whose marker is not committed yet, by partition. */
+  readonly unended: Map<string, PartitionWrites[]>;
+  /** The end offset of the last appended marker until it is committed, by partition. */
+  readonly markerEnds: Map<string, number>;
+  /** The time at which each client first had each topic's metadata. */
+  readonly knownSinceUs: Map<string, number>;
+  /**
+   * Whether a `__transaction_state` leader lost committed records, so that a coordinator may decide a transaction
+   * again.
+   */
+  hasLostDecisions: boolean;
+}
+
+export function newAtomicityState(): AtomicityState {
+  return {
+    open: new Map(),
+    unended: new Map(),
+    markerEnds: new Map(),
+    knownSinceUs: new Map(),
+    hasLostDecisions: false,
+  };
+}
+
+/**
+ * Checks atomicity and returns the violation, or null. A transaction with a failed record never commits, its markers
+ * agree with each other and with the application, and a commit marker covers exactly its acknowledged records.
+ */
+export function checkAtomicity(
+  atomicity: AtomicityState,
+  { event, id, host }: TraceRecord,
+  checkerState: CheckerState,
+): string | null {
+  switch (event.type) {
+    case 'ProcessStarting':
+      atomicity.open.delete(host);
+      return null;
+    case 'ProducerReplaced':
+      atomicity.open.delete(event.client);
+      return null;
+    case 'MetadataUpdated':
+      for (const { topic } of event.partitions)
+        if (!atomicity.knownSinceUs.has(`${event.client} ${topic}`))
+          atomicity.knownSinceUs.set(`${event.client} ${topic}`, id.atUs);
+      return null;
+    case 'TransactionBegun':
+      atomicity.open.set(event.client, {
+        client: event.client,
+        producerId: event.producerId,
+        shares: new Map(),
+        failed: null,
+        outcome: null,
+      });
+      return null;
+    case 'RecordsAcknowledged':
+      onAcknowledged(atomicity, event);
+      return null;
+    case 'RecordsFailed':
+      onFailed(atomicity, event, id.atUs);
+      return null;
+    case 'TransactionCommitted':
+      return onEnded(atomicity, event, 'COMMIT');
+    case 'TransactionAborted':
+      return onEnded(atomicity, event, 'ABORT');
+    case 'BecameLeader':
+      if (
+        event.topic === '__transaction_state' &&
+        event.logEndOffset < (checkerState.highWatermarks.get(partitionKey(event)) ?? 0)
+      )
+        atomicity.hasLostDecisions = true;
+      return null;
+    case 'RecordsAppended':
+      if (event.role === 'leader' && event.producer !== null && event.producer.marker !== null)
+        atomicity.markerEnds.set(partitionKey(event), event.logEndOffset);
+      return null;
+    case 'HighWatermarkAdvanced':
+      return atomicity.markerEnds.size > 0 && event.role === 'leader'
+        ? onMarkersCommitted(atomicity, event, checkerState)
+        : null;
+    default:
+      return null;
+  }
+}
+
+function onAcknowledged(atomicity: AtomicityState, event: Extract<ClientTrace, { type: 'RecordsAcknowledged' }>): void {
+  const transaction = atomicity.open.get(event.client);
+  if (transaction === undefined) return;
+  const key = partitionKey(event);
+  const known = transaction.shares.get(key);
+  if (known !== undefined) {
+    known.recordCount += event.recordCount;
+    return;
+  }
+  const share = { transaction, firstOffset: event.baseOffset, recordCount: event.recordCount };
+  transaction.shares.set(key, share);
+  atomicity.unended.set(key, [...(atomicity.unended.get(key) ?? []), share]);
+}
+
+/**
+ * Records a failed send(), unless it was called after the commit began. The trace lacks the call time, so a send() that
+ * fails just as its topic's metadata arrives is assumed to have been called earlier.
+ */
+function onFailed(
+  atomicity: AtomicityState,
+  event: Extract<ClientTrace, { type: 'RecordsFailed' }>,
+  atUs: number,
+): void {
+  const transaction = atomicity.open.get(event.client);
+  const cameTooLate =
+    event.error === 'IllegalStateException' && atomicity.knownSinceUs.get(`${event.client} ${event.topic}`) !== atUs;
+  if (transaction !== undefined && !cameTooLate) transaction.failed ??= event.values[0] ?? '';
+}
+
+function onEnded(atomicity: AtomicityState, { client }: ClientTransaction, outcome: Outcome): string | null {
+  const transaction = atomicity.open.get(client);
+  if (transaction === undefined) return null;
+  atomicity.open.delete(client);
+  if (outcome === 'COMMIT' && transaction.failed !== null)
+    return `${client} committed a transaction without its record ${transaction.failed}`;
+  return agrees(atomicity, transaction, outcome)
+    ? null
+    : `${client} was told of the ${outcome} of a transaction whose markers say otherwise`;
+}
+
+/** Returns whether an outcome matches the first one recorded for the transaction. */
+function agrees(atomicity: AtomicityState, transaction: Transaction, outcome: Outcome): boolean {
+  transaction.outcome ??= outcome;
+  return transaction.outcome === outcome || atomicity.hasLostDecisions;
+}
+
+function onMarkersCommitted(
+  atomicity: AtomicityState,
+  part: { readonly topic: string; readonly partition: number },
+  checkerState: CheckerState,
+): string | null {
+  const key = partitionKey(part);
+  const log = checkerState.committed.get(key) ?? [];
+  if ((log.at(-1)?.endOffset ?? 0) < (atomicity.markerEnds.get(key) ?? Infinity)) return null;
+  atomicity.markerEnds.delete(key);
+  const shares = mayBeRewritten(checkerState, part) ? [] : (atomicity.unended.get(key) ?? []);
+  const unended: PartitionWrites[] = [];
+  atomicity.unended.set(key, unended);
+  let wrong: string | null = null;
+  for (const share of shares) {
+    const { transaction, firstOffset, recordCount } = share;
+    const logged = loggedAround(log, share);
+    const what = `the transaction of ${transaction.client} at offset ${firstOffset} of ${key}`;
+    if (logged === null) unended.push(share);
+    else if (!agrees(atomicity, transaction, logged.outcome))
+      wrong ??= `${what} has a marker of ${logged.outcome}, and ended otherwise`;
+    else if (logged.outcome === 'COMMIT' && logged.recordCount !== recordCount && !atomicity.hasLostDecisions)
+      wrong ??= `${what} is committed with ${logged.recordCount} records, and ${recordCount} were acknowledged`;
+  }
+  return wrong;
+}
+
+/** Returns the transaction in the log between two markers of its producer, or null if it has not ended. */
+function loggedAround(
+  log: readonly ShadowBatch[],
+  { transaction, firstOffset }: PartitionWrites,
+): { readonly outcome: Outcome; readonly recordCount: number } | null {
+  const markerAt = (i: number): Outcome | null => {
+    const producer = log[i]?.producer;
+    return producer?.producerId === transaction.producerId ? producer.marker : null;
+  };
+  let first = firstWithin(log, firstOffset);
+  while (first > 0 && markerAt(first - 1) === null) first--;
+  let recordCount = 0;
+  for (let i = first; i < log.length; i++) {
+    const outcome = markerAt(i);
+    if (outcome !== null) return { outcome, recordCount };
+    const batch = log[i] as ShadowBatch;
+    if (batch.producer?.producerId === transaction.producerId) recordCount += batch.endOffset - batch.baseOffset;
+  }
+  return null;
+}

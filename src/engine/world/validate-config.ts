@@ -1,0 +1,60 @@
+import { duplicateLogDir, resolveLogDirs } from '../broker/contract/log-dirs.ts';
+import { producerConflict } from '../client/producer/producer-settings.ts';
+import { brokerConflict, validateConfigValues, type ConfigError } from '../configs/broker-conflicts.ts';
+import type { ConfigTexts } from '../configs/config-def.ts';
+import { configNumber, CONSUMER_DEFAULTS } from '../client/shared/client-configs.ts';
+import { CONFIG_TABLES } from '../configs/config-tables.ts';
+
+/** A program whose configs are validated at startup. */
+export type ConfiguredProgram = 'broker' | 'producer' | 'consumer';
+
+/** These configs come from the cluster's broker list, so a shared value would be silently ignored. */
+const PER_BROKER_CONFIGS = [
+  'broker.id',
+  'node.id',
+  'broker.rack',
+  'listeners',
+  'advertised.listeners',
+  'zookeeper.connect',
+];
+
+/**
+ * Returns the config name and Kafka's ConfigException message if a program would not start, and otherwise null. `base`
+ * supplies the underlying configs. As in Kafka, unknown names are accepted.
+ */
+export function validateProgramConfigs(
+  program: ConfiguredProgram,
+  explicit: ConfigTexts,
+  base: ConfigTexts = {},
+): ConfigError | null {
+  const invalid = validateConfigValues(CONFIG_TABLES[program], explicit);
+  if (invalid !== null) return invalid;
+  if (program === 'producer') return producerConflict(explicit, base);
+  if (program === 'consumer') return consumerConflict({ ...base, ...explicit });
+  if (program !== 'broker') return null;
+  const perBroker = PER_BROKER_CONFIGS.find((name) => explicit[name] !== undefined);
+  if (perBroker !== undefined)
+    return {
+      name: perBroker,
+      reason: `${perBroker} is told by the cluster's machines, not by a config for all brokers`,
+    };
+  const texts = { ...base, ...explicit };
+  return brokerConflict(texts) ?? logDirConflict(texts);
+}
+
+/**
+ * Returns the conflicts that ConsumerConfig and Heartbeat reject among individually valid configs. `Simplified:`
+ * `enable.auto.commit=true` without a group is accepted and ignored.
+ */
+function consumerConflict(texts: ConfigTexts): ConfigError | null {
+  const value = (name: string): number => configNumber(texts, CONSUMER_DEFAULTS, name);
+  if (value('heartbeat.interval.ms') >= value('session.timeout.ms'))
+    return { name: 'heartbeat.interval.ms', reason: 'Heartbeat must be set lower than the session timeout' };
+  return null;
+}
+
+/** Returns the error for a duplicate log dir (LogManager.createAndValidateLogDirs). */
+function logDirConflict(texts: ConfigTexts): ConfigError | null {
+  const reason = duplicateLogDir(resolveLogDirs(texts));
+  return reason === null ? null : { name: 'log.dirs', reason };
+}

@@ -1,0 +1,38 @@
+import { memoize } from './memoize.ts';
+import type { BrokerView, PartitionKey, PartitionView, ReplicaView } from './view.ts';
+
+/** Indexes a view's partitions by key. The index is cached per array. */
+export const partitionsByKey = memoize(
+  (partitions: readonly PartitionView[]): ReadonlyMap<PartitionKey, PartitionView> => byKey(partitions),
+);
+
+/**
+ * Caches each replica's index in its broker's list. The list is recreated on every append, but its order rarely
+ * changes.
+ */
+const cachedIndexes = new Map<number, ReadonlyMap<PartitionKey, number>>();
+
+const indexesIn = memoize(
+  (replicas: readonly ReplicaView[]): ReadonlyMap<PartitionKey, number> =>
+    new Map(replicas.map(({ key }, i) => [key, i])),
+);
+
+/** Returns a broker's replica of a partition, or undefined if the broker or the replica does not exist. */
+export function replicaOn(
+  broker: Pick<BrokerView, 'brokerId' | 'replicas'> | undefined,
+  key: PartitionKey,
+): ReplicaView | undefined {
+  if (broker === undefined) return undefined;
+  const likely = broker.replicas[cachedIndexes.get(broker.brokerId)?.get(key) ?? 0];
+  if (likely?.key === key) return likely;
+  const places = indexesIn(broker.replicas);
+  cachedIndexes.set(broker.brokerId, places);
+  const at = places.get(key);
+  return at === undefined ? undefined : broker.replicas[at];
+}
+
+function byKey<Row extends { readonly key: PartitionKey }>(rows: readonly Row[]): ReadonlyMap<PartitionKey, Row> {
+  const found = new Map<PartitionKey, Row>();
+  for (const row of rows) found.set(row.key, row);
+  return found;
+}

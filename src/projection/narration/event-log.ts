@@ -1,0 +1,82 @@
+import type { TraceRecord } from '../../engine/machine/contract.ts';
+import type { IssuedCommand } from '../../engine/world/world-state.ts';
+import type { ElectionEvent, EventView } from '../view.ts';
+
+/** A leaderless period shorter than this is too brief for the user to read about. */
+const BRIEF_LEADERLESS_US = 5_000_000;
+
+/** Returns the event list with a trace record added. Simultaneous events from one user action are merged into one. */
+export function appendToEventLog(
+  events: readonly EventView[],
+  record: TraceRecord,
+  commands: readonly IssuedCommand[],
+): readonly EventView[] {
+  const { atUs } = record.id;
+  const cables = mergedLinkEvent(record, commands);
+  if (cables !== null)
+    return events.some(
+      (told) => told.event.type === cables.event.type && told.atUs === atUs && told.host === cables.host,
+    )
+      ? events
+      : [...events, { id: events.length, atUs, ...cables }];
+  if (record.event.type === 'LeaderElected')
+    return [
+      ...events,
+      { id: events.length, atUs, host: record.host, event: withRemovalEpoch(events, record.event, atUs) },
+    ];
+  if (!isReloadEvent(record, commands))
+    return [...events, { id: events.length, atUs, host: record.host, event: record.event }];
+  const lostBytes = record.event.type === 'PoweredOff' ? record.event.lostBytes : 0;
+  const at = events.findLastIndex((told) => told.event.type === 'SiteReloaded' && told.atUs === atUs);
+  const before = events[at]?.event;
+  if (before?.type !== 'SiteReloaded')
+    return [...events, { id: events.length, atUs, host: record.host, event: { type: 'SiteReloaded', lostBytes } }];
+  return lostBytes === 0
+    ? events
+    : events.map((told, i) =>
+        i === at ? { ...told, event: { ...before, lostBytes: before.lostBytes + lostBytes } } : told,
+      );
+}
+
+/**
+ * Adds the epoch of a recent leader removal to an election, so that no epoch seems to be skipped. A new controller
+ * removes a failed leader before it elects (KafkaController.onControllerFailover).
+ */
+function withRemovalEpoch(events: readonly EventView[], elected: ElectionEvent, atUs: number): ElectionEvent {
+  const { topic, partition } = elected;
+  const found = events.findLast(
+    ({ atUs: thenUs, event }) =>
+      thenUs < atUs - BRIEF_LEADERLESS_US ||
+      (event.type === 'LeaderElected' && event.topic === topic && event.partition === partition),
+  );
+  if (found?.event.type !== 'LeaderElected' || found.atUs < atUs - BRIEF_LEADERLESS_US || found.event.leader >= 0)
+    return elected;
+  return { ...elected, removalEpoch: found.event.leaderEpoch };
+}
+
+function isReloadEvent(record: TraceRecord, commands: readonly IssuedCommand[]): boolean {
+  const { type } = record.event;
+  if (type !== 'PoweredOff' && type !== 'PoweredOn' && type !== 'ProcessStarting') return false;
+  return commands.some((issued) => issued.command.type === 'siteReload' && issued.atUs === record.id.atUs);
+}
+
+/** Returns the merged event if `record` is one of several links of a machine that were cut or healed together. */
+function mergedLinkEvent(
+  { id, host, event }: TraceRecord,
+  commands: readonly IssuedCommand[],
+): Pick<EventView, 'host' | 'event'> | null {
+  if (event.type !== 'LinkCut' && event.type !== 'LinkHealed') return null;
+  const type = event.type === 'LinkCut' ? 'cutLink' : 'healLink';
+  for (const centre of [host, event.to]) {
+    const peers: string[] = [];
+    for (let i = commands.length - 1; i >= 0; i--) {
+      const issued = commands[i];
+      if (issued === undefined || issued.atUs < id.atUs) break;
+      if (issued.atUs === id.atUs && issued.command.type === type && issued.command.from === centre)
+        peers.unshift(issued.command.to);
+    }
+    if (peers.length > 1)
+      return { host: centre, event: { type: event.type === 'LinkCut' ? 'LinksCut' : 'LinksHealed', peers } };
+  }
+  return null;
+}

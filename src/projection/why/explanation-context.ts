@@ -1,0 +1,103 @@
+import type { PermittedLoss } from '../../engine/invariants/invariant.ts';
+import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { causesOf, type CausedStep, type Causes, type Replay } from '../../engine/world/causes.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { messageOf } from '../messages.ts';
+import type { MessageView, PartitionKey, View } from '../view.ts';
+import type { WhyFact, WhyStep } from './why-view.ts';
+
+/**
+ * The inputs of an explanation: the world at the time of the question, the events so far, and a way to replay a time
+ * range.
+ */
+export interface ExplanationContext {
+  readonly world: World;
+  readonly view: View;
+  /** The trace records behind `View.events`, from the start of the run, in order. */
+  readonly told: readonly TraceRecord[];
+  /** Acknowledged records that the invariant checker found to be lost. */
+  readonly lost: readonly PermittedLoss[];
+  /** The causal graph that ends at the current time. */
+  readonly recent: Causes;
+  /** Replays a time range and returns the world at its end. */
+  readonly replay: (...stretch: Parameters<Replay>) => World;
+}
+
+export function newExplanationContext(
+  facts: Pick<ExplanationContext, 'world' | 'view' | 'told' | 'lost' | 'replay'>,
+): ExplanationContext {
+  return { ...facts, recent: causesOf(facts.replay, facts.world.nowUs) };
+}
+
+/** Returns a causal graph that covers an event. For an old event it uses a replay that ends at that event. */
+export function causesOfEvent({ recent, replay, world }: ExplanationContext, atUs: InstantUs): Causes {
+  return world.nowUs - atUs <= NEAR_US ? recent : causesOf(replay, atUs + 1);
+}
+
+const NEAR_US = 4_000_000;
+
+type EventOf<Type extends TraceRecord['event']['type']> = Extract<TraceRecord['event'], { readonly type: Type }>;
+export type RecordOf<Type extends TraceRecord['event']['type']> = TraceRecord & { readonly event: EventOf<Type> };
+
+/** Returns the latest matching event of a type before `beforeUs`. */
+export function findLastEvent<Type extends TraceRecord['event']['type']>(
+  told: readonly TraceRecord[],
+  type: Type,
+  matches: (event: EventOf<Type>, record: TraceRecord) => boolean,
+  beforeUs: InstantUs = Infinity,
+): RecordOf<Type> | null {
+  for (let i = told.length - 1; i >= 0; i--) {
+    const record = told[i] as TraceRecord;
+    if (record.id.atUs < beforeUs && record.event.type === type && matches(record.event as EventOf<Type>, record))
+      return record as RecordOf<Type>;
+  }
+  return null;
+}
+
+/** Returns the key of the partition that an event concerns, or null. */
+export function keyOf(event: object): PartitionKey | null {
+  return 'topic' in event && 'partition' in event ? `${String(event.topic)}-${String(event.partition)}` : null;
+}
+
+/** Creates an explanation step that reports an event. */
+export function eventStep({ id, host, event }: TraceRecord, message: MessageView | null = null): WhyStep {
+  return { fact: { type: 'event', host, event }, event: id, host, key: keyOf(event), message };
+}
+
+/** The machine and partition that a fact concerns, and the event or simulation step that caused it. */
+export interface FactSource {
+  readonly host: string | null;
+  readonly key: PartitionKey | null;
+  /** Null if the cause is too far back. The latest event of the machine or partition is then used instead. */
+  readonly by: CausedStep | TraceRecord | null;
+}
+
+/** Creates an explanation step that reports a fact about the engine's state. */
+export function factStep(context: ExplanationContext, fact: WhyFact, { host, key, by }: FactSource): WhyStep {
+  const source =
+    by ??
+    context.told.findLast((record) => (host === null ? keyOf(record.event) === key : record.host === host)) ??
+    null;
+  return {
+    fact,
+    event: source?.id ?? null,
+    host,
+    key,
+    message: source === null || 'event' in source ? null : handledMessage(context, source),
+  };
+}
+
+/** Returns the message that a step handled, if it came from another machine. */
+export function handledMessage({ world }: ExplanationContext, { input }: CausedStep): MessageView | null {
+  if (input.type !== 'packet' || input.packet.message === null || input.packet.from === input.packet.to) return null;
+  return messageOf(world, input.packet, input.packet.message, false);
+}
+
+export function rankOf({ world }: ExplanationContext, host: string): MachineRank {
+  return world.surroundings.hosts.indexOf(host);
+}
+
+export function hostOfBroker({ view }: Pick<ExplanationContext, 'view'>, brokerId: number): string | null {
+  return view.brokers.find((broker) => broker.brokerId === brokerId)?.host ?? null;
+}

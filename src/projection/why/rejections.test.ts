@@ -1,0 +1,209 @@
+import { describe, expect, test } from 'vitest';
+import type { Command } from '../../engine/world/command.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { uncleanElection } from '../../lessons/course/commits/unclean-election.ts';
+import { lessonOf } from '../../lessons/course/course.ts';
+import { scenarioOf } from '../../lessons/lesson-run.ts';
+import { addABroker } from '../../scenario/built-in/add-a-broker.ts';
+import { beforeLeaderEpochs } from '../../scenario/built-in/before-leader-epochs.ts';
+import { duplicatesAndIdempotence } from '../../scenario/built-in/duplicates-and-idempotence.ts';
+import { zombieController } from '../../scenario/built-in/zombie-controller.ts';
+import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
+import { plainText, type Language } from '../narration/sentence.ts';
+import { formatFact } from './format-why.ts';
+import { servers } from '../../testing/servers.ts';
+
+function lessonRun(
+  id: string,
+  commands: readonly (readonly [number, Command])[],
+  cluster: Partial<Scenario['cluster']> = {},
+): WhyRun {
+  const lesson = lessonOf(id);
+  if (lesson === undefined) throw new Error(`no lesson ${id}`);
+  const scenario = scenarioOf(lesson);
+  return createWhyRun({
+    ...scenario,
+    cluster: { ...scenario.cluster, ...cluster },
+    commands: commands.map(([atS, command]) => ({ atMs: atS * 1000, command })),
+  });
+}
+
+/** Returns the sentences that explain the latest rejection with this error. */
+function why(run: WhyRun, error: string, language: Language = 'en'): readonly string[] {
+  const { steps } = run.askEvent('RequestRefused', { error });
+  for (const { event } of steps) expect(event !== null && run.hasStep(event)).toBe(true);
+  return steps.map(({ fact }) => plainText(formatFact(servers, language, fact)).replaceAll('\u00a0', ' '));
+}
+
+const OUT_OF_ORDER = 'OUT_OF_ORDER_SEQUENCE_NUMBER';
+
+describe('OUT_OF_ORDER_SEQUENCE_NUMBER', () => {
+  test('is explained by the rejection of the previous batch', () => {
+    const run = createWhyRun(duplicatesAndIdempotence);
+    run.playTo(79_000);
+    expect(why(run, OUT_OF_ORDER)).toEqual([
+      'Broker 1 takes the batches of careful only in their order, and an earlier one was missing in its log.',
+      'Broker 1 had refused an earlier batch: NOT_ENOUGH_REPLICAS.',
+      'Only 2 replicas are in sync, and min.insync.replicas asks for 3.',
+      'Broker 3 was killed (SIGKILL).',
+    ]);
+    expect(why(run, OUT_OF_ORDER, 'ko').slice(0, 2)).toEqual([
+      '브로커 1은 careful의 배치를 순서대로만 받는데, 앞선 배치가 로그에 없었습니다.',
+      '브로커 1이 앞선 배치를 거절했습니다: NOT_ENOUGH_REPLICAS.',
+    ]);
+  });
+
+  test('is explained by a previous batch sent to a former leader', () => {
+    const run = createWhyRun(addABroker);
+    run.playTo(65_000);
+    const answer = why(run, OUT_OF_ORDER);
+    expect([answer[1], answer.at(-1)]).toEqual([
+      'Broker 2 had refused an earlier batch: NOT_LEADER_OR_FOLLOWER.',
+      'Somebody moved the replicas of orders-1.',
+    ]);
+  });
+
+  test('is explained by a previous batch lost with the page cache', () => {
+    const run = lessonRun('page-cache', [
+      [36, { type: 'powerOff', machine: 'b1' }],
+      [37, { type: 'start', machine: 'b1' }],
+    ]);
+    run.playTo(46_000);
+    expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
+      'Broker 1 had written it, and had lost it since.',
+      'Broker 1 lost power.',
+    ]);
+  });
+
+  test('is explained by a previous batch lost in an unclean election', () => {
+    const run = lessonRun(uncleanElection.id, [
+      [30, { type: 'stopProcess', machine: 'b2' }],
+      [40, { type: 'killProcess', machine: 'b1' }],
+      [41, { type: 'start', machine: 'b2' }],
+      [54, { type: 'electLeaders', electionType: 'UNCLEAN', topic: 'orders', partition: 0 }],
+    ]);
+    run.playTo(59_000);
+    expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
+      'Broker 1 had written it, but broker 2 had no copy.',
+      'The controller made broker 2 the leader of orders-0, in epoch 3, by an unclean election.',
+      'Somebody asked for an unclean election.',
+    ]);
+    expect(why(run, OUT_OF_ORDER, 'ko')[1]).toBe('그 배치는 브로커 1이 썼지만, 브로커 2에는 사본이 없었습니다.');
+  });
+});
+
+describe('UNKNOWN_TOPIC_OR_PARTITION', () => {
+  test('is explained by a broker restart before UpdateMetadata, as are the out-of-order batches that follow', () => {
+    const run = lessonRun('page-cache', [
+      [23.5, { type: 'killProcess', machine: 'b1' }],
+      [24.5, { type: 'start', machine: 'b1' }],
+    ]);
+    run.playTo(32_000);
+    const unknown = [
+      'Broker 1 had not yet heard of orders-0 from the controller (UpdateMetadata).',
+      'A broker starts without metadata: it keeps them in memory only.',
+      'Broker 1 was started.',
+      'Broker 1 was killed (SIGKILL).',
+    ];
+    expect(why(run, 'UNKNOWN_TOPIC_OR_PARTITION')).toEqual(unknown);
+    expect(why(run, 'UNKNOWN_TOPIC_OR_PARTITION', 'ko').slice(0, 2)).toEqual([
+      '브로커 1은 컨트롤러에게서 아직 orders-0의 메타데이터를 받지 못했습니다(UpdateMetadata).',
+      '브로커는 메타데이터를 메모리에만 두므로, 시작할 때는 아무것도 모릅니다.',
+    ]);
+    expect(why(run, OUT_OF_ORDER).slice(1)).toEqual([
+      'Broker 1 had refused an earlier batch: UNKNOWN_TOPIC_OR_PARTITION.',
+      ...unknown,
+    ]);
+  });
+
+  test('is explained by the deletion of the topic', () => {
+    const run = lessonRun('page-cache', [[24, { type: 'deleteTopic', topic: 'orders' }]]);
+    run.playTo(30_000);
+    const answer = why(run, 'UNKNOWN_TOPIC_OR_PARTITION');
+    expect([answer[0], answer.at(-1)]).toEqual([
+      'Broker 1 knew no partition orders-0.',
+      'Somebody deleted topic orders.',
+    ]);
+  });
+});
+
+describe('a paused controller', () => {
+  const run = createWhyRun(zombieController);
+
+  test("causes UNKNOWN_TOPIC_ID on a new topic's leader that never received UpdateMetadata", () => {
+    run.playTo(32_000);
+    const answer = why(run, 'UNKNOWN_TOPIC_ID');
+    expect(answer[0]).toBe('Broker 2 had not yet heard of payments-0 from the controller (UpdateMetadata).');
+    expect(answer.slice(-2)).toEqual([
+      'Somebody created topic payments.',
+      'Broker 1 was stopped where it stood (SIGSTOP).',
+    ]);
+  });
+
+  test('causes REQUEST_TIMED_OUT when it resumes as a deposed leader without followers', () => {
+    run.playTo(53_000);
+    const answer = why(run, 'REQUEST_TIMED_OUT');
+    expect([answer[1], answer.at(-1)]).toEqual([
+      'Broker 1 had not heard that broker 2 had taken its place as the leader.',
+      'Broker 1 was stopped where it stood (SIGSTOP).',
+    ]);
+  });
+});
+
+test('explains OFFSET_OUT_OF_RANGE for an offset that only the previous leader had', () => {
+  const run = createWhyRun(beforeLeaderEpochs);
+  run.playTo(53_000);
+  const answer = why(run, 'OFFSET_OUT_OF_RANGE');
+  expect(answer.slice(0, 2)).toEqual([
+    'consumer-1 asked for offset 2, and the log of broker 2 ended at 1.',
+    'The controller made broker 2 the leader of payments-0, in epoch 2.',
+  ]);
+  expect(why(run, 'OFFSET_OUT_OF_RANGE', 'ko')[0]).toBe(
+    'consumer-1은 오프셋 2를 요청했지만, 브로커 2의 로그는 1에서 끝났습니다.',
+  );
+});
+
+test('blames the fault that stopped a follower while that follower is restarting', () => {
+  const run = lessonRun('disk-full', [[30, { type: 'fillDisk', machine: 'b3' }]]);
+  run.playTo(42_000);
+  expect(why(run, 'REQUEST_TIMED_OUT').at(-1)).toBe('The disk of broker 3 was full.');
+  expect(why(run, 'UNKNOWN_LEADER_EPOCH')).toContain('The disk of broker 3 was full.');
+});
+
+describe('two brokers that fail and restart at the same time', () => {
+  const both = (atS: number, type: 'start' | 'powerOff'): readonly (readonly [number, Command])[] => [
+    [atS, { type, machine: 'b2' }],
+    [atS, { type, machine: 'b3' }],
+  ];
+  const last = (run: WhyRun, ...asked: Parameters<WhyRun['askEvent']>): string => {
+    const fact = run.askEvent(...asked).steps.at(-1)?.fact;
+    return fact === undefined ? '' : plainText(formatFact(servers, 'en', fact));
+  };
+  const lastOfReplica = (run: WhyRun, brokerId: number): string => {
+    const fact = run.ask({ kind: 'replica', key: 'orders-0', brokerId }).steps.at(-1)?.fact;
+    return fact === undefined ? '' : plainText(formatFact(servers, 'en', fact));
+  };
+
+  test.each([1, 3] as const)(
+    "explains each broker's ISR removal and return by its own events, with %i ZooKeeper servers",
+    (zookeeperServers) => {
+      const run = lessonRun('three-replicas', [...both(30, 'powerOff'), ...both(50, 'start')], { zookeeperServers });
+      run.playTo(45_000);
+      expect([2, 3].map((brokerId) => lastOfReplica(run, brokerId))).toEqual([
+        'Broker 2 lost power.',
+        'Broker 3 lost power.',
+      ]);
+      run.playTo(66_000);
+      for (const brokerId of [2, 3]) {
+        expect(lastOfReplica(run, brokerId)).toBe(`Broker ${brokerId} was started.`);
+        expect(last(run, 'LogRecovered', { brokerId })).toBe(`Broker ${brokerId} was started.`);
+        const started = run
+          .view()
+          .events.findLast(({ host, event }) => host === `b${brokerId}` && event.type === 'ProcessStarting');
+        expect(run.ask({ kind: 'event', id: started?.id ?? -1 }).steps.map(({ fact }) => fact)).toEqual([
+          { type: 'command', command: { type: 'start', machine: `b${brokerId}` } },
+        ]);
+      }
+    },
+  );
+});

@@ -1,4 +1,0 @@
-/** Returns whether a scenario or its commands mention zstd. A run cannot use zstd otherwise. */
-export function namesZstd(...given: readonly unknown[]): boolean {
-  return /zstd/i.test(JSON.stringify(given));
-}

@@ -1,0 +1,86 @@
+import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { matches } from '../../scenario/claims/values.ts';
+import type { EvaluationContext } from './evaluation-context.ts';
+import type { ExpressionFunction } from './functions.ts';
+import { parseEventPattern } from './pattern.ts';
+import { isList, type Scalar, type Value } from './value.ts';
+
+/** Expression functions for the events since the lesson opened. */
+export const EVENT_FUNCTIONS = {
+  now: { least: 0, most: 0, read: ({ view, openedUs }) => secondsBetween(openedUs, view.nowUs) },
+  count: { least: 1, most: 1, pattern: 1, read: (evidence, [event]) => eventsOf(evidence, event).length },
+  first: {
+    least: 2,
+    most: 2,
+    pattern: 1,
+    read: (evidence, [event, field]) => fieldOf(eventsOf(evidence, event).at(0), field),
+  },
+  latest: {
+    least: 2,
+    most: 2,
+    pattern: 1,
+    read: (evidence, [event, field]) => fieldOf(eventsOf(evidence, event).at(-1), field),
+  },
+  sum: {
+    least: 2,
+    most: 2,
+    pattern: 1,
+    read: (evidence, [event, field]) =>
+      eventsOf(evidence, event).reduce((sum, record) => sum + Number(fieldOf(record, field) ?? 0), 0),
+  },
+  since: {
+    least: 1,
+    most: 1,
+    pattern: 1,
+    read: (evidence, [event]) => {
+      const last = eventsOf(evidence, event).at(-1);
+      return last === undefined ? null : secondsBetween(last.id.atUs, evidence.view.nowUs);
+    },
+  },
+  quiet: {
+    least: 1,
+    most: 1,
+    pattern: 1,
+    read: (evidence, [event]) =>
+      secondsBetween(eventsOf(evidence, event).at(-1)?.id.atUs ?? evidence.openedUs, evidence.view.nowUs),
+  },
+  seconds: {
+    least: 2,
+    most: 2,
+    pattern: 2,
+    read: (evidence, [event, next]) => {
+      const from = eventsOf(evidence, event).at(0)?.id.atUs;
+      const to =
+        from === undefined ? undefined : eventsOf(evidence, next).find((record) => record.id.atUs >= from)?.id.atUs;
+      return from === undefined || to === undefined ? null : secondsBetween(from, to);
+    },
+  },
+  milliseconds: {
+    least: 2,
+    most: 2,
+    pattern: 2,
+    read: (evidence, [event, next]) => {
+      const from = eventsOf(evidence, event).at(-1)?.id.atUs;
+      const to = eventsOf(evidence, next).at(-1)?.id.atUs;
+      return from === undefined || to === undefined || to < from ? null : Math.round((to - from) / 1000);
+    },
+  },
+} satisfies Readonly<Record<string, ExpressionFunction>>;
+
+function eventsOf(evidence: EvaluationContext, source: Scalar | readonly Scalar[] | undefined): readonly TraceRecord[] {
+  const pattern = parseEventPattern(String(source));
+  if (typeof pattern === 'string') throw new Error(pattern);
+  return evidence.happened(pattern.event).filter((record) => matches(record, pattern));
+}
+
+function fieldOf(record: TraceRecord | undefined, field: Scalar | readonly Scalar[] | undefined): Value {
+  const fields: Readonly<Record<string, unknown>> = record === undefined ? {} : { host: record.host, ...record.event };
+  const value = fields[String(field)];
+  if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return value;
+  return Array.isArray(value) && isList(value) ? value : null;
+}
+
+/** Returns the interval in seconds, rounded to one decimal place. */
+function secondsBetween(fromUs: number, toUs: number): number {
+  return Math.round((toUs - fromUs) / 100_000) / 10;
+}

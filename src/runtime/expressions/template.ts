@@ -1,0 +1,45 @@
+import { withParticle } from '../../projection/narration/particles.ts';
+import type { Language } from '../../projection/narration/sentence.ts';
+import { parseExpression } from './expression.ts';
+import { isList, type Scalar, type Value } from './value.ts';
+
+/** Returns the expressions between braces in a template, in order. */
+export function expressionsIn(text: string): readonly string[] {
+  return Array.from(text.matchAll(BRACES), (match) => match[1] ?? '');
+}
+
+const BRACES = /\{([^{}]*)\}/g;
+const WITH_PARTICLE = /\{([^{}]*)\}(\([가-힣]+\)[가-힣])?/g;
+
+/** Validates the braces and expressions in a template. Returns an error message or null. */
+export function validateTemplate(text: string): string | null {
+  if (/[{}]/.test(text.replace(BRACES, ''))) return 'has a brace that stands alone';
+  for (const source of expressionsIn(text)) {
+    const parsed = parseExpression(source);
+    if (!parsed.ok) return parsed.reason;
+  }
+  return null;
+}
+
+/** Replaces the expressions in a template with their values. */
+export function renderTemplate(text: string, language: Language, read: (expression: string) => Value): string {
+  return text.replace(WITH_PARTICLE, (_, source: string, particle: string | undefined) => {
+    const formatted = formatValue(read(source), language);
+    return particle === undefined ? formatted : withParticle(formatted, particle);
+  });
+}
+
+const UNKNOWN = '–';
+
+function formatValue(value: Value, language: Language): string {
+  if (value === null) return UNKNOWN;
+  if (!isList(value)) return formatScalar(value);
+  const words = value.map(formatScalar);
+  if (language === 'ko' || words.length < 2) return words.length === 0 ? UNKNOWN : words.join(', ');
+  return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
+}
+
+/** Formats a scalar. Numbers have no thousands separators, because they are usually offsets or ids. */
+function formatScalar(value: Scalar): string {
+  return typeof value === 'number' ? String(Math.round(value * 1000) / 1000) : String(value);
+}

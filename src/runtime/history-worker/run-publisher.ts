@@ -1,0 +1,217 @@
+import { matchesFilter, isStop } from '../../engine/world/markers.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import { traceHash } from '../../engine/world/world.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { estimateCheckpointBytes, longestGapUs } from '../history/checkpoints.ts';
+import type { BranchHistory } from '../history/branch-history.ts';
+import type { HistoryObserver } from '../workers/history.ts';
+import type { Port } from '../workers/messages.ts';
+import { withAdminMessagesOnly } from '../../projection/messages.ts';
+import { SAMPLE_US } from '../../projection/metrics/recorder.ts';
+import type { EventView, MessagesWatch, View } from '../../projection/view.ts';
+import { ComparedBranchRunner } from '../history/compared-branch.ts';
+import type { FromViewPort, SeekTarget, ToViewPort } from '../api/messages.ts';
+import { WatchedReadings } from '../expressions/readings.ts';
+import { RecordedRun } from '../history/recorded-run.ts';
+import { BranchView, ViewDiffer } from '../history/branch-view.ts';
+import { watchedPanels, type WatchedPanels } from './watched-panels.ts';
+
+/** Publishes a run to the page: the view at the head or at a past time, the open panels and the compared branch. */
+export class RunPublisher implements HistoryObserver {
+  readonly samples = { everyUs: SAMPLE_US, take: (world: World): void => this.open().recorded.sample(world) };
+  private readonly port: Port<FromViewPort, ToViewPort>;
+  private readonly panels: WatchedPanels;
+  private readonly recordings = new WeakMap<BranchHistory, RecordedRun>();
+  private shown: BranchView | null = null;
+  /**
+   * The previously displayed branch. It is retained until the new branch advances, because the switch may be temporary.
+   */
+  private left: BranchView | null = null;
+  private readonly told = new ViewDiffer();
+  private course: readonly EventView[] | null = null;
+  private companion: ComparedBranchRunner | null = null;
+  private readings: WatchedReadings | null = null;
+  private messages: MessagesWatch = 'all';
+  private wanted = false;
+  private news = false;
+  private isFirst = true;
+
+  constructor(port: Port<FromViewPort, ToViewPort>) {
+    this.port = port;
+    this.panels = watchedPanels(
+      (message) => port.post(message),
+      () => this.open().written(),
+      { again: () => this.open().line.again(), because: (sent) => this.open().because(sent) },
+    );
+    port.onMessage((message) => this.take(message));
+  }
+
+  opened(line: BranchHistory, from: BranchHistory | null, shownUs: InstantUs = 0): void {
+    const shared = from === null ? null : (this.recordings.get(from) ?? null);
+    const recorded = this.recordings.get(line) ?? new RecordedRun(line, shared, shownUs);
+    this.recordings.set(line, recorded);
+    recorded.sentCounts.tellAnew();
+    const back = this.left?.line === line ? this.left : null;
+    this.left = this.shown;
+    this.shown = back ?? new BranchView(line, recorded);
+    this.course = null;
+    this.panels.forget();
+  }
+
+  traced(record: TraceRecord): void {
+    const { recorded, line } = this.open();
+    recorded.traced(record, line.world);
+  }
+
+  sent(world: World, packets: readonly Packet[]): void {
+    this.open().recorded.sent(world, packets);
+  }
+
+  advanced(): void {
+    this.left = null;
+    this.news = true;
+    this.publishChanges();
+  }
+
+  failed(): void {
+    this.advanced();
+  }
+
+  compared(line: BranchHistory | null, upcoming: ComparedBranchRunner['upcoming']): void {
+    const recorded = line === null ? undefined : this.recordings.get(line);
+    this.companion =
+      line === null || recorded === undefined ? null : new ComparedBranchRunner(line, recorded, upcoming);
+    // Clear the previous comparison, because the first delta of the new one does not remove stale entries.
+    this.port.post({ type: 'compared', compared: null });
+    this.publishComparedBranch();
+  }
+
+  private open(): BranchView {
+    if (this.shown === null) throw new Error('no run is open');
+    return this.shown;
+  }
+
+  private take(message: ToViewPort): void {
+    const { shown } = this;
+    switch (message.type) {
+      case 'want':
+        this.wanted = true;
+        if (shown?.recorded.catchUp() === true) this.news = true;
+        if (shown?.recorded.catchUpMetrics() === true) {
+          this.panels.resetSamples();
+          this.panels.show(shown.world());
+        }
+        this.requestPolling();
+        this.publishChanges();
+        return shown?.recorded.pack();
+      case 'look':
+        return shown === null ? undefined : this.look(shown, message.at);
+      case 'watchMessages':
+        return this.watchMessages(message.which);
+      case 'askWhy':
+        return this.port.post({
+          type: 'whyAnswered',
+          request: message.request,
+          answer: shown?.explain(message.question) ?? null,
+        });
+      case 'watchReadings':
+        this.readings = message.watch === null ? null : new WatchedReadings(message.watch);
+        return shown === null || this.readings === null ? undefined : this.read(shown, shown.project());
+      default:
+        this.panels.take(message, shown?.world() ?? null);
+        return this.requestPolling();
+    }
+  }
+
+  private watchMessages(which: MessagesWatch): void {
+    if (which === this.messages) return;
+    this.messages = which;
+    // Messages that are no longer wanted are removed by the next view.
+    if (which === 'all' && this.shown !== null && !this.isFirst) this.show(this.shown);
+  }
+
+  /** Notifies the page of pending catch-up work, because an idle page does not poll. */
+  private requestPolling(): void {
+    if (this.shown?.recorded.hasCaughtUp() === false) this.port.post({ type: 'readingOn' });
+  }
+
+  private publishChanges(): void {
+    if (!this.wanted || !this.news || this.shown === null) return;
+    this.wanted = false;
+    this.news = false;
+    if (this.shown.seekUs !== null) this.publishEventHistory(this.shown);
+    else this.show(this.shown);
+    this.isFirst = false;
+  }
+
+  private show(shown: BranchView): void {
+    this.panels.show(shown.world());
+    const view = shown.project();
+    this.tell(shown, view);
+    this.read(shown, view);
+    this.publishComparedBranch();
+  }
+
+  private tell({ recorded }: BranchView, view: View): void {
+    const delta = this.told.next(this.messages === 'all' ? view : withAdminMessagesOnly(view));
+    this.port.post({ type: 'delta', delta, sent: recorded.sentCounts.news() });
+  }
+
+  private read(shown: BranchView, view: View): void {
+    const readings = this.readings?.next(shown, view) ?? null;
+    if (readings !== null) this.port.post({ type: 'readings', readings });
+  }
+
+  private publishComparedBranch(): void {
+    if (this.companion === null || this.shown === null) return;
+    const delta = this.companion.showAt(this.shown.world().nowUs);
+    this.port.post({ type: 'compared', compared: { delta } });
+  }
+
+  private publishEventHistory({ recorded: { events } }: BranchView): void {
+    if (this.course !== events) this.port.post({ type: 'course', events });
+    this.course = events;
+  }
+
+  private look(shown: BranchView, at: SeekTarget): void {
+    const { line } = shown;
+    shown.lookAt(resolveSeekTarget(at, shown.seekUs ?? line.world.nowUs, shown.recorded.events));
+    if (shown.seekUs === null) this.course = null;
+    else this.publishEventHistory(shown);
+    this.panels.resetSamples();
+    this.show(shown);
+    const { moments } = line;
+    const kept = {
+      checkpointCount: moments.kept.length,
+      bytes: estimateCheckpointBytes(moments),
+      longestGapUs: longestGapUs(moments),
+    };
+    const world = shown.world();
+    this.port.post({
+      type: 'looked',
+      atUs: world.nowUs,
+      atHead: shown.seekUs === null,
+      headUs: line.world.nowUs,
+      hash: traceHash(world),
+      kept,
+    });
+  }
+}
+
+function resolveSeekTarget(at: SeekTarget, nowUs: InstantUs, events: readonly EventView[]): InstantUs {
+  switch (at.kind) {
+    case 'moment':
+      return at.atUs;
+    case 'edge':
+      return Infinity;
+    case 'previousEvent': {
+      const event = events.findLast((one) => one.atUs + 1 < nowUs && isStop(one) && matchesFilter(one, at.of));
+      return event === undefined ? 0 : event.atUs + 1;
+    }
+    case 'nextEvent': {
+      const event = events.find((one) => one.atUs + 1 > nowUs && isStop(one) && matchesFilter(one, at.of));
+      return event === undefined ? Infinity : event.atUs + 1;
+    }
+  }
+}

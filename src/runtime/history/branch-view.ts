@@ -1,0 +1,97 @@
+import type { PermittedLoss, Loss } from '../../engine/invariants/invariant.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import type { BranchHistory } from './branch-history.ts';
+import { diffViews } from '../../projection/diff-view.ts';
+import { projectView } from '../../projection/cluster/project.ts';
+import { EMPTY_VIEW, type View, type ViewDelta } from '../../projection/view.ts';
+import type { SentMessage } from '../../projection/flow/recording.ts';
+import { explain } from '../../projection/why/explain.ts';
+import { explainMessage } from '../../projection/why/message-rule.ts';
+import { newExplanationContext, type ExplanationContext } from '../../projection/why/explanation-context.ts';
+import type { WhyAnswer, WhyQuestion, WhyStep } from '../../projection/why/why-view.ts';
+import type { Recorded, RecordedRun } from './recorded-run.ts';
+
+/** A branch as it is displayed, either at its head or at a past time. */
+export class BranchView {
+  readonly line: BranchHistory;
+  readonly recorded: RecordedRun;
+  /** The displayed time, or null for the head. */
+  seekUs: InstantUs | null = null;
+
+  constructor(line: BranchHistory, recorded: RecordedRun) {
+    this.line = line;
+    this.recorded = recorded;
+  }
+
+  lookAt(atUs: InstantUs): void {
+    this.seekUs = atUs >= this.line.world.nowUs ? null : Math.max(0, Math.floor(atUs));
+    if (this.seekUs !== null) return;
+    this.line.clearSeekCache();
+    this.recorded.clearPastCache();
+  }
+
+  world(): World {
+    return this.seekUs === null ? this.line.world : this.line.worldAt(this.seekUs);
+  }
+
+  written(): Recorded {
+    return this.seekUs === null ? this.recorded.atHead() : this.recorded.before(this.seekUs);
+  }
+
+  losses(): readonly Loss[] {
+    return this.recorded.losses().filter((loss) => loss.at.atUs < this.world().nowUs);
+  }
+
+  project(): View {
+    const { events, violations } = this.written();
+    const world = this.world();
+    return projectView({
+      world,
+      checkerState: {
+        violations: violations.slice(),
+        losses: this.losses().slice(),
+        permittedLosses: this.permittedLosses(),
+      },
+      events,
+    });
+  }
+
+  explain(question: WhyQuestion): WhyAnswer | null {
+    return explain(this.inquiry(), question);
+  }
+
+  /** Returns the causal chain that led to a message. */
+  because({ id }: SentMessage): readonly WhyStep[] {
+    return explainMessage(this.inquiry(), id)?.steps ?? [];
+  }
+
+  private permittedLosses(): PermittedLoss[] {
+    const { nowUs } = this.world();
+    return this.recorded.permittedLosses().filter(({ at }) => at.atUs < nowUs);
+  }
+
+  private inquiry(): ExplanationContext {
+    const world = this.world();
+    const told = this.recorded.visibleRecordsBefore(world.nowUs);
+    const lost = [...this.losses(), ...this.permittedLosses()];
+    return newExplanationContext({
+      world,
+      view: this.project(),
+      told,
+      lost,
+      replay: (...stretch) => this.line.replay(...stretch),
+    });
+  }
+}
+
+/** Remembers the last view sent to the page and computes the delta to the next one. */
+export class ViewDiffer {
+  private view: View = EMPTY_VIEW;
+
+  next(projected: View): ViewDelta {
+    const delta = diffViews(this.view, projected);
+    this.view = projected;
+    return delta;
+  }
+}

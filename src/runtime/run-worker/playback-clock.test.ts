@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest';
+import { PlaybackClock } from './playback-clock.ts';
+
+const FRAME_MS = 16;
+
+/** Plays a number of frames on a simulated computer that advances a limited virtual time per frame. */
+async function played(pace: {
+  readonly speed: 1 | 10;
+  readonly mostUs: number;
+  readonly frames: number;
+  readonly hiddenMs?: number;
+}): Promise<PlaybackClock> {
+  let nowUs = 0;
+  const run = new PlaybackClock({
+    nowUs: () => nowUs,
+    advance: async (toUs) => void (nowUs = Math.min(toUs, nowUs + pace.mostUs)),
+    changed: () => undefined,
+    hasStopped: () => false,
+  });
+  run.begin(true);
+  run.setSpeed(pace.speed);
+  for (let frame = 0; frame < pace.frames; frame++) {
+    run.frame(frame * FRAME_MS + (frame > pace.frames / 2 ? (pace.hiddenMs ?? 0) : 0));
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+  return run;
+}
+
+test('reports no reduced speed while the run keeps up', async () => {
+  expect((await played({ speed: 10, mostUs: Infinity, frames: 200 })).reachedSpeed).toBeNull();
+});
+
+test('reports the actual speed until the requested speed changes', async () => {
+  const run = await played({ speed: 10, mostUs: 6 * FRAME_MS * 1000, frames: 200 });
+  expect(run.reachedSpeed).toBe(6);
+  run.setSpeed(5);
+  expect(run.reachedSpeed).toBeNull();
+});
+
+test('does not report reduced speed after the tab was hidden', async () => {
+  expect((await played({ speed: 1, mostUs: Infinity, frames: 200, hiddenMs: 60_000 })).reachedSpeed).toBeNull();
+});
+
+test('fast-forwards in short steps to the exact target, unless paused', async () => {
+  const edges = [0];
+  const nowUs = (): number => edges.at(-1) ?? 0;
+  const run = new PlaybackClock({
+    nowUs,
+    advance: async (toUs) => void edges.push(toUs),
+    changed: () => undefined,
+    hasStopped: () => false,
+  });
+  let wallMs = 0;
+  const frames = async (count: number): Promise<void> => {
+    for (let frame = 0; frame < count; frame++) {
+      run.frame((wallMs += 500));
+      await new Promise((resolve) => setImmediate(resolve));
+    }
+  };
+  run.begin(true);
+  await run.runTo(300_000_001);
+  await frames(40);
+  expect([nowUs(), run.needsFrames]).toEqual([300_000_001, false]);
+  await run.runTo(86_400_000_000);
+  await frames(3);
+  run.play(false);
+  await frames(3);
+  expect(nowUs()).toBe(320_000_001);
+});
+
+test('a throttled frame advances the run in full, and a very long one by 200 ms at most', async () => {
+  let nowUs = 0;
+  const run = new PlaybackClock({
+    nowUs: () => nowUs,
+    advance: async (toUs) => void (nowUs = toUs),
+    changed: () => undefined,
+    hasStopped: () => false,
+  });
+  const after = async (wallMs: number): Promise<number> => {
+    run.frame(wallMs);
+    await new Promise((resolve) => setImmediate(resolve));
+    return nowUs;
+  };
+  run.begin(true);
+  expect([await after(0), await after(120), await after(60_000)]).toEqual([0, 120_000, 320_000]);
+});

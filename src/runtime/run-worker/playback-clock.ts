@@ -1,0 +1,170 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { Speed } from '../api/session.ts';
+
+/** The cap on a frame's duration, for a busy computer or a hidden tab. */
+const MAX_FRAME_MS = 200;
+/** The approximate wall time that a step to the next event takes. */
+const STEP_MS = 1200;
+/** The fast-forward rate limit, which keeps frames short enough to cancel it. */
+const MAX_US_PER_MS = 100_000;
+/** The wall time over which the actual speed is measured. */
+const MEASUREMENT_WINDOW_MS = 1500;
+/** The actual speed is reported only below this fraction of the requested speed. */
+const SLOW_THRESHOLD = 0.8;
+
+export interface PlaybackClockOptions {
+  readonly nowUs: () => InstantUs;
+  readonly advance: (toUs: InstantUs) => Promise<void>;
+  /** Called when the playback status changes. */
+  readonly changed: () => void;
+  /** Called after a failed advance. Returns true if the run has stopped permanently. */
+  readonly hasStopped: () => boolean;
+  /** Returns true while machines are booting. The speed is not measured then. */
+  readonly isStarting?: () => boolean;
+}
+
+/** Converts wall time to virtual time. No other code does this. */
+export class PlaybackClock {
+  playing = false;
+  speed: Speed = 1;
+  /** The actual speed, rounded to one significant digit to avoid flicker, or null while the run keeps up. */
+  reachedSpeed: number | null = null;
+  /** The start of the current measurement interval. */
+  private since: { readonly wallMs: number; readonly nowUs: InstantUs } | null = null;
+  /** Whether the run was playing when the user left live mode. */
+  private wasPlaying = false;
+  private lastWallMs: number | null = null;
+  private advancing: Promise<void> | null = null;
+  private travelling = false;
+  /** Incremented by every action that invalidates a pending search for the next event. */
+  private orders = 0;
+  /** The target and rate of the current step or fast-forward. */
+  private stopAt: { readonly atUs: InstantUs; readonly usPerMs: number } | null = null;
+  private readonly options: PlaybackClockOptions;
+
+  constructor(options: PlaybackClockOptions) {
+    this.options = options;
+  }
+
+  /** Whether a frame would advance the run. */
+  get needsFrames(): boolean {
+    return this.playing || this.stopAt !== null;
+  }
+
+  begin(playing: boolean): void {
+    this.playing = playing;
+    this.lastWallMs = null;
+  }
+
+  play(playing: boolean): void {
+    this.begin(playing);
+    this.stopAt = null;
+    this.orders += 1;
+    this.resetMeasurement();
+    this.options.changed();
+  }
+
+  setSpeed(speed: Speed): void {
+    this.speed = speed;
+    this.resetMeasurement();
+    this.options.changed();
+  }
+
+  hold(): void {
+    this.wasPlaying = this.playing;
+    this.play(false);
+  }
+
+  release(resumePlayback: boolean): void {
+    this.play(resumePlayback && this.wasPlaying);
+  }
+
+  /** Advances to the time that `found` resolves to and pauses there, unless another action intervened. */
+  async stepTo(found: Promise<InstantUs | null>): Promise<void> {
+    const { nowUs } = this.options;
+    const { orders } = this;
+    const atUs = await found;
+    if (atUs === null || orders !== this.orders) return;
+    this.stopAt = { atUs, usPerMs: Math.max(1000 * this.speed, Math.min(MAX_US_PER_MS, (atUs - nowUs()) / STEP_MS)) };
+    this.options.changed();
+  }
+
+  /**
+   * Fast-forwards to `atUs`. Resolves when the advance in progress has finished, which may already have passed the
+   * target.
+   */
+  runTo(atUs: InstantUs): Promise<void> {
+    this.play(false);
+    return this.stepTo(Promise.resolve(this.advancing).then(() => atUs));
+  }
+
+  frame(wallMs: number): void {
+    const frameMs = this.lastWallMs === null ? 0 : wallMs - this.lastWallMs;
+    // Skipped frames do not count while fast-forwarding, so that steps stay short.
+    const elapsedMs = Math.min(this.stopAt === null ? MAX_FRAME_MS : MAX_FRAME_MS / 2, frameMs);
+    this.lastWallMs = wallMs;
+    if (this.playing && !this.travelling) this.measure(wallMs, frameMs);
+    if (!this.isIdle() || !this.needsFrames) return;
+    const aimUs = Math.floor(this.options.nowUs() + elapsedMs * (this.stopAt?.usPerMs ?? 1000 * this.speed));
+    this.advance(Math.min(aimUs, this.stopAt?.atUs ?? Infinity));
+  }
+
+  /** Advances a paused run by one microsecond, so that a command's effect becomes visible. */
+  nudgeIfPaused(): void {
+    if (!this.needsFrames && this.isIdle()) this.advance(this.options.nowUs() + 1);
+  }
+
+  /** Suspends playback during a branch switch. */
+  async travel<T>(work: () => Promise<T>): Promise<T> {
+    this.travelling = true;
+    this.resetMeasurement();
+    this.stopAt = null;
+    this.orders += 1;
+    await this.advancing;
+    return work().finally(() => (this.travelling = false));
+  }
+
+  private resetMeasurement(): void {
+    this.since = null;
+    this.reachedSpeed = null;
+  }
+
+  private measure(wallMs: number, frameMs: number): void {
+    const nowUs = this.options.nowUs();
+    const { since } = this;
+    // A hidden tab gets no frames, which does not mean that the computer is slow.
+    if (since === null || frameMs >= MEASUREMENT_WINDOW_MS || this.options.isStarting?.() === true)
+      this.since = { wallMs, nowUs };
+    else if (wallMs - since.wallMs >= MEASUREMENT_WINDOW_MS) {
+      const speed = (nowUs - since.nowUs) / 1000 / (wallMs - since.wallMs);
+      const reached = speed < SLOW_THRESHOLD * this.speed ? Number(speed.toPrecision(1)) : null;
+      this.since = { wallMs, nowUs };
+      if (reached === this.reachedSpeed) return;
+      this.reachedSpeed = reached;
+      this.options.changed();
+    }
+  }
+
+  private isIdle(): boolean {
+    return this.advancing === null && !this.travelling;
+  }
+
+  private advance(toUs: InstantUs): void {
+    const { advance, nowUs, changed, hasStopped } = this.options;
+    this.advancing = advance(toUs)
+      .then(
+        () => {
+          if (this.stopAt === null || nowUs() < this.stopAt.atUs) return;
+          this.stopAt = null;
+          changed();
+        },
+        () => {
+          // The conductor has already reported the failure. After a storage failure the run continues in memory.
+          if (!hasStopped()) return;
+          this.playing = false;
+          this.stopAt = null;
+        },
+      )
+      .finally(() => (this.advancing = null));
+  }
+}

@@ -1,0 +1,201 @@
+import { assert } from '../../engine/kernel/assert.ts';
+import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
+import type { TraceHashState } from '../../engine/kernel/hash.ts';
+import type { MachineEvent, Topology } from '../../engine/machine/contract.ts';
+import type { RunnerCheckpoint } from '../../engine/machine/runner.ts';
+import type { StorageFailure } from '../storage/contract.ts';
+import type { PoweredOffMachine, FromMachine, MachineStorage, Port, ToMachine } from './messages.ts';
+import { needsDevice } from './needs-device.ts';
+
+/** The parameters that every machine receives at boot. */
+export interface BootParams {
+  readonly seed: number;
+  readonly epochMs: number;
+  readonly surroundings: Topology;
+  readonly usesZstd: boolean;
+  readonly atUs: InstantUs;
+}
+
+export interface MachineWorkerHandleOptions {
+  spawn(host: string, rank: MachineRank): Port<ToMachine, FromMachine>;
+  storageOf(host: string): MachineStorage;
+}
+
+/** A fatal error in a machine Worker. */
+export class MachineFailure extends Error {
+  readonly kind: 'assertion' | 'storage';
+  readonly host: string;
+  readonly problem: StorageFailure['kind'] | null;
+
+  constructor(host: string, failed: Extract<FromMachine, { type: 'failed' }>) {
+    super(failed.message);
+    this.name = 'MachineFailure';
+    this.kind = failed.kind;
+    this.host = host;
+    this.problem = failed.problem;
+  }
+}
+
+type WindowDone = Extract<FromMachine, { type: 'windowDone' }>;
+
+/**
+ * The conductor's handle for one machine: its Worker, its next event time and its queued input. A powered-off machine
+ * has no Worker. Its incoming packets are handled in this thread, and its disk stays in storage until the next start.
+ */
+export class MachineWorkerHandle {
+  readonly rank: MachineRank;
+  readonly host: string;
+  nextUs: InstantUs = Infinity;
+  flushSequence: number;
+  private readonly options: MachineWorkerHandleOptions;
+  private packets: ArrayBuffer[] = [];
+  private events: MachineEvent[] = [];
+  private surroundings: Topology | null = null;
+  private port: Port<ToMachine, FromMachine>;
+  private dark: PoweredOffMachine | null = null;
+  /** The single request in flight. */
+  private asked: { answer(message: FromMachine): void } | null = null;
+  /** Set once the Worker has failed, even if no request was pending. */
+  private failed: Extract<FromMachine, { type: 'failed' }> | null = null;
+
+  constructor(machine: RunnerCheckpoint, options: MachineWorkerHandleOptions) {
+    this.rank = machine.spec.rank;
+    this.host = machine.spec.host;
+    this.flushSequence = machine.state.disk.flushSequence;
+    this.options = options;
+    this.port = this.connect(options.spawn(this.host, this.rank));
+  }
+
+  async boot(
+    checkpoint: RunnerCheckpoint,
+    params: BootParams,
+    storage: MachineStorage = this.options.storageOf(this.host),
+  ): Promise<void> {
+    const booted = await this.ask({ type: 'boot', ...params, checkpoint, storage });
+    assert(booted.type === 'booted', 'a boot to be answered');
+    this.nextUs = booted.nextUs;
+    if (booted.dark !== null) await this.releaseWorker(booted.dark, params);
+  }
+
+  /** Returns whether the Worker is running and can be reused. */
+  isAwake(): boolean {
+    return this.dark === null && this.failed === null;
+  }
+
+  /** Reboots the machine from another checkpoint in the existing Worker. */
+  bootAgain(checkpoint: RunnerCheckpoint, params: BootParams): Promise<void> {
+    this.packets = [];
+    this.events = [];
+    this.surroundings = null;
+    this.flushSequence = checkpoint.state.disk.flushSequence;
+    return this.boot(checkpoint, params);
+  }
+
+  /** Queues a buffer of packets for the next window. */
+  takePackets(buffer: ArrayBuffer, firstArrivalUs: InstantUs): void {
+    this.packets.push(buffer);
+    this.nextUs = Math.min(this.nextUs, firstArrivalUs);
+  }
+
+  /**
+   * Queues a command's event for the next window. A powered-off machine first gets a new Worker if the event needs its
+   * disk.
+   */
+  async takeEvent(event: MachineEvent, params: BootParams): Promise<void> {
+    if (this.dark !== null && needsDevice(event.input)) return this.wake(event, params, this.dark);
+    this.events.push(event);
+    this.nextUs = Math.min(this.nextUs, event.atUs);
+  }
+
+  setTopology(surroundings: Topology): void {
+    this.surroundings = surroundings;
+  }
+
+  async runWindow(endUs: InstantUs, params: BootParams): Promise<WindowDone> {
+    const { packets, events, surroundings } = this;
+    this.packets = [];
+    this.events = [];
+    this.surroundings = null;
+    const answer = await this.ask(
+      { type: 'window', endUs, packets, events, surroundings, usesZstd: params.usesZstd },
+      packets,
+    );
+    assert(answer.type === 'windowDone', 'a window to be answered');
+    this.nextUs = answer.nextUs;
+    if (answer.flushSequence !== null) this.flushSequence = answer.flushSequence;
+    if (answer.dark !== null) await this.releaseWorker(answer.dark, params);
+    return answer;
+  }
+
+  async lanes(): Promise<TraceHashState> {
+    const answer = await this.ask({ type: 'lanes' });
+    assert(answer.type === 'lanes', 'lanes to be answered');
+    return answer.lanes;
+  }
+
+  /** Shuts the Worker down gracefully after it closes its device. */
+  retire(): void {
+    this.port.post({ type: 'close' });
+  }
+
+  /** Terminates the Worker immediately. */
+  terminate(): void {
+    this.asked = null;
+    this.port.close();
+  }
+
+  private async releaseWorker(dark: PoweredOffMachine, params: BootParams): Promise<void> {
+    this.port.close();
+    // Imported lazily, because nothing else in this Worker needs the engine.
+    const { servePoweredOff: serveDark } = await import('./serve-powered-off.ts');
+    this.port = this.connect(serveDark());
+    const booted = await this.ask({
+      type: 'boot',
+      ...params,
+      checkpoint: dark.checkpoint,
+      storage: { kind: 'memory' },
+    });
+    assert(booted.type === 'booted', 'a boot to be answered');
+    this.dark = dark;
+  }
+
+  private async wake(event: MachineEvent, params: BootParams, { hashes }: PoweredOffMachine): Promise<void> {
+    const arrivalUs = this.nextUs;
+    const answer = await this.ask({ type: 'checkpoint', event });
+    assert(answer.type === 'checkpoint', 'a checkpoint to be answered');
+    this.port.close();
+    this.dark = null;
+    this.port = this.connect(this.options.spawn(this.host, this.rank));
+    const kept = this.options.storageOf(this.host);
+    const storage: MachineStorage =
+      hashes === null || kept.kind === 'memory'
+        ? { kind: 'memory' }
+        : { kind: 'left', database: kept.database, hashes };
+    await this.boot(answer.checkpoint, params, storage);
+    this.nextUs = Math.min(this.nextUs, arrivalUs);
+  }
+
+  private connect(port: Port<ToMachine, FromMachine>): Port<ToMachine, FromMachine> {
+    port.onMessage((message) => {
+      // Ignore late messages from a terminated Worker.
+      if (this.port !== port) return;
+      if (message.type === 'failed') this.failed = message;
+      const { asked } = this;
+      this.asked = null;
+      asked?.answer(message);
+    });
+    return port;
+  }
+
+  /** Sends a request to the machine. Rejects if the machine has failed. */
+  private ask(message: ToMachine, transfer: Transferable[] = []): Promise<FromMachine> {
+    return new Promise((resolve, reject) => {
+      if (this.failed !== null) return reject(new MachineFailure(this.host, this.failed));
+      this.asked = {
+        answer: (answer) =>
+          answer.type === 'failed' ? reject(new MachineFailure(this.host, answer)) : resolve(answer),
+      };
+      this.port.post(message, transfer);
+    });
+  }
+}

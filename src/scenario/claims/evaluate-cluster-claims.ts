@@ -1,0 +1,69 @@
+import { unreachable } from '../../engine/kernel/assert.ts';
+import type { ClaimOf, ClusterClaim } from '../../engine/world/claim.ts';
+import { quorumLeader } from '../../projection/world-queries.ts';
+import { withParticle } from '../../projection/narration/particles.ts';
+import type { View } from '../../projection/view.ts';
+import { bilingual, untranslated } from './bilingual.ts';
+import type { ClaimContext } from './claim-context.ts';
+import type { ClaimResult } from './claim-result.ts';
+import { listOf } from './values.ts';
+
+/** Evaluates claims about the controller, broker registrations, the ensemble and machines. */
+export function evaluateClusterClaim(claim: ClusterClaim, { view }: ClaimContext): ClaimResult {
+  switch (claim.type) {
+    case 'controller':
+      return evaluateController(claim, view);
+    case 'activeControllers': {
+      const active = view.brokers.filter((broker) => broker.isController).map((broker) => broker.brokerId);
+      const holds = active.length === claim.count && (claim.brokerId === undefined || active.includes(claim.brokerId));
+      return { holds, found: untranslated(`ActiveControllerCount ${active.length} (${listOf(active)})`) };
+    }
+    case 'liveBrokers':
+      return {
+        holds: view.metadata.known && view.metadata.liveBrokers.join() === claim.brokerIds.join(),
+        found: untranslated(`/brokers/ids: ${listOf(view.metadata.liveBrokers)}`),
+      };
+    case 'zooKeeperQuorum': {
+      const leader = quorumLeader(view.quorum);
+      const holds = (leader !== null) === claim.holds && (claim.leader === undefined || claim.leader === leader);
+      return {
+        holds,
+        found:
+          leader === null
+            ? bilingual('nobody leads a majority', '과반수를 이끄는 서버가 없습니다')
+            : bilingual(`zk${leader} leads a majority`, `${withParticle(`zk${leader}`, '(이)가')} 과반수를 이끕니다`),
+      };
+    }
+    case 'process': {
+      const found = processOf(view, claim.machine);
+      return {
+        holds: found === claim.is,
+        found: found === null ? bilingual('there is no such machine', '그런 머신이 없습니다') : untranslated(found),
+      };
+    }
+    default:
+      return unreachable(claim);
+  }
+}
+
+function evaluateController(claim: ClaimOf<'controller'>, { metadata }: View): ClaimResult {
+  const { controller, controllerEpoch } = metadata;
+  const holds =
+    metadata.known &&
+    (claim.brokerId === undefined || (controller ?? -1) === claim.brokerId) &&
+    (claim.epoch === undefined || controllerEpoch === claim.epoch) &&
+    (claim.epochAtLeast === undefined || controllerEpoch >= claim.epochAtLeast);
+  const who =
+    controller === null
+      ? bilingual('no controller', '컨트롤러 없음')
+      : bilingual(`controller ${controller}`, `컨트롤러 ${controller}`);
+  return {
+    holds,
+    found: bilingual(`${who.en}, controller epoch ${controllerEpoch}`, `${who.ko}, 컨트롤러 에포크 ${controllerEpoch}`),
+  };
+}
+
+function processOf(view: View, host: string): string | null {
+  const machines = [...view.quorum.servers, ...view.brokers, ...view.producers, ...view.consumers, ...view.admins];
+  return machines.find((one) => one.host === host)?.process ?? null;
+}

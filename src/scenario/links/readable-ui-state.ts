@@ -1,0 +1,198 @@
+import type { WhyQuestion } from '../../projection/why/why-view.ts';
+import { uiStateParser } from './ui-state-parser.ts';
+import { quoted, unescapeText } from './readable-command.ts';
+import { escapeText } from './write-command.ts';
+import { LinkParseError, type SharedUiState } from './shared-run.ts';
+import { parseWith } from '../format/schema.ts';
+
+/** A `name=value` field of a readable link. */
+export interface Field {
+  readonly name: string;
+  readonly value: string;
+  /** The position of the value in the link. */
+  readonly position: number;
+}
+
+/**
+ * The link syntax of one UI state field, such as `select=b1` or `znode=zk1:/brokers/ids`. `write` returns null for
+ * invalid Unicode.
+ */
+interface FieldCodec<Name extends keyof SharedUiState> {
+  readonly field: string;
+  write(value: NonNullable<SharedUiState[Name]>): string | null;
+  read(value: string, position: number): unknown;
+}
+
+const FIELD_CODECS: { readonly [Name in keyof SharedUiState]-?: FieldCodec<Name> } = {
+  partition: { field: 'focus', write: escapeText, read: unescapeText },
+  selected: {
+    field: 'select',
+    write: (one) =>
+      one.kind === 'machine'
+        ? escapeText(one.host)
+        : one.kind === 'link'
+          ? joined(',', one.a, one.b)
+          : `message:${one.id}`,
+    read: readSelected,
+  },
+  panel: { field: 'panel', write: escapeText, read: unescapeText },
+  view: { field: 'view', write: escapeText, read: unescapeText },
+  client: {
+    field: 'client',
+    write: (one) => joined(':', one.kind, one.kind === 'group' ? one.group : one.host),
+    read: readClient,
+  },
+  znode: {
+    field: 'znode',
+    write: ({ host, path }) => withPath(host, path),
+    read: (value, position) => {
+      const { host, path } = readPath(value, position);
+      return { host: host === '' ? null : host, path };
+    },
+  },
+  why: { field: 'why', write: writeWhy, read: readWhy },
+  file: {
+    field: 'file',
+    write: ({ host, path, from }) => {
+      const written = withPath(host, path);
+      return written === null || from === 0 ? written : `${written}@${from}`;
+    },
+    read: (value, position) => {
+      const at = value.indexOf('@');
+      const from = at < 0 ? 0 : readInteger(value.slice(at + 1), position + at + 1);
+      return { ...readPath(at < 0 ? value : value.slice(0, at), position), from };
+    },
+  },
+  language: { field: 'lang', write: escapeText, read: unescapeText },
+};
+
+const NAMES = Object.keys(FIELD_CODECS) as readonly (keyof SharedUiState)[];
+export const UI_STATE_FIELDS: readonly string[] = NAMES.map((name) => FIELD_CODECS[name].field);
+
+/** Returns the UI state as readable link fields, or null if it has no readable form. */
+export function writeUiState(look: SharedUiState): readonly string[] | null {
+  const fields: string[] = [];
+  for (const name of NAMES) {
+    const value = look[name];
+    if (value === undefined) continue;
+    const written = (FIELD_CODECS[name] as FieldCodec<typeof name>).write(value);
+    if (written === null) return null;
+    fields.push(`${FIELD_CODECS[name].field}=${written}`);
+  }
+  return fields;
+}
+
+/** Parses the UI state fields of a readable link. Throws if they are invalid. */
+export function readUiState(fields: ReadonlyMap<string, Field>): SharedUiState {
+  const look: SharedUiState = {};
+  for (const name of NAMES) {
+    const field = fields.get(FIELD_CODECS[name].field);
+    if (field === undefined) continue;
+    const parsed = parseWith(uiStateParser, { [name]: FIELD_CODECS[name].read(field.value, field.position) });
+    if (!parsed.ok) throw new LinkParseError(field.position, `${field.name} ${parsed.reason}`);
+    Object.assign(look, parsed.value);
+  }
+  return look;
+}
+
+function readSelected(value: string, position: number): unknown {
+  if (value.startsWith('message:'))
+    return { kind: 'message', id: readInteger(value.slice('message:'.length), position + 'message:'.length) };
+  const comma = value.indexOf(',');
+  if (comma < 0) return { kind: 'machine', host: unescapeText(value, position) };
+  return {
+    kind: 'link',
+    a: unescapeText(value.slice(0, comma), position),
+    b: unescapeText(value.slice(comma + 1), position + comma + 1),
+  };
+}
+
+/**
+ * Formats a question, such as `highWatermark:orders-0`, `replica:orders-0:3`, `lost:orders-0:2`, `event:12` or
+ * `controller`.
+ */
+function writeWhy(question: WhyQuestion): string | null {
+  switch (question.kind) {
+    case 'controller':
+    case 'quorum':
+      return question.kind;
+    case 'event':
+    case 'message':
+      return `${question.kind}:${question.id}`;
+    case 'machine':
+      return joined(':', question.kind, question.host);
+    case 'replica':
+    case 'lost': {
+      const partition = joined(':', question.kind, question.key);
+      const which = question.kind === 'lost' ? question.nth : question.brokerId;
+      return partition === null || which === undefined ? partition : `${partition}:${which}`;
+    }
+    default:
+      return joined(':', question.kind, question.key);
+  }
+}
+
+function readWhy(value: string, position: number): unknown {
+  const [kind = '', about = '', which] = value.split(':');
+  const at = position + kind.length + 1;
+  if (kind === 'controller' || kind === 'quorum')
+    return value === kind ? { kind } : throwInvalidQuestion(value, position + kind.length);
+  if (kind === 'event' || kind === 'message') return { kind, id: readInteger(value.slice(kind.length + 1), at) };
+  const name = unescapeText(about, at);
+  if (kind === 'replica' && which === undefined) return throwInvalidQuestion(value, position + value.length);
+  if ((kind === 'replica' || kind === 'lost') && which !== undefined)
+    return {
+      kind,
+      key: name,
+      [kind === 'lost' ? 'nth' : 'brokerId']: readInteger(
+        value.slice(kind.length + about.length + 2),
+        at + about.length + 1,
+      ),
+    };
+  if (which !== undefined) return throwInvalidQuestion(value, at + about.length);
+  return kind === 'machine' ? { kind, host: name } : { kind, key: name };
+}
+
+function throwInvalidQuestion(value: string, position: number): never {
+  throw new LinkParseError(
+    position,
+    `expected a question such as controller, leader:orders-0 or replica:orders-0:3, got ${quoted(value)}`,
+  );
+}
+
+function readClient(value: string, position: number): unknown {
+  const colon = value.indexOf(':');
+  if (colon < 0)
+    throw new LinkParseError(
+      position,
+      `expected a client such as producer:producer-1 or group:billing, got ${quoted(value)}`,
+    );
+  const kind = value.slice(0, colon);
+  const name = unescapeText(value.slice(colon + 1), position + colon + 1);
+  return kind === 'group' ? { kind, group: name } : { kind, host: name };
+}
+
+/** Formats a host and path, such as `b1:orders-0/00000000000000000000.log`. A null path is written as empty. */
+function withPath(host: string | null, path: string | null): string | null {
+  const written = joined(':', host ?? '', path ?? '');
+  return written === null ? null : written.replaceAll('%2F', '/');
+}
+
+function readPath(value: string, position: number): { readonly host: string; readonly path: string | null } {
+  const colon = value.indexOf(':');
+  if (colon < 0)
+    throw new LinkParseError(position, `expected a machine and a path such as b1:orders-0, got ${quoted(value)}`);
+  const path = unescapeText(value.slice(colon + 1), position + colon + 1);
+  return { host: unescapeText(value.slice(0, colon), position), path: path === '' ? null : path };
+}
+
+function joined(by: string, first: string, second: string): string | null {
+  const parts = [escapeText(first), escapeText(second)];
+  return parts.includes(null) ? null : parts.join(by);
+}
+
+function readInteger(value: string, position: number): number {
+  if (!/^(0|[1-9]\d{0,15})$/.test(value))
+    throw new LinkParseError(position, `expected a whole number, got ${quoted(value)}`);
+  return Number(value);
+}

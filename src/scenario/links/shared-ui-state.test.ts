@@ -1,0 +1,112 @@
+import { expect, test } from 'vitest';
+import { requestPendingExplanation } from '../../app/request-explanation.ts';
+import type { Session } from '../../runtime/api/session.ts';
+import { INITIAL_TIME_STATUS } from '../../runtime/api/time.ts';
+import { showPanel, showView } from '../../app/store/panels.ts';
+import { setUiState, createPlaygroundStore } from '../../app/store/playground-store.ts';
+import { killTheLeader } from '../built-in/kill-the-leader.ts';
+import { contentsOf } from './describe-link.ts';
+import { encodeLink } from './link.ts';
+import { toSharedUiState, applySharedUiState } from '../../app/sharing/shared-ui-state.ts';
+import { omitScriptedCommands, requestCurrentRun } from '../../app/sharing/current-run.ts';
+import type { SharedRun } from './shared-run.ts';
+
+test("restores the sender's UI state and language", () => {
+  const sender = createPlaygroundStore({ language: 'ko', theme: 'dark' });
+  setUiState(sender, {
+    chosenPartition: 'orders-1',
+    selected: { kind: 'machine', host: 'b2' },
+    tab: 'clients',
+    view: 'flow',
+    clients: { shown: { kind: 'group', group: 'billing' }, record: null },
+    files: { host: 'b2', path: 'orders-1', from: 61, dropped: null },
+  });
+  const recipient = createPlaygroundStore({ language: 'en', theme: 'light' });
+  applySharedUiState(recipient, toSharedUiState(sender.getState()));
+  const { look, preferences } = recipient.getState();
+  expect(look).toEqual({ ...sender.getState().look, phonePart: 'files', panelOpen: true });
+  // The theme is the recipient's own preference.
+  expect(preferences).toEqual({ language: 'ko', theme: 'light' });
+});
+
+test("opens the link's panel on a phone, or the stage if the sender returned to it", () => {
+  const [sender, recipient] = [
+    createPlaygroundStore({ language: 'en', theme: 'dark' }),
+    createPlaygroundStore({ language: 'en', theme: 'dark' }),
+  ];
+  showPanel(sender, 'events');
+  applySharedUiState(recipient, toSharedUiState(sender.getState()));
+  expect(recipient.getState().look).toMatchObject({ tab: 'events', phonePart: 'events' });
+  showView(sender, 'stage');
+  applySharedUiState(recipient, toSharedUiState(sender.getState()));
+  expect(recipient.getState().look).toMatchObject({ tab: 'events', phonePart: 'stage' });
+});
+
+test('omits dropped files and default settings, leaving only the language', () => {
+  const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  setUiState(store, {
+    files: { host: 'b1', path: null, from: 0, dropped: { name: 'x.log', bytes: new Uint8Array(3) } },
+  });
+  expect(toSharedUiState(store.getState())).toEqual({ language: 'en' });
+});
+
+test('carries a question and asks it again once the run is open', async () => {
+  const sender = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  const question = { kind: 'replica', key: 'orders-0', brokerId: 3 } as const;
+  sender.setState({ why: { question, isAnswered: true, answer: null } });
+  const recipient = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  applySharedUiState(recipient, toSharedUiState(sender.getState()));
+  const asked: unknown[] = [];
+  requestPendingExplanation(recipient, { askWhy: (one) => (asked.push(one), Promise.resolve(null)) });
+  await Promise.resolve();
+  expect(asked).toEqual([question]);
+  expect(recipient.getState().why).toEqual({ question, isAnswered: true, answer: null });
+});
+
+test('omits unchanged scripted commands from the link but lists them in its preview', () => {
+  const script = killTheLeader.commands.map(({ atMs, command }) => ({ atUs: atMs * 1000, command }));
+  const run: SharedRun = {
+    scenario: killTheLeader,
+    seed: 2,
+    script: 'replaced',
+    commands: script,
+    momentUs: 30_000_000,
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  };
+  expect(encodeLink(omitScriptedCommands(run))).toEqual({ ok: true, link: '#/1/kill-the-leader?seed=2&t=30s' });
+  expect(contentsOf(omitScriptedCommands(run))).toEqual({
+    isBuiltIn: true,
+    given: 1,
+    toCome: 2,
+    last: { atUs: 26_000_000, text: 'killProcess(b1)' },
+  });
+  const changed = { ...run, commands: script.slice(1) };
+  expect(omitScriptedCommands(changed)).toBe(changed);
+});
+
+test('omits the branch when sharing a time before its fork', async () => {
+  const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  const branch = { id: 1, parent: 0, forkUs: 30_000_000, headUs: 40_000_000, name: 'what if', firstCommand: null };
+  store.setState({
+    time: { ...INITIAL_TIME_STATUS, openBranch: 1, branches: [...INITIAL_TIME_STATUS.branches, branch] },
+  });
+  const shared = {
+    scenario: killTheLeader,
+    seed: 2,
+    script: 'played',
+    commands: [],
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look: {},
+  } as const;
+  const branchAt = async (momentUs: number): Promise<SharedRun['branch']> => {
+    const session = { requestRun: () => Promise.resolve({ ...shared, momentUs }) } as unknown as Session;
+    return (await requestCurrentRun({ session, store })).branch;
+  };
+  expect(await branchAt(10_000_000)).toBeNull();
+  expect(await branchAt(35_000_000)).toMatchObject({ forkUs: 30_000_000 });
+});

@@ -1,0 +1,63 @@
+import { integer, nullable, object, oneOf, optional, tagged, text, type Parser } from '../format/schema.ts';
+import type { SharedUiState } from './shared-run.ts';
+import { MAIN_VIEWS, PANEL_TABS } from './view-state.ts';
+
+/** Host names have at most 60 characters and topic names 300. A path contains several names. */
+const name = text({ least: 1, most: 320 });
+const path = text({ least: 1, most: 2000 });
+
+const machine = object({ kind: oneOf('machine'), host: name });
+const selected = tagged(
+  'a thing on the stage',
+  {
+    machine,
+    link: object({ kind: oneOf('link'), a: name, b: name }),
+    message: object({ kind: oneOf('message'), id: integer({ least: 0, most: Number.MAX_SAFE_INTEGER }) }),
+  },
+  'kind',
+);
+const client = tagged(
+  'a client',
+  {
+    producer: object({ kind: oneOf('producer'), host: name }),
+    consumer: object({ kind: oneOf('consumer'), host: name }),
+    group: object({ kind: oneOf('group'), group: name }),
+  },
+  'kind',
+);
+
+const id = integer({ least: 0, most: Number.MAX_SAFE_INTEGER });
+const why = tagged(
+  'a question',
+  {
+    event: object({ kind: oneOf('event'), id }),
+    message: object({ kind: oneOf('message'), id }),
+    highWatermark: object({ kind: oneOf('highWatermark'), key: name }),
+    leader: object({ kind: oneOf('leader'), key: name }),
+    lost: object({
+      kind: oneOf('lost'),
+      key: name,
+      nth: optional(integer({ least: 1, most: Number.MAX_SAFE_INTEGER })),
+    }),
+    replica: object({ kind: oneOf('replica'), key: name, brokerId: integer({ least: 0, most: 1000 }) }),
+    machine,
+    controller: object({ kind: oneOf('controller') }),
+    quorum: object({ kind: oneOf('quorum') }),
+  },
+  'kind',
+);
+
+/** Parses the UI state in a compressed link. */
+export const uiStateParser: Parser<SharedUiState> = object({
+  language: optional(oneOf('en', 'ko')),
+  partition: optional(name),
+  selected: optional(selected),
+  panel: optional(oneOf(...PANEL_TABS)),
+  view: optional(oneOf(...MAIN_VIEWS)),
+  client: optional(client),
+  znode: optional(object({ host: nullable(name), path: nullable(path) })),
+  why: optional(why),
+  file: optional(
+    object({ host: name, path: nullable(path), from: integer({ least: 0, most: Number.MAX_SAFE_INTEGER }) }),
+  ),
+});

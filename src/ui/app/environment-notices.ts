@@ -1,0 +1,43 @@
+import type { Playground } from '../../app/playground.ts';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
+import { showNotice } from '../components/notices.ts';
+import { stringsOf } from '../i18n/dictionary.ts';
+
+/** A shorter absence does not warrant a notice. */
+const LONG_HIDDEN_MS = 3000;
+
+/**
+ * Shows notices when the run was paused by a hidden tab or continues offline. Returns a function that removes the
+ * listeners.
+ */
+export function watchEnvironment({ store }: Pick<Playground, 'store'>): () => void {
+  let hiddenSinceMs: number | null = null;
+  const notify = (what: 'wasHidden' | 'offline'): void => {
+    const text = stringsOf(store.getState().preferences.language)?.states[what];
+    if (text !== undefined) showNotice({ kind: 'done', text });
+  };
+  const onVisibility = (): void => {
+    if (document.hidden) {
+      hiddenSinceMs = isTimeAdvancing(store.getState()) ? performance.now() : null;
+      return;
+    }
+    if (hiddenSinceMs !== null && performance.now() - hiddenSinceMs >= LONG_HIDDEN_MS) notify('wasHidden');
+    hiddenSinceMs = null;
+  };
+  const onOffline = (): void => notify('offline');
+  // Print in the light theme.
+  const onPrint = (event: Event): void => {
+    document.documentElement.dataset['theme'] =
+      event.type === 'beforeprint' ? 'light' : store.getState().preferences.theme;
+  };
+  document.addEventListener('visibilitychange', onVisibility);
+  window.addEventListener('offline', onOffline);
+  window.addEventListener('beforeprint', onPrint);
+  window.addEventListener('afterprint', onPrint);
+  return () => {
+    document.removeEventListener('visibilitychange', onVisibility);
+    window.removeEventListener('offline', onOffline);
+    window.removeEventListener('beforeprint', onPrint);
+    window.removeEventListener('afterprint', onPrint);
+  };
+}

@@ -1,0 +1,46 @@
+import { loadStrings } from '../i18n/dictionary.ts';
+import { LessonMap, LessonPanel, WriteLesson } from '../lessons/lazy-chunks.ts';
+import {
+  Flow,
+  WhyPanel,
+  EventsPanel,
+  DetailsPanel,
+  ClientsPanel,
+  MetricsPanel,
+  ZnodesPanel,
+  ControllerPanel,
+  ConfigsPanel,
+  FilesPanel,
+  StatesPanel,
+} from '../panels/frame/parts.ts';
+import { lazyComponent } from '../components/lazy-component.tsx';
+
+export const StageMenu = lazyComponent(async () => (await import('../menus/StageMenu.tsx')).StageMenu);
+export const Dialogs = lazyComponent(async () => (await import('./Dialogs.tsx')).Dialogs);
+
+const PRELOAD_ORDER = [
+  StageMenu,
+  Flow,
+  WhyPanel,
+  EventsPanel,
+  DetailsPanel,
+  Dialogs,
+  ClientsPanel,
+  FilesPanel,
+  ConfigsPanel,
+  MetricsPanel,
+  ZnodesPanel,
+  ControllerPanel,
+  LessonMap,
+  LessonPanel,
+  WriteLesson,
+  StatesPanel,
+];
+
+/** Preloads the lazy chunks one at a time, each after `rest` resolves. */
+export async function preloadChunks(rest: () => Promise<void> = () => Promise.resolve()): Promise<void> {
+  for (const load of [...PRELOAD_ORDER.map((part) => part.load), () => loadStrings('en'), () => loadStrings('ko')]) {
+    await rest();
+    await load();
+  }
+}

@@ -1,0 +1,195 @@
+// @vitest-environment happy-dom
+import { act, type ReactNode } from 'react';
+import { createRoot, type Root } from 'react-dom/client';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { startPlayground } from '../../app/playground.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
+import type { View } from '../../projection/view.ts';
+import { loadStrings } from '../i18n/dictionary.ts';
+import { NarratorLine } from '../narrator/Narrator.tsx';
+import { narratorInputOf, selectNarratedEvent } from '../narrator/select-event.ts';
+import { TruncatedName } from '../stage/TruncatedName.tsx';
+import { StageAnnouncer } from '../stage/StageAnnouncer.tsx';
+import { ConfigsPanel } from '../panels/ConfigsPanel.tsx';
+import { InvariantsPill } from './Header.tsx';
+import { createFrameLoop } from '../context/frame-loop.ts';
+import { StringsProvider, emptyStagePainter, PageContext } from '../context/playground-context.tsx';
+
+/** These tests update the view under components with a fake clock. */
+
+let root: Root | null = null;
+
+beforeEach(async () => {
+  Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+  await loadStrings('en');
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+});
+
+afterEach(() => {
+  act(() => root?.unmount());
+  document.body.innerHTML = '';
+  vi.useRealTimers();
+});
+
+async function show(part: ReactNode) {
+  const playground = startPlayground(
+    fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }),
+    { language: 'en', theme: 'dark' },
+  );
+  const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
+  root = createRoot(document.body.appendChild(document.createElement('div')));
+  act(() =>
+    root?.render(
+      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: emptyStagePainter() }}>
+        <StringsProvider>{part}</StringsProvider>
+      </PageContext>,
+    ),
+  );
+  await act(() => loadStrings('en'));
+  const change = (how: (view: View) => Partial<View>): void =>
+    act(() => playground.store.setState(({ view }) => ({ view: { ...view, ...how(view) } })));
+  return { playground, change };
+}
+
+function wait(ms: number): void {
+  act(() => void vi.advanceTimersByTime(ms));
+}
+
+test("throttles the stage's screen reader text and ends on the current state", async () => {
+  const { change } = await show(<StageAnnouncer />);
+  const lines = [...document.querySelectorAll('[role=status] p')].map((line) => ({
+    line,
+    text: line.textContent,
+    timesMs: [] as number[],
+  }));
+  for (let step = 1; step <= 450; step++) {
+    change(({ partitions, brokers, nowUs }) => ({
+      nowUs: nowUs + 100_000,
+      partitions: partitions.map((row) => ({ ...row, leaderEpoch: 4 + step })),
+      brokers: brokers.map((row) => ({
+        ...row,
+        replicas: row.replicas.map((one) => ({ ...one, leaderEpoch: 4 + step, logEndOffset: 20 + step })),
+      })),
+    }));
+    wait(100);
+    for (const one of lines) {
+      if (one.line.textContent !== one.text) one.timesMs.push(performance.now());
+      one.text = one.line.textContent;
+    }
+  }
+  const [whoMs, waterMs] = lines.map(({ timesMs }) =>
+    Math.min(...timesMs.slice(1).map((atMs, i) => atMs - (timesMs[i] ?? 0))),
+  );
+  // Each change is observed up to one step late.
+  expect(Math.abs((whoMs ?? 0) - 2000)).toBeLessThanOrEqual(100);
+  expect(Math.abs((waterMs ?? 0) - 20_000)).toBeLessThanOrEqual(100);
+  wait(2000);
+  expect(lines[0]?.line.textContent).toContain('epoch 454');
+});
+
+test('the skipped events button keeps focus when it grows, passes it to Why? when removed, and does not take it back', async () => {
+  const { playground, change } = await show(<NarratorLine greeting={null} />);
+  act(() => playground.session.play());
+  const news = selectNarratedEvent(narratorInputOf(playground.store.getState()));
+  if (news === null) throw new Error('expected news in the picture');
+  const happen = (count: number): HTMLElement | null => {
+    change(({ events, nowUs }) => ({
+      nowUs: nowUs + count * 5e6,
+      events: [
+        ...events,
+        ...Array.from({ length: count }, (_, i) => ({
+          ...news,
+          id: (events.at(-1)?.id ?? 0) + i + 1,
+          atUs: nowUs + (i + 1) * 5e6,
+        })),
+      ],
+    }));
+    wait(30_000);
+    return document.querySelector('.passed-over');
+  };
+  happen(1);
+  happen(3)?.focus();
+  expect(document.activeElement?.textContent).toMatch(/^2 more/);
+  const wider = happen(13);
+  expect(wider?.textContent).toMatch(/^12 more/);
+  expect(document.activeElement).toBe(wider);
+  expect(happen(1)).toBeNull();
+  expect(document.activeElement?.textContent).toBe('Why?');
+  expect(happen(3)).not.toBeNull();
+  expect(document.activeElement?.textContent).toBe('Why?');
+});
+
+test('shows an expected data loss in the header and explains it in the checks', async () => {
+  const { change } = await show(
+    <>
+      <InvariantsPill />
+      <ConfigsPanel />
+    </>,
+  );
+  expect(document.querySelector('.pill-short')?.textContent).toMatch(/checks pass$/);
+  expect(document.querySelector('.invariants')?.textContent).not.toContain('reload');
+  change(() => ({ lostRecordCount: 18 }));
+  expect(document.querySelector('.pill-short')?.textContent).toBe('Kafka allows this loss');
+  expect(document.querySelector('.invariants')?.textContent).toMatch(
+    /acks=1.*unclean election.*power cut.*disk corrupts.*reload/,
+  );
+  expect(document.querySelector('.invariants')?.textContent).not.toContain('older');
+  change(({ invariants }) => ({ invariants: invariants.map((row, i) => ({ ...row, holds: i > 0 })) }));
+  expect(document.querySelector('.pill-short')?.textContent).toBe('1 check fails');
+  expect(document.querySelector('.invariants')?.textContent).not.toContain('reload');
+});
+
+test('does not describe a loss from a legacy Kafka bug as expected', async () => {
+  const { change } = await show(
+    <>
+      <InvariantsPill />
+      <ConfigsPanel />
+    </>,
+  );
+  change(() => ({ lostRecordCount: 1, hasLostToOldBug: true }));
+  expect(document.querySelector('.pill-short')?.textContent).toBe('A bug of older Kafka');
+  expect(document.querySelector('.invariants .note')?.textContent).toMatch(/had promised.*bug.*KIP-101/);
+});
+
+test('the screen reader text names no leader for an offline partition', async () => {
+  const { change } = await show(<StageAnnouncer />);
+  change(({ partitions }) => ({ partitions: partitions.map((row) => ({ ...row, leader: -1 })) }));
+  wait(2000);
+  expect(document.querySelector('[role=status] p')?.textContent).toMatch(/^orders-0 has no leader\./);
+});
+
+test('the screen reader text gives offsets, not record counts', async () => {
+  const { change } = await show(<StageAnnouncer />);
+  const water = (): string | null | undefined => document.querySelector('[role=status] p + p')?.textContent;
+  wait(20_000);
+  expect(water()).toBe('Records below offset 16 are committed; the log ends at 20.');
+  const ends = { logStartOffset: 100, highWatermark: 148, logEndOffset: 148 };
+  change(({ brokers, nowUs }) => ({
+    nowUs: nowUs + 1_000_000,
+    brokers: brokers.map((row) => ({ ...row, replicas: row.replicas.map((one) => ({ ...one, ...ends })) })),
+  }));
+  wait(20_000);
+  wait(20_000);
+  expect(water()).toBe('The log is committed to its end, offset 148.');
+});
+
+test('truncates a name again when a similar name appears', async () => {
+  const name = 'payments-europe-settlement-writer';
+  const { change } = await show(
+    <svg>
+      <text>
+        <TruncatedName name={name} room={130} size={12} bold={false} />
+      </text>
+    </svg>,
+  );
+  const beside = (other: string): string | null | undefined => {
+    change(({ producers, consumers }) => ({
+      consumers: consumers.slice(0, 1),
+      producers: producers.slice(0, 1).flatMap((row) => [name, other].map((one) => ({ ...row, name: one }))),
+    }));
+    return document.querySelector('text')?.firstChild?.textContent;
+  };
+  const alone = beside('audit');
+  expect(beside('payments-europe-statistics-writer')).not.toBe(alone);
+  expect(beside('audit')).toBe(alone);
+});

@@ -1,0 +1,66 @@
+import type { PanelTab } from '../../scenario/links/view-state.ts';
+import type { TermId } from '../i18n/terms.ts';
+
+interface TermInfo {
+  /** The name used in Kafka's documentation, configs or classes. */
+  readonly kafka: string;
+  /** The panel that shows the concept. */
+  readonly tab: PanelTab | null;
+}
+
+export const TERM_INFO: Readonly<Record<TermId, TermInfo>> = {
+  broker: { kafka: 'broker.id', tab: null },
+  controller: { kafka: 'KafkaController, /controller', tab: 'controller' },
+  controllerEpoch: { kafka: '/controller_epoch', tab: 'controller' },
+  topic: { kafka: 'topic', tab: null },
+  partition: { kafka: 'TopicPartition', tab: null },
+  replica: { kafka: 'Replicas', tab: 'lens' },
+  leader: { kafka: 'Leader', tab: 'lens' },
+  follower: { kafka: 'follower, ReplicaFetcherThread', tab: 'lens' },
+  preferredLeader: { kafka: 'PREFERRED', tab: 'lens' },
+  uncleanElection: { kafka: 'unclean.leader.election.enable', tab: 'configs' },
+  isr: { kafka: 'Isr, in-sync replicas', tab: 'lens' },
+  highWatermark: { kafka: 'high watermark, HW', tab: 'lens' },
+  logEndOffset: { kafka: 'log end offset, LEO', tab: 'lens' },
+  leaderEpoch: { kafka: 'LeaderEpoch, leader-epoch-checkpoint', tab: 'lens' },
+  truncation: { kafka: 'truncateTo', tab: 'events' },
+  log: { kafka: 'UnifiedLog', tab: null },
+  segment: { kafka: 'LogSegment, segment.bytes', tab: null },
+  offset: { kafka: 'offset', tab: null },
+  batch: { kafka: 'RecordBatch, batch.size', tab: 'clients' },
+  acks: { kafka: 'acks', tab: 'clients' },
+  minIsr: { kafka: 'min.insync.replicas', tab: 'configs' },
+  pageCache: { kafka: 'page cache', tab: null },
+  flush: { kafka: 'log.flush.interval.messages, fsync', tab: null },
+  checkpoint: { kafka: 'recovery-point-offset-checkpoint', tab: null },
+  retention: { kafka: 'retention.ms, retention.bytes', tab: 'configs' },
+  compaction: { kafka: 'cleanup.policy=compact, LogCleaner', tab: 'configs' },
+  tombstone: { kafka: 'null value, delete.retention.ms', tab: null },
+  zooKeeper: { kafka: 'zookeeper.connect', tab: 'znodes' },
+  znode: { kafka: 'znode, KafkaZkClient', tab: 'znodes' },
+  ephemeral: { kafka: 'EPHEMERAL', tab: 'znodes' },
+  watch: { kafka: 'Watcher', tab: 'znodes' },
+  session: { kafka: 'zookeeper.session.timeout.ms', tab: 'znodes' },
+  quorum: { kafka: 'QuorumPeer', tab: null },
+  zombie: { kafka: 'zombie, StaleControllerEpochException', tab: null },
+  fencing: { kafka: 'FencedLeaderEpochException, ProducerFencedException', tab: null },
+  producer: { kafka: 'KafkaProducer', tab: 'clients' },
+  consumer: { kafka: 'KafkaConsumer', tab: 'clients' },
+  consumerGroup: { kafka: 'group.id', tab: 'clients' },
+  coordinator: { kafka: 'GroupCoordinator, __consumer_offsets', tab: 'clients' },
+  rebalance: { kafka: 'JoinGroup, SyncGroup', tab: 'clients' },
+  generation: { kafka: 'generationId', tab: 'clients' },
+  assignor: { kafka: 'partition.assignment.strategy', tab: 'clients' },
+  lag: { kafka: 'LAG, records-lag', tab: 'clients' },
+  heartbeat: { kafka: 'heartbeat.interval.ms', tab: null },
+  idempotence: { kafka: 'enable.idempotence', tab: 'clients' },
+  producerId: { kafka: 'producerId, InitProducerId', tab: 'clients' },
+  sequence: { kafka: 'baseSequence', tab: 'clients' },
+  transaction: { kafka: 'transactional.id, __transaction_state', tab: 'clients' },
+  lastStableOffset: { kafka: 'last stable offset, LSO', tab: 'clients' },
+  purgatory: { kafka: 'DelayedOperationPurgatory', tab: null },
+  reassignment: { kafka: 'AlterPartitionReassignments', tab: 'lens' },
+  rack: { kafka: 'broker.rack', tab: null },
+  metadata: { kafka: 'UpdateMetadata, MetadataCache', tab: null },
+  linger: { kafka: 'linger.ms', tab: 'clients' },
+};

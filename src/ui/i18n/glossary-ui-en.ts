@@ -1,0 +1,8 @@
+/** English strings for the glossary UI. The definitions in `glossary-en.ts` are loaded on demand. */
+export const glossaryUiEn = {
+  title: 'Glossary',
+  find: 'Find a term',
+  nothingFound: 'No such term.',
+  inKafka: 'In Kafka:',
+  openPanel: (panel: string) => `See it in ${panel}`,
+};

@@ -1,8 +1,0 @@
-/** English strings for the glossary UI. The definitions in `glossary-en.ts` are loaded on demand. */
-export const glossaryWordsEn = {
-  title: 'Glossary',
-  find: 'Find a term',
-  nothingFound: 'No such term.',
-  inKafka: 'In Kafka:',
-  openPanel: (panel: string) => `See it in ${panel}`,
-};

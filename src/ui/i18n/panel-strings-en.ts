@@ -1,0 +1,22 @@
+import { clientsEn } from './clients-en.ts';
+import { configsEn } from './configs-en.ts';
+import { controllerEn } from './controller-en.ts';
+import { fieldsEn } from './fields-en.ts';
+import { metricsEn } from './metrics-en.ts';
+import { znodesEn } from './znodes-en.ts';
+import type { Dictionary, Widened } from './en.ts';
+
+/** The English strings that only lazily loaded panels use. */
+export const panelStringsEn = {
+  clients: clientsEn,
+  configs: configsEn,
+  controller: controllerEn,
+  fields: fieldsEn,
+  metrics: metricsEn,
+  znodes: znodesEn,
+};
+
+export type PanelStrings = Widened<typeof panelStringsEn>;
+
+/** All strings available to a lazily loaded panel. */
+export type PanelDictionary = Dictionary & PanelStrings;

@@ -1,0 +1,17 @@
+import { clientsKo } from './clients-ko.ts';
+import { configsKo } from './configs-ko.ts';
+import { controllerKo } from './controller-ko.ts';
+import { fieldsKo } from './fields-ko.ts';
+import { metricsKo } from './metrics-ko.ts';
+import { znodesKo } from './znodes-ko.ts';
+import type { PanelStrings } from './panel-strings-en.ts';
+
+/** The Korean translation of the English strings of the same name. */
+export const panelStringsKo: PanelStrings = {
+  clients: clientsKo,
+  configs: configsKo,
+  controller: controllerKo,
+  fields: fieldsKo,
+  metrics: metricsKo,
+  znodes: znodesKo,
+};

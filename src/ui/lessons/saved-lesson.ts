@@ -1,0 +1,28 @@
+import type { OpenLesson } from '../../lessons/open-lesson.ts';
+
+/**
+ * The sessionStorage key for the lesson that is open when the page unloads. Change it whenever `OpenLesson` changes.
+ */
+const KEY = 'highwater.left-lesson.1';
+
+export function saveOpenLesson(open: OpenLesson | null): void {
+  try {
+    if (open === null) sessionStorage.removeItem(KEY);
+    else sessionStorage.setItem(KEY, JSON.stringify(open));
+  } catch {
+    // Without sessionStorage, the lesson ends with the page.
+  }
+}
+
+export function hasSavedLesson(): boolean {
+  try {
+    return sessionStorage.getItem(KEY) !== null;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the saved lesson without validation, since only this page writes it. */
+export function readSavedLesson(): OpenLesson | null {
+  return JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as OpenLesson | null;
+}

@@ -1,0 +1,61 @@
+import { useMemo } from 'react';
+import { clusterHealthOf, type Standing } from '../../projection/cluster-health.ts';
+import { brokerOutlines, focusKey, isChecked } from '../../app/store/selectors.ts';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
+import type { Dictionary } from '../i18n/en.ts';
+import { Icon } from '../components/Icon.tsx';
+
+const STYLES = {
+  leaderless: { icon: 'cross', level: 'bad' },
+  undecidable: { icon: 'cross', level: 'bad' },
+  belowMinIsr: { icon: 'warning', level: 'poor' },
+  waiting: { icon: 'warning', level: 'poor' },
+  underReplicated: { icon: 'warning', level: 'poor' },
+  lost: { icon: 'cross', level: 'lost' },
+  whole: { icon: 'check', level: 'good' },
+} as const;
+
+/** Shows the cluster's current health, since the narrated event may be old. */
+export function ClusterHealthStatus() {
+  const words = useStrings().narrator.standing;
+  const partitions = usePlayground((state) => state.view.partitions);
+  const brokers = usePlayground(brokerOutlines);
+  const topics = usePlayground((state) => state.view.topics);
+  const configs = usePlayground((state) => state.view.configs);
+  const run = usePlayground((state) => state.view.run);
+  const quorum = usePlayground((state) => state.view.quorum);
+  const links = usePlayground((state) => state.view.links);
+  const lostRecordCount = usePlayground((state) => state.view.lostRecordCount);
+  const focus = usePlayground(focusKey);
+  const standing = useMemo(
+    () => clusterHealthOf({ partitions, brokers, topics, configs, run, quorum, links, lostRecordCount }, focus),
+    [partitions, brokers, topics, configs, run, quorum, links, lostRecordCount, focus],
+  );
+  const isKnown = usePlayground(isChecked);
+  if (standing.kind === 'empty' || !isKnown) return <span className="standing" />;
+  // Data loss is permanent, so it comes first but does not replace the current status.
+  const isLost = lostRecordCount > 0;
+  const text = (isLost ? `${words.lost(lostRecordCount)}\n` : '') + healthText(standing, words);
+  const { icon, level } = STYLES[isLost ? 'lost' : standing.kind];
+  return (
+    <span className={`standing ${level}`} title={text}>
+      <Icon name={icon} size={13} />
+      <span key={text}>{text}</span>
+    </span>
+  );
+}
+
+function healthText(standing: Exclude<Standing, { kind: 'empty' }>, words: Dictionary['narrator']['standing']): string {
+  if (standing.kind === 'undecidable' || standing.kind === 'whole') return words[standing.kind];
+  if (standing.kind === 'lost') return words.whole;
+  const [first = ''] = standing.keys;
+  const { length } = standing.keys;
+  if (standing.kind === 'leaderless')
+    return length === 1
+      ? words.leaderless(first, standing.isDecidable)
+      : words.manyLeaderless(length, standing.isDecidable);
+  const what = length === 1 ? first : words.partitions(length);
+  return standing.kind === 'waiting'
+    ? words.waiting(what, standing.brokerIds)
+    : words[standing.kind](what, standing.inSync, standing.wanted);
+}

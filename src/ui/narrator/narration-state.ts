@@ -1,0 +1,135 @@
+import { partitionOf } from '../../projection/narration/event-subject.ts';
+import { narrateSimilarIsrChanges, narrateLeaderLoss, type LostLeader } from '../../projection/narration/for-focus.ts';
+import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
+import { plainText, type Language, type Sentence } from '../../projection/narration/sentence.ts';
+import type { EventView } from '../../projection/view.ts';
+import { isTransient, leaderFirst, lostLeaderOf, nextKeyEvent } from './failover.ts';
+import { isAlike } from './headline.ts';
+import { isCommandResult, selectNarratedEvent, type NarratorInput } from './select-event.ts';
+import type { Servers } from '../../engine/metadata/hosts.ts';
+
+/** An event and the related events narrated with it. */
+interface NarratedEvent {
+  readonly told: EventView | null;
+  /** The number of other simultaneous events of the same type. */
+  readonly alike: number;
+  /** The other partitions with the same ISR change, which are named instead of counted. */
+  readonly others: readonly string[];
+  readonly lost: LostLeader | null;
+}
+
+/** The sentence that the narrator is showing. */
+export interface NarrationState extends NarratedEvent {
+  /** The number of headlines skipped while the previous sentence was shown. */
+  readonly passedOver: number;
+  /** The last event that was narrated or counted. */
+  readonly throughId: number;
+  /** The wall time at which its reading time ends. */
+  readonly untilMs: number;
+}
+
+export const NO_NARRATION: NarrationState = {
+  told: null,
+  alike: 0,
+  others: [],
+  lost: null,
+  passedOver: 0,
+  throughId: -1,
+  untilMs: 0,
+};
+
+const MS_PER_LETTER = 50;
+/** A Korean syllable counts as two letters. */
+const SYLLABLES = /[가-힣]/g;
+const MIN_READING_MS = 1500;
+
+export function sentenceOf(servers: Servers, language: Language, { told, lost, others }: NarratedEvent): Sentence {
+  if (told === null) return [];
+  return lost === null
+    ? [...narrate(servers, language, told), ...narrateSimilarIsrChanges(language, told, others)]
+    : narrateLeaderLoss(servers, language, told, lost);
+}
+
+export function readingMs(servers: Servers, language: Language, telling: NarratedEvent): number {
+  const text = plainText(sentenceOf(servers, language, telling));
+  return Math.max(MIN_READING_MS, (text.length + (text.match(SYLLABLES)?.length ?? 0)) * MS_PER_LETTER);
+}
+
+interface NarrationContext extends NarratorInput {
+  readonly language: Language;
+  readonly nowMs: number;
+  /** True during playback. When stepping, the narration updates immediately. */
+  readonly isPlaying: boolean;
+}
+
+/**
+ * Returns the next narration state. A sentence stays for its reading time and is followed by the focused partition's
+ * next key event or the latest event, with skipped ones counted. The result of a user command is narrated immediately.
+ */
+export function nextNarration(before: NarrationState, now: NarrationContext): NarrationState {
+  const { events, lastEventBeforeCommand, language, nowMs, isPlaying } = now;
+  const latest = leaderFirst(selectNarratedEvent(now), now);
+  const isReading = isPlaying && nowMs < before.untilMs;
+  if (isSame(latest, before.told))
+    return latest === null || isReading ? before : refreshNarration(before, narratedEventOf(latest, now), now);
+  if (isPlaying && latest !== null && isTransient(latest, now))
+    return nextNarration(before, { ...now, events: events.filter(({ id }) => id < latest.id) });
+  const read = events.findLast((told) => isSame(told, before.told));
+  const stackDirection = read !== undefined && (latest === null || latest.id > read.id);
+  // A new command must not bring back the headline from before the previous command's result.
+  if (read !== undefined && !stackDirection && isCommandResult(read)) return before;
+  const isCommandEffect =
+    stackDirection &&
+    latest !== null &&
+    lastEventBeforeCommand !== null &&
+    read.id <= lastEventBeforeCommand &&
+    latest.id > lastEventBeforeCommand;
+  if (stackDirection && isReading && !isCommandEffect) return before;
+  if (latest === null) return NO_NARRATION;
+  const unread =
+    stackDirection && isPlaying
+      ? events.filter(({ id, event }) => id > read.id && importanceOf(event) === 'headline')
+      : [];
+  const waiting = isCommandEffect ? [] : unread.filter(({ id, atUs }) => id <= latest.id && atUs >= now.oldestUs);
+  const next = nextKeyEvent(waiting, now) ?? latest;
+  const throughId = next === latest ? (events.at(-1)?.id ?? -1) : next.id;
+  const passed = unread.filter(
+    (told) =>
+      told.id > before.throughId && told.id <= throughId && !isAlike(told, next) && !isAlike(told, read ?? next),
+  );
+  const telling = narratedEventOf(next, now);
+  return {
+    ...telling,
+    passedOver: passed.length,
+    throughId,
+    untilMs: nowMs + readingMs(now.cluster.run.servers, language, telling),
+  };
+}
+
+function narratedEventOf(told: EventView, now: NarratorInput): NarratedEvent {
+  const alike = now.events.filter((other) => other !== told && isAlike(other, told));
+  if (told.event.type !== 'IsrChanged') return { told, alike: alike.length, others: [], lost: lostLeaderOf(told, now) };
+  const keys = new Set(alike.flatMap((other) => partitionOf(other) ?? []));
+  return { told, alike: 0, others: [...keys].filter((key) => key !== partitionOf(told)).toSorted(), lost: null };
+}
+
+/**
+ * Updates the sentence for the same event if more partitions or brokers are affected, the focus changed, or a producer
+ * started retrying.
+ */
+function refreshNarration(
+  before: NarrationState,
+  telling: NarratedEvent,
+  { cluster, language, nowMs }: NarrationContext,
+): NarrationState {
+  const { others, lost, alike } = telling;
+  const hasGrown =
+    lost !== null && (alike !== before.alike || (lost.producer !== null && before.lost?.producer === null));
+  if (others.length === before.others.length && lost?.key === before.lost?.key && !hasGrown) return before;
+  return { ...before, ...telling, untilMs: nowMs + readingMs(cluster.run.servers, language, telling) };
+}
+
+/** Compares more than ids, because branches reuse them after a fork. */
+function isSame(a: EventView | null, b: EventView | null): boolean {
+  return a?.id === b?.id && a?.atUs === b?.atUs && a?.host === b?.host && a?.event.type === b?.event.type;
+}

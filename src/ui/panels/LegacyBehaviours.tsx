@@ -1,0 +1,71 @@
+import type { Playground } from '../../app/playground.ts';
+import type { FeatureSwitches } from '../../engine/protocol/features.ts';
+import { showPanel } from '../../app/store/panels.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { sameChoice } from '../context/timing-choice.ts';
+import { Icon } from '../components/Icon.tsx';
+import type { LegacyStrings, Rule } from '../i18n/legacy-en.ts';
+
+/** Lists the run's behaviours from before Kafka 3.9, if it has any. */
+export function LegacyBehaviours() {
+  const { playground } = usePage();
+  const words = useStrings();
+  const isOurs = usePlayground(
+    (state) => state.status?.scenarios.some((one) => one.name === state.view.run.scenario) === true,
+  );
+  const features = usePlayground((state) => state.view.run.features);
+  const rules = rulesOf(words.oldRules, features);
+  if (rules.length === 0) return null;
+  return (
+    <section className="sec">
+      <h3>{words.oldRules.title}</h3>
+      <p className="note">{words.oldRules.note}</p>
+      <ul className="plain-list old-rules">
+        {rules.map(([text, versions]) => (
+          <li key={text}>
+            {text} <small>{versions}</small>
+          </li>
+        ))}
+      </ul>
+      {isOurs ? (
+        <button type="button" className="btn" onClick={() => restartWithoutLegacy(playground)}>
+          <Icon name="play" size={13} />
+          {words.oldRules.playToday}
+        </button>
+      ) : null}
+    </section>
+  );
+}
+
+/** A header badge that opens the list of legacy behaviours. */
+export function LegacyPill() {
+  const { playground } = usePage();
+  const words = useStrings();
+  const count = usePlayground((state) => Object.keys(state.view.run.features).length);
+  if (count === 0) return null;
+  return (
+    <button
+      type="button"
+      className="pill old"
+      onClick={() => showPanel(playground.store, 'configs')}
+      aria-label={`${words.oldRules.title}: ${words.oldRules.pill(count)}`}
+    >
+      <Icon name="clock" size={14} />
+      <span className="pill-long">{words.oldRules.pill(count)}</span>
+      <span className="pill-short">{words.oldRules.pillShort(count)}</span>
+    </button>
+  );
+}
+
+export function rulesOf(words: LegacyStrings, features: FeatureSwitches): readonly Rule[] {
+  const { truncation, ...others } = features;
+  const cut = truncation === undefined || truncation === 'fetch' ? [] : [words.truncation[truncation]];
+  return [...cut, ...(Object.keys(others) as (keyof typeof others)[]).map((name) => words[name])];
+}
+
+/** Restarts the run with Kafka 3.9 behaviour. */
+export function restartWithoutLegacy(playground: Playground): void {
+  // ZooKeeper-mode brokers reject the consumer protocol, so it is one of the listed deviations.
+  const { groupProtocol: _, ...same } = sameChoice(playground.store.getState());
+  playground.openScenario({ ...same, disableLegacyBehaviour: true });
+}

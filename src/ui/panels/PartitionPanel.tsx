@@ -1,0 +1,495 @@
+import { useMemo } from 'react';
+import { isDown, leadingReplica, offsetFallbackOf, type ReplicaRow } from '../../projection/leading-replica.ts';
+import { memoize } from '../../projection/memoize.ts';
+import type { BrokerView, LossView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
+import { byteSize } from '../../projection/narration/format.ts';
+import { brokerOutlines, focusPartition, updatesOncePerSecond } from '../../app/store/selectors.ts';
+import { showFiles } from '../../app/store/panels.ts';
+import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { useSampled } from '../context/use-sampled.ts';
+import { CacheBar } from '../components/CacheBar.tsx';
+import { Icon } from '../components/Icon.tsx';
+import { NoWrapNames } from '../components/NoWrapNames.tsx';
+import { Term } from '../glossary/Prose.tsx';
+import {
+  epochAt,
+  levelOf,
+  offsetInRow,
+  ownWindow,
+  spreadLabels,
+  tankWindow,
+  type TankWindow,
+} from '../layout/tank-window.ts';
+import { replicaAppearance } from '../stage/appearance.ts';
+import { HoleMark } from '../stage/Holes.tsx';
+import { LostMark } from '../stage/LostMark.tsx';
+import { SvgText } from '../stage/SvgText.tsx';
+import { TrafficSection } from '../stage/TrafficSection.tsx';
+import { EpochStripes } from '../stage/Records.tsx';
+import { Tank } from '../stage/Tank.tsx';
+import { EventSteps } from '../timeline/EventSteps.tsx';
+import { DeletionNotice } from './lens/DeletionNotice.tsx';
+import { ReassignmentSection } from './lens/ReassignmentSection.tsx';
+import { RackSpread } from './lens/RackSpread.tsx';
+import { IsrRings } from './why/IsrRings.tsx';
+import { HighWatermarkSection } from './why/HighWatermarkSection.tsx';
+import { WhyButton } from './why/WhyButton.tsx';
+
+/** Shows a partition's replicas side by side by offset, and explains its high watermark. */
+export function PartitionPanel() {
+  const words = useStrings();
+  const partition = usePlayground(focusPartition);
+  const isLoading = usePlayground((state) => state.phase === 'loading');
+  if (partition === null) return isLoading ? null : <p className="empty">{words.panel.noPartition}</p>;
+  return <PartitionLens partition={partition} />;
+}
+
+function PartitionLens({ partition }: { readonly partition: PartitionView }) {
+  return (
+    <div className="stack">
+      <PartitionSummary partition={partition} />
+      <DeletionNotice topic={partition.topic} />
+      <ReassignmentSection partition={partition} />
+      <Lens partition={partition} />
+      <TrafficSection />
+      <HighWatermarkExplanation partition={partition} />
+      <section className="sec">
+        <EventSteps of={{ kind: 'partition', key: partition.key }} name={partition.key} />
+      </section>
+      <Lesson />
+      <RackSpread topic={partition.topic} />
+      <LeaderDisk partition={partition} />
+    </div>
+  );
+}
+
+function HighWatermarkExplanation({ partition }: { readonly partition: PartitionView }) {
+  return <HighWatermarkSection key={partition.key} partition={partition} rows={useReplicas(partition)} />;
+}
+
+/** Returns the partition's replica on each broker, memoised for all callers. */
+const replicasOf = memoize((_run: View['run'], brokers: readonly BrokerView[], key: string) =>
+  brokers.map(({ replicas }) => replicas.find((replica) => replica.key === key)),
+);
+
+const rowsOf = memoize(
+  (_run: View['run'], brokers: readonly ReplicaRow['broker'][], replicas: readonly (ReplicaView | undefined)[]) =>
+    brokers.flatMap((broker, i) => (replicas[i] === undefined ? [] : [{ broker, replica: replicas[i] }])),
+);
+
+/** Returns the replica rows, which stay identical while only other partitions change. */
+function rowsIn(state: PlaygroundState, { key }: PartitionView): readonly ReplicaRow[] {
+  const { run, brokers } = state.view;
+  return rowsOf(run, brokerOutlines(state), replicasOf(run, brokers, key));
+}
+
+/** Returns the replica rows. Record updates may be sampled, but leader, ISR and broker changes apply immediately. */
+function useReplicas(partition: PartitionView): readonly ReplicaRow[] {
+  const pace = usePlayground(updatesOncePerSecond) ? 'sampled' : 'exact';
+  return useSampled((state) => rowsIn(state, partition), pace, [partition, usePlayground(brokerOutlines)]);
+}
+
+function PartitionSummary({ partition }: { readonly partition: PartitionView }) {
+  const { playground } = usePage();
+  const words = useStrings();
+  const standIn = usePlayground((state) => offsetFallbackOf(rowsIn(state, partition), partition));
+  return (
+    <section className="sec">
+      <h3 className="f15">
+        {partition.key}
+        {standIn === null ? null : <small className="stand-in">{words.panel.standIn[standIn]}</small>}
+        <button
+          type="button"
+          className="btn icon small menu-button"
+          aria-label={words.operator.menuOf(partition.key)}
+          aria-haspopup="menu"
+          onClick={(event) =>
+            setUiState(playground.store, { menu: { kind: 'partition', at: placeBelow(event.currentTarget) } })
+          }
+        >
+          <Icon name="dots" size={15} />
+        </button>
+      </h3>
+      <dl className="facts">
+        <div>
+          <dt>
+            <Term id="leader" text={words.panel.leader} isStop={false} />
+          </dt>
+          <dd className={standIn === null ? 'gold' : 'down'}>
+            <Icon name={standIn === null ? 'crown' : 'cross'} size={16} />
+            <span className="ink">{partition.leader === null || partition.leader < 0 ? '–' : partition.leader}</span>
+          </dd>
+        </div>
+        <div>
+          <dt>
+            <Term id="leaderEpoch" text={words.panel.epoch} isStop={false} />
+          </dt>
+          <dd>{partition.leaderEpoch}</dd>
+        </div>
+        <div>
+          <dt>
+            <Term id="isr" text={words.panel.isr} isStop={false} />
+          </dt>
+          <dd className="rings">
+            <IsrRings partition={partition} />
+          </dd>
+        </div>
+        <div>
+          <dt>
+            <Term id="highWatermark" text={words.panel.highWatermarkAndEnd} isStop={false} />
+          </dt>
+          <Levels partition={partition} />
+        </div>
+      </dl>
+      <div className="actions">
+        <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'topicSettings' })}>
+          <Icon name="gear" size={13} />
+          {words.panel.topicSettings}
+        </button>
+        <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'deleteRecords' })}>
+          <Icon name="cut" size={13} />
+          {words.panel.deleteRecords}
+        </button>
+      </div>
+    </section>
+  );
+}
+
+/** A separate component, because it changes with every record. */
+function Levels({ partition }: { readonly partition: PartitionView }) {
+  const leading = leadingReplica(useReplicas(partition), partition);
+  return <dd>{leading === undefined ? '–' : `${leading.highWatermark} / ${leading.logEndOffset}`}</dd>;
+}
+
+function placeBelow(element: HTMLElement): { readonly x: number; readonly y: number } {
+  const box = element.getBoundingClientRect();
+  return { x: box.left, y: box.bottom };
+}
+
+const LENS_ROWS = 11;
+const LENS_HEIGHT = 198;
+const LENS_TOP = 26;
+const LENS_LEFT = 34;
+const LABELS_WIDTH = 68;
+const LENS_WIDTH = 292;
+
+/** Memoised, so that a tank renders again only when its own replica changes. */
+const windowOf = memoize((_partition: PartitionView, maxEndOffset: number, water: number) =>
+  tankWindow(maxEndOffset, LENS_ROWS, water),
+);
+
+function Lens({ partition }: { readonly partition: PartitionView }) {
+  const words = useStrings();
+  const rows = useReplicas(partition);
+  const maxEndOffset = rows.reduce((end, row) => Math.max(end, row.replica.logEndOffset), 0);
+  const window = windowOf(partition, maxEndOffset, Math.max(0, ...rows.map((row) => row.replica.highWatermark)));
+  const leading = leadingReplica(rows, partition);
+  const step = Math.min(64, (LENS_WIDTH - LENS_LEFT - LABELS_WIDTH) / Math.max(1, rows.length));
+  const tankWidth = Math.min(52, step - 10);
+  const rowHeight = LENS_HEIGHT / LENS_ROWS;
+  const heightIn = (shown: TankWindow) => (offset: number) =>
+    LENS_TOP + LENS_HEIGHT - (levelOf(shown, offset) - shown.base) * rowHeight;
+  // After scrolling, the bottom row represents all earlier records and has no offset label.
+  const axis = Array.from({ length: Math.ceil(LENS_ROWS / 2) }, (_, i) =>
+    i === 0 && window.base > 0 ? [] : (offsetInRow(window, i * 2) ?? []),
+  ).flat();
+  const epochs = epochsOf(rows.map((row) => row.replica));
+  const right = LENS_LEFT + rows.length * step;
+  const loss = usePlayground((state) => state.view.losses.find(({ key }) => key === partition.key));
+  return (
+    <section className="sec lens">
+      <svg
+        width={LENS_WIDTH}
+        height={LENS_TOP + LENS_HEIGHT + 30}
+        role="img"
+        aria-label={`${partition.key}: ${rows.map((row) => `${words.panel.lensBroker(row.broker.brokerId)} HW ${row.replica.highWatermark} LEO ${row.replica.logEndOffset}`).join(', ')}`}
+      >
+        {axis.map((offset) => (
+          <SvgText
+            key={offset}
+            x={26}
+            y={heightIn(window)(offset) - rowHeight / 2 + 4}
+            text={String(offset)}
+            size={11}
+            mono
+            anchor="end"
+            color="var(--ink-3)"
+          />
+        ))}
+        {rows.map(({ broker, replica }, i) => {
+          const isDead = isDown(broker) || replica.role === 'failed';
+          const look = replicaAppearance(replica, partition, broker, isDead);
+          return (
+            <g key={broker.host}>
+              <SvgText
+                x={LENS_LEFT + i * step + tankWidth / 2}
+                y={14}
+                text={step < 60 ? String(broker.brokerId) : words.panel.lensBroker(broker.brokerId)}
+                size={12}
+                bold={look === 'leader'}
+                anchor="middle"
+                color={isDead ? 'var(--ink-2)' : 'var(--ink)'}
+              />
+              <Tank
+                replica={replica}
+                look={look}
+                isDead={isDead}
+                window={window}
+                x={LENS_LEFT + i * step}
+                y={LENS_TOP}
+                width={tankWidth}
+                height={LENS_HEIGHT}
+                numbered={tankWidth >= 24}
+              />
+            </g>
+          );
+        })}
+        {leading === undefined ? null : (
+          <LensLines
+            leading={leading}
+            loss={loss}
+            rows={rows.map((row) => row.replica)}
+            x0={28}
+            x1={right}
+            heightOf={heightIn(ownWindow(window, leading))}
+          />
+        )}
+        {epochs.slice(-4).map((epoch, i) => (
+          <g key={epoch}>
+            <EpochStripes
+              epoch={epoch}
+              boxes={[{ x: 36 + i * 62, y: LENS_TOP + LENS_HEIGHT + 13, width: 4, height: 13 }]}
+            />
+            <SvgText
+              x={45 + i * 62}
+              y={LENS_TOP + LENS_HEIGHT + 24}
+              text={words.stage.epoch(epoch)}
+              size={11}
+              color="var(--ink-2)"
+            />
+          </g>
+        ))}
+      </svg>
+      {offsetFallbackOf(rows, partition) === null ? null : <p className="note">{words.panel.standInHint}</p>}
+      {loss === undefined ? null : <LossNote loss={loss} />}
+      {leading === undefined || leading.lastStableOffset >= leading.highWatermark ? null : (
+        <p className="note">{words.panel.openTransaction(leading.lastStableOffset)}</p>
+      )}
+      {leading === undefined || leading.holes.count === 0 ? null : <HolesNote replica={leading} />}
+    </section>
+  );
+}
+
+/** Shows lost records explicitly, because other records may have reused their offsets. */
+function LossNote({ loss: { key, recordCount, fromOffset } }: { readonly loss: LossView }) {
+  const words = useStrings();
+  return (
+    <p className="note">
+      <svg width={16} height={17} aria-hidden="true">
+        <LostMark x={1} y={8.5} />
+      </svg>
+      {`${words.narrator.standing.lost(recordCount)} ${words.panel.lostFrom(fromOffset)}`}
+      <WhyButton question={{ kind: 'lost', key }} about={`${key}, ${words.stage.lost(recordCount)}`} />
+    </p>
+  );
+}
+
+/** Explains the dots in the tanks, with counts from the leader's log. */
+function HolesNote({ replica }: { readonly replica: ReplicaView }) {
+  const words = useStrings();
+  return (
+    <p className="note">
+      <svg width={16} height={10} aria-hidden="true">
+        <HoleMark x={8} y={5} color="var(--ink-2)" dots={3} />
+      </svg>
+      {words.panel.holes(replica.holes.count, replica.logEndOffset - replica.logStartOffset - replica.holes.count)}
+    </p>
+  );
+}
+
+interface LensLinesProps {
+  readonly loss: LossView | undefined;
+  readonly leading: ReplicaView;
+  readonly rows: readonly ReplicaView[];
+  readonly x0: number;
+  readonly x1: number;
+  readonly heightOf: (offset: number) => number;
+}
+
+interface LensLabel {
+  readonly y: number;
+  readonly kind: 'end' | 'differs' | 'epochs' | 'water' | 'stable' | 'lost';
+  readonly text: string;
+  readonly color: string;
+  /** The start of the label's line, or null if it has none. */
+  readonly x0: number | null;
+  readonly dash: string;
+}
+
+/** Draws the leader's high watermark across all tanks, its log end offset and any point of divergence. */
+function LensLines({ leading, loss, rows, x0, x1, heightOf }: LensLinesProps) {
+  const words = useStrings();
+  const { playground } = usePage();
+  // This is pointer-only, because it is inside an image. The note below has a button.
+  const asksWhy = { className: 'pressable', onClick: () => playground.askWhy({ kind: 'lost', key: leading.key }) };
+  const apart = rows.find((row) => row.divergedFrom !== null);
+  const top = LENS_TOP + 6;
+  const bottom = LENS_TOP + LENS_HEIGHT;
+  const labels: LensLabel[] = [];
+  labels.push({
+    kind: 'end',
+    y: heightOf(leading.logEndOffset),
+    text: words.stage.logEnd(leading.logEndOffset),
+    color: 'var(--ink-2)',
+    x0: x0 + 60,
+    dash: '2 3',
+  });
+  if (apart !== undefined && apart.divergedFrom !== null && apart.divergedFrom < leading.logEndOffset) {
+    const mine = epochAt(apart.epochs, apart.divergedFrom);
+    const theirs = epochAt(leading.epochs, apart.divergedFrom);
+    labels.push({
+      kind: 'differs',
+      y: heightOf(apart.divergedFrom) - 10,
+      text: words.panel.differs(apart.divergedFrom),
+      color: 'var(--out)',
+      x0: null,
+      dash: '',
+    });
+    labels.push({
+      kind: 'epochs',
+      y: heightOf(apart.divergedFrom) + 3,
+      text: words.panel.epochs(mine, theirs),
+      color: 'var(--ink-2)',
+      x0: null,
+      dash: '',
+    });
+  }
+  labels.push({
+    kind: 'water',
+    y: heightOf(leading.highWatermark),
+    text: words.stage.highWatermark(leading.highWatermark),
+    color: 'var(--surf)',
+    x0,
+    dash: '5 3',
+  });
+  const { lastStableOffset } = leading;
+  if (lastStableOffset < leading.highWatermark)
+    labels.push({
+      kind: 'stable',
+      y: heightOf(lastStableOffset),
+      text: words.stage.lastStable(lastStableOffset),
+      color: 'var(--ink)',
+      x0,
+      dash: '4 2',
+    });
+  if (loss !== undefined)
+    labels.push({
+      kind: 'lost',
+      y: heightOf(loss.fromOffset),
+      text: words.stage.lost(loss.recordCount),
+      color: 'var(--out)',
+      x0,
+      dash: '1 2',
+    });
+  labels.sort((a, b) => a.y - b.y);
+  const heights = spreadLabels(
+    labels.map((label) => Math.max(top, Math.min(bottom, label.y))),
+    14,
+    bottom,
+  );
+  return (
+    <g>
+      {labels.map((label, i) => {
+        const y = heights[i] ?? label.y;
+        const lineY = Math.max(top, Math.min(bottom, label.y));
+        return (
+          <g key={label.kind} {...(label.kind === 'lost' ? asksWhy : {})}>
+            {label.x0 === null ? null : (
+              <path
+                d={`M${label.x0} ${lineY}H${x1}L${x1 + 5} ${y}`}
+                fill="none"
+                stroke={label.color}
+                strokeWidth={1.3}
+                strokeDasharray={label.dash}
+              />
+            )}
+            <SvgText x={x1 + 7} y={y + 4} text={label.text} size={11} bold color={label.color} room={LABELS_WIDTH} />
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+function epochsOf(replicas: readonly ReplicaView[]): number[] {
+  const epochs: number[] = [];
+  for (const replica of replicas)
+    for (const span of replica.epochs) if (!epochs.includes(span.epoch)) epochs.push(span.epoch);
+  return epochs.sort((a, b) => a - b);
+}
+
+const hostsOf = memoize((_partition: PartitionView, rows: readonly ReplicaRow[]) =>
+  rows.map(({ broker }) => broker.host),
+);
+
+/** Shows how many bytes are flushed and how many a power cut could lose. */
+function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
+  const { playground } = usePage();
+  const words = useStrings();
+  const hosts = usePlayground((state) => hostsOf(partition, rowsIn(state, partition)));
+  const brokers = useSampled((state) => state.view.brokers).filter(({ host }) => hosts.includes(host));
+  const storage = usePlayground((state) => state.status?.storage ?? 'memory');
+  if (brokers.length === 0) return null;
+  return (
+    <section key={brokers.length} className="sec">
+      <h3>
+        {words.panel.disks}
+        <small>{words.panel.storage[storage]}</small>
+      </h3>
+      <div className="files">
+        {brokers.map((broker) => {
+          const all = broker.disk.flushedBytes + broker.disk.dirtyBytes;
+          return (
+            <div key={broker.host} className="file-row">
+              <button type="button" className="link" onClick={() => showFiles(playground.store, broker.host)}>
+                {words.panel.lensBroker(broker.brokerId)}
+              </button>
+              <CacheBar bytes={all} unwrittenBytes={broker.disk.dirtyBytes} />
+              <span key={byteSize(all)} className="n">
+                {byteSize(all)}
+              </span>
+            </div>
+          );
+        })}
+      </div>
+      <p className="note">
+        <span className="bar swatch" aria-hidden="true">
+          <i />
+        </span>
+        {words.panel.powerCutNote}
+      </p>
+    </section>
+  );
+}
+
+function Lesson() {
+  const words = useStrings();
+  const language = usePlayground((state) => state.preferences.language);
+  const text = usePlayground((state) => state.view.run.text[state.preferences.language]);
+  const paragraphs = useMemo(() => text.split('\n\n').filter((paragraph) => paragraph !== ''), [text]);
+  if (paragraphs.length === 0) return null;
+  return (
+    <section className="sec lesson" lang={language}>
+      <h3>
+        <Icon name="book" size={14} />
+        {words.panel.lesson}
+      </h3>
+      {paragraphs.map((paragraph, i) => (
+        <p key={i}>
+          <NoWrapNames text={paragraph} />
+        </p>
+      ))}
+    </section>
+  );
+}

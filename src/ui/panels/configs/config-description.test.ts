@@ -1,0 +1,66 @@
+import { describe, expect, test } from 'vitest';
+import type { ConfigOwner } from '../../../engine/configs/config-tables.ts';
+import { supportedConfigs, topicConfigOf } from '../../../engine/configs/supported-configs.ts';
+import type { ConfigRow } from '../../../projection/configs/config-rows.ts';
+import { panelStringsEn as en } from '../../i18n/panel-strings-en.ts';
+import { panelStringsKo as ko } from '../../i18n/panel-strings-ko.ts';
+import { describeConfig, DESCRIPTIONS } from './config-description.ts';
+
+const OWNERS: readonly ConfigOwner[] = ['topic', 'broker', 'producer', 'consumer'];
+
+function row(owner: ConfigOwner, name: string, obeyed = true, type = 'INT'): ConfigRow {
+  const topicConfig = owner === 'broker' ? topicConfigOf(name) : null;
+  return {
+    name,
+    owner,
+    value: null,
+    kafkaDefault: null,
+    source: 'kafka',
+    from: null,
+    valid: null,
+    type,
+    changeable: true,
+    obeyed,
+    topicConfig,
+  };
+}
+
+describe.each(['en', 'ko'] as const)('config descriptions in %s', (language) => {
+  const words = { en, ko }[language].configs;
+
+  test.each(OWNERS)('describes every supported %s config', (owner) => {
+    const meanings = supportedConfigs(owner).map(
+      (name) => [name, describeConfig(row(owner, name), words, language)] as const,
+    );
+    expect(meanings.filter(([, meaning]) => meaning === words.idle || !meaning.endsWith('.'))).toEqual([]);
+  });
+
+  test('describes no unsupported config', () => {
+    for (const owner of OWNERS) {
+      const obeyed = supportedConfigs(owner);
+      expect(Object.keys(DESCRIPTIONS[language][owner]).filter((name) => !obeyed.includes(name))).toEqual([]);
+    }
+    const clients = new Set([...supportedConfigs('producer'), ...supportedConfigs('consumer')]);
+    expect(Object.keys(DESCRIPTIONS[language].client).filter((name) => !clients.has(name))).toEqual([]);
+  });
+
+  test('mentions when a limit is approximate', () => {
+    const firstBatch = { en: 'first batch', ko: '첫 배치' };
+    const caveats = [
+      ['topic', 'segment.ms', { en: 'next append', ko: '다음에 쓸 때' }],
+      ['topic', 'retention.bytes', { en: 'at least', ko: '적어도' }],
+      ['topic', 'max.compaction.lag.ms', { en: 'due for cleaning', ko: '클리닝 대상' }],
+      ['broker', 'replica.fetch.max.bytes', firstBatch],
+      ['consumer', 'fetch.max.bytes', firstBatch],
+      ['consumer', 'max.partition.fetch.bytes', firstBatch],
+    ] as const;
+    for (const [owner, name, caveat] of caveats)
+      expect(describeConfig(row(owner, name), words, language)).toContain(caveat[language]);
+  });
+
+  test('marks unsupported and unknown configs, and names the topic config for a broker default', () => {
+    expect(describeConfig(row('broker', 'num.io.threads', false), words, language)).toBe(words.idle);
+    expect(describeConfig(row('broker', 'no.such', false, 'UNKNOWN'), words, language)).toBe(words.unknown);
+    expect(describeConfig(row('broker', 'log.retention.hours'), words, language)).toContain('retention.ms');
+  });
+});

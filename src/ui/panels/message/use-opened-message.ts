@@ -1,0 +1,37 @@
+import { useEffect, useState } from 'react';
+import type { OpenedMessage } from '../../../projection/flow/open-message.ts';
+import { usePage, usePlayground } from '../../context/playground-context.tsx';
+
+const SECOND_US = 1_000_000;
+/** How long to keep polling for a response. */
+const RESPONSE_TIMEOUT_US = 30 * SECOND_US;
+
+/**
+ * Returns a message with its fields and bytes, `undefined` while loading, or null if it is unavailable. It reloads when
+ * the message may have arrived or been responded to.
+ */
+export function useOpenedMessage(id: number): OpenedMessage | null | undefined {
+  const { playground } = usePage();
+  const [answer, setAnswer] = useState<{ readonly id: number; readonly opened: OpenedMessage | null } | null>(null);
+  const opened = answer?.id === id ? answer.opened : undefined;
+  const refreshKey = usePlayground(({ view, time }) => refreshKeyOf(opened, view.nowUs, time.standing === 'history'));
+  useEffect(() => {
+    let isWanted = true;
+    void playground.session.openMessage(id).then((found) => (isWanted ? setAnswer({ id, opened: found }) : undefined));
+    return () => {
+      isWanted = false;
+    };
+  }, [playground, id, refreshKey]);
+  return opened;
+}
+
+/** Returns a key that changes whenever the message should be reloaded. */
+function refreshKeyOf(opened: OpenedMessage | null | undefined, nowUs: number, isPast: boolean): string {
+  if (opened === undefined) return '';
+  // A message is unavailable before it was sent.
+  if (opened === null) return isPast ? String(nowUs) : '';
+  const { message, fate, answerId } = opened;
+  if (nowUs <= message.sentUs) return 'unsent';
+  const isAwaited = !message.answer && answerId === null && nowUs - message.sentUs < RESPONSE_TIMEOUT_US;
+  return `${fate === 'held' ? '' : String(nowUs > message.arrivesUs)} ${fate === 'held' || isAwaited ? Math.ceil(nowUs / SECOND_US) : ''}`;
+}

@@ -1,0 +1,12 @@
+import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
+import { brokerIdOf, type Servers } from '../../../engine/metadata/hosts.ts';
+
+/** Formats a zxid as ZooKeeper does, such as `0x10000004d`. */
+export function zxidText(zxid: number): string {
+  return `0x${zxid.toString(16)}`;
+}
+
+export function clientName(servers: Servers, words: PanelDictionary, client: string | null): string {
+  const brokerId = client === null ? null : brokerIdOf(servers, client);
+  return client === null ? words.znodes.unknownClient : brokerId === null ? client : words.stage.broker(brokerId);
+}

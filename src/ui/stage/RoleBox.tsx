@@ -1,0 +1,138 @@
+import { Glyph } from '../components/Icon.tsx';
+import type { Dictionary } from '../i18n/en.ts';
+import { measure } from '../interactions/measure.ts';
+import { CARD_PAD, type CardLayout } from '../layout/broker-card.ts';
+import { ROOMY_PHONE_CARD } from '../layout/phone-layout.ts';
+import type { TextStyle } from '../layout/text-measure.ts';
+import type { RoleSummary, BrokerAppearance } from './appearance.ts';
+import { SvgText } from './SvgText.tsx';
+
+const ROLE_STYLES = {
+  agrees: { icon: 'check', color: 'var(--isr)', ground: 'none', opacity: 0.55, dash: undefined },
+  hollow: { icon: 'warning', color: 'var(--dirty)', ground: 'none', opacity: 0.7, dash: undefined },
+  stale: { icon: 'clock', color: 'var(--stale)', ground: 'var(--stale-soft)', opacity: 1, dash: undefined },
+  disk: { icon: 'disk', color: 'var(--dead)', ground: 'none', opacity: 0.55, dash: '4 3' },
+  untold: { icon: 'info', color: 'var(--ink-3)', ground: 'none', opacity: 0.45, dash: '2 3' },
+} as const;
+
+/** A narrower card has little space around the text. */
+const NARROW_CARD = 150;
+
+/** The trailing epoch can be omitted, because it is also shown under the tank. */
+const LAST_EPOCH = /, (?:epoch|에포크) (\d+)$/;
+
+/** Returns the first text that fits, or else the last with its epoch abbreviated as `e4`. */
+function fitting(texts: readonly string[], style: TextStyle, room: number): string {
+  return texts.find((text) => measure(text, style) <= room) ?? (texts.at(-1) ?? '').replace(LAST_EPOCH, ', e$1');
+}
+
+/** Returns the glossary term for a text that mentions the leader epoch, including as `e4`. */
+function termIn(text: string): 'leaderEpoch' | undefined {
+  return /epoch|에포크|\be\d/.test(text) ? 'leaderEpoch' : undefined;
+}
+
+interface RoleBoxProps {
+  readonly belief: RoleSummary;
+  readonly card: CardLayout;
+  readonly form: 'wide' | 'phone';
+  readonly look: BrokerAppearance;
+  readonly words: Dictionary;
+}
+
+/** Shows the broker's own view of its role for the focused partition. */
+export function RoleBox({ belief, card, form, look, words }: RoleBoxProps) {
+  const style = ROLE_STYLES[belief.kind];
+  const pad = form === 'wide' ? CARD_PAD : card.width < ROOMY_PHONE_CARD ? 4 : 7;
+  const width = card.width - 2 * pad;
+  const top = card.roleTop;
+  const ink = belief.kind === 'stale' ? 'var(--stale)' : look === 'dead' ? 'var(--ink-2)' : 'var(--ink)';
+  const frame = (
+    <rect
+      x={pad + 0.5}
+      y={top + 0.5}
+      width={width - 1}
+      height={card.roleHeight - 1}
+      rx={8}
+      fill={style.ground}
+      stroke={style.color}
+      strokeOpacity={style.opacity}
+      strokeDasharray={style.dash}
+    />
+  );
+  if (form === 'phone') {
+    const captions = words.stage.belief.least;
+    const isHollow = belief.kind === 'hollow';
+    // Move both lines up to fit a third.
+    const y = top + (isHollow ? 15 : 20);
+    const text = belief.least.replace(LAST_EPOCH, '');
+    // A broker without the replica, or without metadata for it, has no role.
+    const isBlank = belief.least === captions.nothing || belief.least === captions.untold;
+    const caption = belief.kind === 'disk' ? captions.disk : isBlank ? captions.role : captions.believes;
+    return (
+      <g>
+        {frame}
+        <Glyph name={style.icon} x={pad + 7} y={y - 10} size={12} color={style.color} weight={2} />
+        <SvgText x={pad + 24} y={y} text={caption} size={11} color="var(--ink-2)" room={width - 30} />
+        <SvgText
+          x={pad + 7}
+          y={top + (isHollow ? 30 : 39)}
+          text={text}
+          size={11.5}
+          bold
+          color={ink}
+          room={width - 12}
+        />
+        {isHollow ? (
+          <SvgText
+            x={pad + 7}
+            y={top + 44}
+            text={belief.shortDetail ?? ''}
+            size={11}
+            color={style.color}
+            room={width - 12}
+          />
+        ) : null}
+      </g>
+    );
+  }
+  const single = card.roleHeight < 30;
+  const indent = card.width < NARROW_CARD ? 23 : 29;
+  const room = width - indent - 5;
+  const detail = fitting([belief.detail, belief.shortDetail ?? belief.detail], { size: 11 }, room);
+  const withoutEpoch = card.density === 'full' ? [belief.short.replace(LAST_EPOCH, '')] : [];
+  const title = fitting([belief.title, belief.short, ...withoutEpoch, belief.least], { size: 12, bold: true }, room);
+  return (
+    <g>
+      {frame}
+      <Glyph
+        name={style.icon}
+        x={pad + (indent < 29 ? 5 : 8)}
+        y={top + (single ? 5.5 : 11.5)}
+        size={14}
+        color={style.color}
+        weight={1.8}
+      />
+      <SvgText
+        x={pad + indent}
+        y={top + (single || detail !== '' ? 16 : 23)}
+        text={title}
+        term={termIn(title)}
+        size={12}
+        bold
+        color={ink}
+        room={room}
+      />
+      {single ? null : (
+        <SvgText
+          x={pad + indent}
+          y={top + 30}
+          text={detail}
+          term={termIn(detail)}
+          size={11}
+          color={look === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)'}
+          room={room}
+        />
+      )}
+    </g>
+  );
+}

@@ -1,0 +1,53 @@
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { share } from '../../projection/share.ts';
+import type { PartitionView } from '../../projection/view.ts';
+import type { StageInput } from '../layout/stage-types.ts';
+import { consumerHeight, PRODUCER_HEIGHT } from './client-sizes.ts';
+
+/** The machines and partitions of a run, which is all that the layout depends on. */
+export type StageNodes = Omit<StageInput, 'width' | 'height' | 'focus'>;
+
+/** Filters out the partitions of internal topics, except the selected one. */
+export function shownPartitions<Row extends Pick<PartitionView, 'topic' | 'key'>>(
+  partitions: readonly Row[],
+  chosen: string | null,
+): readonly Row[] {
+  const isHidden = ({ topic, key }: Row): boolean => topic.startsWith('__') && key !== chosen;
+  return partitions.some(isHidden) ? partitions.filter((row) => !isHidden(row)) : partitions;
+}
+
+/**
+ * Creates a selector that returns the same object until a machine or partition is added or removed, which avoids a new
+ * layout.
+ */
+export function createNodesSelector(): (state: PlaygroundState) => StageNodes {
+  let cached: StageNodes | null = null;
+  let seen: { readonly partitions: readonly PartitionView[]; readonly chosen: string | null } | null = null;
+  return ({ view, look }) => {
+    const { chosenPartition: chosen } = look;
+    const isSeen = cached !== null && seen?.partitions === view.partitions && seen.chosen === chosen;
+    const next: StageNodes = {
+      brokers: view.brokers.map(({ host, brokerId }) => ({ host, brokerId })),
+      servers: view.quorum.servers.map((row) => row.host),
+      producers: view.producers.map(({ host }) => ({ host, height: PRODUCER_HEIGHT })),
+      consumers: view.consumers.map((row) => ({
+        host: row.host,
+        height: consumerHeight(row.positions.length),
+        group: row.group,
+      })),
+      admins: view.admins.map((row) => row.host),
+      partitions:
+        cached !== null && isSeen
+          ? cached.partitions
+          : shownPartitions(view.partitions, chosen).map(({ key, topic, partition, replicas }) => ({
+              key,
+              topic,
+              partition,
+              replicas,
+            })),
+    };
+    seen = { partitions: view.partitions, chosen };
+    cached = cached === null ? next : share(cached, next);
+    return cached;
+  };
+}

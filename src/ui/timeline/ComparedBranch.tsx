@@ -1,0 +1,82 @@
+import { useEffect, useMemo, useState } from 'react';
+import { createStore } from 'zustand/vanilla';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { emptyStagePainter, PageContext, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { PaletteHandlesContext, usePaletteHandle } from '../context/palette-handles.ts';
+import { Icon } from '../components/Icon.tsx';
+import { Stage } from '../stage/Stage.tsx';
+import { branchName, differenceText } from './branch-text.ts';
+
+const MAX_DIFFERENCES = 8;
+
+/** Shows the compared branch at the same virtual time, with a list of differences. */
+export function ComparedBranch() {
+  const isComparing = usePlayground((state) => state.compared !== null && state.time.comparedWith !== null);
+  return isComparing ? <Comparison /> : null;
+}
+
+function Comparison() {
+  const servers = usePlayground((state) => state.view.run.servers);
+  const page = usePage();
+  const words = useStrings();
+  const { session, store } = page.playground;
+
+  const branch = usePlayground(({ time }) => time.branches.find((one) => one.id === time.comparedWith) ?? null);
+  const open = usePlayground(({ time }) => time.branches.find((one) => one.id === time.openBranch) ?? null);
+  const differences = usePlayground((state) => state.compared?.differences ?? null);
+  /** If only one stage fits, the user switches between them. */
+  const [showsCompared, setShowsCompared] = useState(false);
+  const turn = (): void => setShowsCompared(!showsCompared);
+  usePaletteHandle('otherFuture', { isOn: showsCompared, turn });
+  /** A read-only copy of the store that holds the compared branch's view. */
+  const mirror = useMemo(() => createStore<PlaygroundState>(() => withComparedView(store.getState())), [store]);
+  useEffect(() => store.subscribe((state) => mirror.setState(withComparedView(state))), [store, mirror]);
+  const context = useMemo(
+    () => ({ ...page, packets: emptyStagePainter(), playground: { ...page.playground, store: mirror } }),
+    [page, mirror],
+  );
+  return (
+    <section
+      className={showsCompared ? 'other-future seen' : 'other-future'}
+      aria-label={branch === null ? words.time.compare : branchName(servers, words, branch)}
+    >
+      <div className="other-heading">
+        <header>
+          <b className="here">{open === null ? '' : words.time.hereIs(branchName(servers, words, open))}</b>
+          <b className="there">{branch === null ? '' : words.time.thereIs(branchName(servers, words, branch))}</b>
+          <button type="button" className="btn switch" onClick={turn}>
+            {showsCompared ? words.time.seeThis : words.time.seeOther}
+          </button>
+          <button
+            type="button"
+            className="btn icon ghost"
+            onClick={() => session.compareWith(null)}
+            aria-label={words.time.stopComparing}
+            title={words.time.stopComparing}
+          >
+            <Icon name="cross" size={13} />
+          </button>
+        </header>
+        <ul className="differences">
+          {differences === null || differences.length === 0 ? <li>{words.time.same}</li> : null}
+          {(differences ?? []).slice(0, MAX_DIFFERENCES).map((one) => (
+            <li key={JSON.stringify([one.type, 'key' in one ? one.key : 'host' in one ? one.host : ''])}>
+              {differenceText(servers, words, one)}
+            </li>
+          ))}
+        </ul>
+      </div>
+      <div className="other-stage" inert>
+        <PageContext value={context}>
+          <PaletteHandlesContext value={null}>
+            <Stage />
+          </PaletteHandlesContext>
+        </PageContext>
+      </div>
+    </section>
+  );
+}
+
+function withComparedView(state: PlaygroundState): PlaygroundState {
+  return state.compared === null ? state : { ...state, view: state.compared.view };
+}

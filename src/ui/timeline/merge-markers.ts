@@ -1,0 +1,70 @@
+import { FAULT_WEIGHT, markerOf, type Marker } from '../../projection/narration/markers.ts';
+import type { Language } from '../../projection/narration/sentence.ts';
+import type { EventView } from '../../projection/view.ts';
+import { xAtTime, type Span } from './span.ts';
+import type { Servers } from '../../engine/metadata/hosts.ts';
+
+/** The width of the largest marker. Closer markers are merged. */
+const MERGE_PIXELS = 16;
+/** A shorter timeline has no space for two names on one marker. */
+const MIN_WIDTH_FOR_TWO_NAMES = 400;
+const MAX_TOOLTIP_EVENTS = 8;
+
+type TimelineEvent = Pick<EventView, 'id' | 'atUs' | 'event' | 'host'>;
+
+export interface MarkedEvent {
+  readonly event: TimelineEvent;
+  readonly marker: Marker;
+}
+
+/** A marker for a group of nearby events, placed at the most important one. */
+export interface PlacedMarker extends MarkedEvent {
+  readonly x: number;
+  readonly label: string;
+  /** The last few events of the group. */
+  readonly told: readonly MarkedEvent[];
+}
+
+/**
+ * Merges events into markers that do not overlap. All faults in a marker are named or counted, because they jointly
+ * cause what follows.
+ */
+export function mergeMarkers(
+  servers: Servers,
+  events: readonly TimelineEvent[],
+  language: Language,
+  span: Span,
+): PlacedMarker[] {
+  const groups: { head: MarkedEvent; x: number; readonly all: MarkedEvent[] }[] = [];
+  for (const event of events) {
+    if (event.atUs < span.window.fromUs || event.atUs > span.window.toUs) continue;
+    const marker = markerOf(servers, language, event);
+    if (marker === null) continue;
+    const next = { event, marker };
+    const x = xAtTime(span, event.atUs);
+    const last = groups.at(-1);
+    if (last === undefined || x - last.x >= MERGE_PIXELS) groups.push({ head: next, x, all: [next] });
+    else {
+      last.all.push(next);
+      if (marker.weight > last.head.marker.weight) [last.head, last.x] = [next, x];
+    }
+  }
+  const maxNames = span.x1 - span.x0 < MIN_WIDTH_FOR_TWO_NAMES ? 1 : 2;
+  return groups.map(({ head, x, all }) => ({
+    ...head,
+    x,
+    label: labelOf(head.marker, all, maxNames),
+    told: all.slice(-MAX_TOOLTIP_EVENTS),
+  }));
+}
+
+function labelOf({ label, weight }: Marker, all: readonly MarkedEvent[], maxNames: number): string {
+  if (weight !== FAULT_WEIGHT) return label;
+  const names = new Map<string, string>();
+  for (const { event, marker } of all) {
+    // Both directions of a link count as one cut.
+    const key = event.event.type === 'LinkCut' ? [event.host, event.event.to].sort().join() : marker.label;
+    if (marker.weight === weight && !names.has(key)) names.set(key, marker.label);
+  }
+  return names.size > maxNames ? `${label} (+${names.size - 1})` : [...names.values()].join(', ');
+}
